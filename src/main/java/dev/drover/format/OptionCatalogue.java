@@ -2,11 +2,6 @@ package dev.drover.format;
 
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -51,23 +46,12 @@ public final class OptionCatalogue {
   }
 
   private static final class Holder {
-    static final OptionCatalogue OPTIONS = read();
+    static final OptionCatalogue OPTIONS = new OptionCatalogue(read());
   }
 
   /** Returns the catalogue that is part of the program. */
   public static OptionCatalogue load() {
     return Holder.OPTIONS;
-  }
-
-  private static OptionCatalogue read() {
-    try (InputStream in = OptionCatalogue.class.getResourceAsStream(RESOURCE)) {
-      if (in == null) {
-        throw new IllegalStateException(RESOURCE + " is missing from the program");
-      }
-      return new OptionCatalogue(CatalogueReader.read(in));
-    } catch (IOException e) {
-      throw new UncheckedIOException(RESOURCE + " cannot be read", e);
-    }
   }
 
   /** Returns whether users may use a name for an option that only their own rules read. */
@@ -107,66 +91,61 @@ public final class OptionCatalogue {
    * Reads the option catalogue. Uses the parser of SnakeYAML directly, because its class {@code
    * Yaml} would load 200 more classes at every start.
    */
-  private static final class CatalogueReader {
-    private CatalogueReader() {}
+  private static List<OptionDefinition> read() {
+    LoaderOptions settings = new LoaderOptions();
+    StreamReader text = new StreamReader(PackagedText.read(OptionCatalogue.class, RESOURCE));
+    Node root =
+        new Composer(new ParserImpl(text, settings), new Resolver(), settings).getSingleNode();
+    List<OptionDefinition> options = new ArrayList<>();
+    entries(root)
+        .forEach(
+            (label, scopeOptions) -> {
+              OptionScope scope =
+                  OptionScope.valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
+              entries(scopeOptions)
+                  .forEach((name, option) -> options.add(readOption(scope, name, entries(option))));
+            });
+    return options;
+  }
 
-    static List<OptionDefinition> read(InputStream in) {
-      LoaderOptions settings = new LoaderOptions();
-      StreamReader text = new StreamReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-      Node root =
-          new Composer(new ParserImpl(text, settings), new Resolver(), settings).getSingleNode();
-      List<OptionDefinition> options = new ArrayList<>();
-      entries(root)
-          .forEach(
-              (label, scopeOptions) -> {
-                OptionScope scope =
-                    OptionScope.valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
-                entries(scopeOptions)
-                    .forEach(
-                        (name, option) -> options.add(readOption(scope, name, entries(option))));
-              });
-      return options;
-    }
+  private static OptionDefinition readOption(
+      OptionScope scope, String name, Map<String, Node> fields) {
+    Node defaultValue = fields.get("default");
+    return new OptionDefinition(
+        scope,
+        name,
+        OptionType.ofLabel(requiredText(fields, "type", name)),
+        texts(fields.get("values")),
+        defaultValue == null ? null : text(defaultValue),
+        texts(fields.get("was")),
+        requiredText(fields, "meaning", name));
+  }
 
-    private static OptionDefinition readOption(
-        OptionScope scope, String name, Map<String, Node> fields) {
-      Node defaultValue = fields.get("default");
-      return new OptionDefinition(
-          scope,
-          name,
-          OptionType.ofLabel(requiredText(fields, "type", name)),
-          texts(fields.get("values")),
-          defaultValue == null ? null : text(defaultValue),
-          texts(fields.get("was")),
-          requiredText(fields, "meaning", name));
+  private static Map<String, Node> entries(Node mapping) {
+    Map<String, Node> entries = new LinkedHashMap<>();
+    for (NodeTuple entry : ((MappingNode) mapping).getValue()) {
+      entries.put(text(entry.getKeyNode()), entry.getValueNode());
     }
+    return entries;
+  }
 
-    private static Map<String, Node> entries(Node mapping) {
-      Map<String, Node> entries = new LinkedHashMap<>();
-      for (NodeTuple entry : ((MappingNode) mapping).getValue()) {
-        entries.put(text(entry.getKeyNode()), entry.getValueNode());
-      }
-      return entries;
-    }
+  private static List<String> texts(@Nullable Node sequence) {
+    return sequence == null
+        ? List.of()
+        : ((SequenceNode) sequence).getValue().stream().map(OptionCatalogue::text).toList();
+  }
 
-    private static List<String> texts(@Nullable Node sequence) {
-      return sequence == null
-          ? List.of()
-          : ((SequenceNode) sequence).getValue().stream().map(CatalogueReader::text).toList();
-    }
+  private static String text(Node scalar) {
+    return ((ScalarNode) scalar).getValue();
+  }
 
-    private static String text(Node scalar) {
-      return ((ScalarNode) scalar).getValue();
+  private static String requiredText(Map<String, Node> fields, String field, String option) {
+    Node value = fields.get(field);
+    if (value == null) {
+      throw new IllegalStateException(
+          "the option " + option + " has no " + field + " in the catalogue");
     }
-
-    private static String requiredText(Map<String, Node> fields, String field, String option) {
-      Node value = fields.get(field);
-      if (value == null) {
-        throw new IllegalStateException(
-            "the option " + option + " has no " + field + " in the catalogue");
-      }
-      return text(value);
-    }
+    return text(value);
   }
 
   /** Returns the current name of an option; the same name if it is current or unknown. */

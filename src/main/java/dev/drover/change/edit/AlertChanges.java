@@ -49,8 +49,7 @@ public record AlertChanges(ClusterDocument document) {
     String name = settings.remove("id");
     if (program == null || !settings.isEmpty()) {
       throw new InvalidWordsException(
-          String.join(" ", words.first()),
-          "`path=PROGRAM` and `id=ALERT`, and variables only after `options`");
+          words.first(), "`path=PROGRAM` and `id=ALERT`, and variables only after `options`");
     }
     create(name == null ? PcsAliases.unused(NAME, names()) : name, program, words.withoutFirst());
   }
@@ -71,7 +70,8 @@ public record AlertChanges(ClusterDocument document) {
           "no description: use a comment in the cluster file instead");
     }
     YamlNode.Mapping changed = withLists(withSettings(alert, variables, words), words);
-    replace(
+    document.replaceItem(
+        SECTION,
         alert,
         program == null ? changed : YamlNodes.with(changed, PATH, YamlNodes.text(program), KEYS));
   }
@@ -105,7 +105,7 @@ public record AlertChanges(ClusterDocument document) {
   /** Deletes alerts. */
   public void delete(List<String> names) throws InputException {
     for (String name : names) {
-      replace(alert(name), null);
+      document.replaceItem(SECTION, alert(name), null);
     }
   }
 
@@ -122,19 +122,6 @@ public record AlertChanges(ClusterDocument document) {
     throw document.unknownName(name, "the name of an alert", names());
   }
 
-  /** Replaces an alert by a version of itself, or removes it. */
-  private void replace(YamlNode.Mapping old, YamlNode.@Nullable Mapping changed) {
-    List<YamlNode> alerts = new ArrayList<>();
-    for (YamlNode each : YamlNodes.items(document.section(SECTION))) {
-      if (each != old) {
-        alerts.add(each);
-      } else if (changed != null) {
-        alerts.add(changed);
-      }
-    }
-    document.setSection(SECTION, ClusterDocument.copyOf(document.section(SECTION), alerts));
-  }
-
   /**
    * Adds a recipient to an alert.
    *
@@ -143,7 +130,7 @@ public record AlertChanges(ClusterDocument document) {
   public void addRecipient(String alertName, WordSections words) throws InputException {
     String value = recipientValue(words);
     if (value == null) {
-      throw new InvalidWordsException(String.join(" ", words.first()), "`value=RECIPIENT`");
+      throw new InvalidWordsException(words.first(), "`value=RECIPIENT`");
     }
     YamlNode.Mapping alert = alert(alertName);
     List<YamlNode> recipients = new ArrayList<>(recipients(alert));
@@ -160,8 +147,7 @@ public record AlertChanges(ClusterDocument document) {
     String value = settings.remove("value");
     if (!settings.isEmpty()) {
       throw new InvalidWordsException(
-          String.join(" ", words.first()),
-          "`value=RECIPIENT`, and settings only after `options` or `meta`");
+          words.first(), "`value=RECIPIENT`, and settings only after `options` or `meta`");
     }
     return value;
   }
@@ -185,7 +171,8 @@ public record AlertChanges(ClusterDocument document) {
 
   private void setRecipients(YamlNode.Mapping alert, List<YamlNode> recipients) {
     YamlNode old = YamlNodes.get(alert, RECIPIENTS);
-    replace(alert, with(alert, RECIPIENTS, ClusterDocument.copyOf(old, recipients)));
+    document.replaceItem(
+        SECTION, alert, with(alert, RECIPIENTS, ClusterDocument.copyOf(old, recipients)));
   }
 
   /** A recipient with its alert. */

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster file while a command changes it. */
@@ -202,7 +203,20 @@ public final class ClusterDocument {
   public void append(String section, YamlNode item) {
     List<YamlNode> items = new ArrayList<>(YamlNodes.items(section(section)));
     items.add(item);
+    setItems(section, items);
+  }
+
+  /** Sets the items of a section that is a list. */
+  void setItems(String section, List<YamlNode> items) {
     setSection(section, copyOf(section(section), items));
+  }
+
+  /** Replaces this very item of a section, or removes it if there is no replacement. */
+  void replaceItem(String section, YamlNode old, @Nullable YamlNode replacement) {
+    Stream<YamlNode> items = YamlNodes.items(section(section)).stream();
+    setItems(
+        section,
+        items.flatMap(each -> Stream.ofNullable(each == old ? replacement : each)).toList());
   }
 
   /** Returns a list with other items; the same object if they are the same ones. */
@@ -259,9 +273,7 @@ public final class ClusterDocument {
   /** Replaces a resource by others, wherever it is. Groups and clones without members go, too. */
   void replaceResource(String id, List<YamlNode> replacement) {
     List<YamlNode> resources = YamlNodes.items(section("resources"));
-    setSection(
-        "resources",
-        copyOf(section("resources"), ResourceTree.replace(resources, id, replacement)));
+    setItems("resources", ResourceTree.replace(resources, id, replacement));
   }
 
   /**

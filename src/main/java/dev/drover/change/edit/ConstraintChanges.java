@@ -72,8 +72,7 @@ public record ConstraintChanges(ClusterDocument document) {
     boolean isValid =
         then > 0 && first.size() == (ACTIONS.contains(first.get(0)) ? 2 : 1) && thenLength > 0;
     if (!isValid || rest.size() < thenLength) {
-      throw new InvalidWordsException(
-          String.join(" ", words), "two actions such as `start db then start web`");
+      throw new InvalidWordsException(words, "two actions such as `start db then start web`");
     }
     // Without an action of its own, the second resource would get that of the first.
     boolean needsAction = thenLength == 1 && first.size() == 2 && !Task.START.matches(first.get(0));
@@ -160,11 +159,7 @@ public record ConstraintChanges(ClusterDocument document) {
                 SettingWords.put(options, key, key.equals("kind") ? capitalized(value) : value);
               }
             });
-    YamlNode.Mapping result = constraint;
-    for (Map.Entry<String, String> option : options.entrySet()) {
-      result = YamlNodes.with(result, option.getKey(), YamlNodes.text(option.getValue()));
-    }
-    return result;
+    return YamlNodes.withTexts(constraint, options);
   }
 
   private static String capitalized(String word) {
@@ -192,8 +187,7 @@ public record ConstraintChanges(ClusterDocument document) {
     List<String> rest = words.subList(with < 0 ? dependent.size() : with + 1, words.size());
     boolean hasRole = dependent.size() == 2 && isRole(dependent.get(0));
     if ((dependent.size() != 1 && !hasRole) || rest.isEmpty() || rest.get(0).contains("=")) {
-      throw new InvalidWordsException(
-          String.join(" ", words), "two resources such as `web with db`");
+      throw new InvalidWordsException(words, "two resources such as `web with db`");
     }
     boolean hasPrimaryRole =
         rest.size() > 1
@@ -258,10 +252,7 @@ public record ConstraintChanges(ClusterDocument document) {
       }
       YamlNode resources = YamlNodes.texts(names);
       YamlNode.Mapping set = YamlNodes.with(YamlNodes.map(), "resources", resources);
-      for (Map.Entry<String, String> setting : settings.entrySet()) {
-        set = YamlNodes.with(set, setting.getKey(), YamlNodes.text(setting.getValue()));
-      }
-      sets.add(settings.isEmpty() ? resources : set);
+      sets.add(settings.isEmpty() ? resources : YamlNodes.withTexts(set, settings));
     }
     add(withOptions(YamlNodes.with(constraint, key, YamlNodes.list(sets)), options));
   }
@@ -274,8 +265,7 @@ public record ConstraintChanges(ClusterDocument document) {
   public void addTicket(List<String> words) throws InputException {
     List<String> names = words.stream().filter(word -> !word.contains("=")).toList();
     if (names.size() != 2 && !(names.size() == 3 && isRole(names.get(1)))) {
-      throw new InvalidWordsException(
-          String.join(" ", words), "a ticket and a resource, such as `siteA db`");
+      throw new InvalidWordsException(words, "a ticket and a resource, such as `siteA db`");
     }
     List<String> options = new ArrayList<>(List.of("ticket=" + names.get(0)));
     if (names.size() == 3) {
@@ -323,8 +313,7 @@ public record ConstraintChanges(ClusterDocument document) {
    */
   public void removeTicket(List<String> words) throws InputException {
     if (words.size() > 2) {
-      throw new InvalidWordsException(
-          String.join(" ", words), "a ticket and a resource, such as `siteA db`");
+      throw new InvalidWordsException(words, "a ticket and a resource, such as `siteA db`");
     }
     Predicate<YamlNode.Mapping> hasTicket =
         constraint -> words.get(0).equals(YamlNodes.getText(constraint, "ticket"));
@@ -338,8 +327,7 @@ public record ConstraintChanges(ClusterDocument document) {
   /** Removes the colocations between two resources, in any direction. */
   public void removeColocation(List<String> resources) throws InputException {
     if (resources.size() != 2) {
-      throw new InvalidWordsException(
-          String.join(" ", resources), "two resources such as `web db`");
+      throw new InvalidWordsException(resources, "two resources such as `web db`");
     }
     removeFrom(
         resources,

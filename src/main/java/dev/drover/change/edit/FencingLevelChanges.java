@@ -77,7 +77,7 @@ public record FencingLevelChanges(ClusterDocument document) {
         Set<String> all = new LinkedHashSet<>(devicesOf(old));
         if (all.addAll(devices)) {
           levels.set(i, YamlNodes.with(old, DEVICES, YamlNodes.texts(List.copyOf(all))));
-          document.setSection(SECTION, ClusterDocument.copyOf(document.section(SECTION), levels));
+          document.setItems(SECTION, levels);
           document.addNote(
               "added to the existing level, which now needs " + String.join(", ", all));
         }

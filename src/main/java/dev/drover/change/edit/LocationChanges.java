@@ -124,12 +124,7 @@ public record LocationChanges(ClusterDocument document) {
   }
 
   void replace(YamlNode old, YamlNode edited) {
-    YamlNode section = document.section(SECTION);
-    document.setSection(
-        SECTION,
-        ClusterDocument.copyOf(
-            section,
-            YamlNodes.items(section).stream().map(each -> each == old ? edited : each).toList()));
+    document.replaceItem(SECTION, old, edited);
   }
 
   /**
@@ -222,6 +217,6 @@ public record LocationChanges(ClusterDocument document) {
             .filter(index -> !ids.contains(names.get(index)))
             .mapToObj(constraints::get)
             .toList();
-    document.setSection(SECTION, ClusterDocument.copyOf(document.section(SECTION), kept));
+    document.setItems(SECTION, kept);
   }
 }

@@ -34,8 +34,7 @@ public final class LocationRuleChanges {
         }
       }
       if (settings.size() == words.size()) {
-        throw new InvalidWordsException(
-            String.join(" ", words), "an expression after it, such as `rack eq r1`");
+        throw new InvalidWordsException(words, "an expression after it, such as `rack eq r1`");
       }
       if (!options.containsKey("score-attribute")) {
         options.putIfAbsent("score", "INFINITY");

@@ -24,7 +24,7 @@ public record NodeChanges(ClusterDocument document) {
           SECTION,
           document.section(SECTION) instanceof YamlNode.Mapping map
               ? YamlNodes.with(map, node, YamlNodes.text(""))
-              : listOf(Stream.concat(names().stream(), Stream.of(node))));
+              : YamlNodes.texts(Stream.concat(names().stream(), Stream.of(node)).toList()));
     }
   }
 
@@ -35,12 +35,8 @@ public record NodeChanges(ClusterDocument document) {
           SECTION,
           document.section(SECTION) instanceof YamlNode.Mapping map
               ? YamlNodes.without(map, node)
-              : listOf(names().stream().filter(name -> !name.equals(node))));
+              : YamlNodes.texts(names().stream().filter(name -> !name.equals(node)).toList()));
     }
-  }
-
-  private static YamlNode listOf(Stream<String> names) {
-    return YamlNodes.list(names.<YamlNode>map(YamlNodes::text).toList());
   }
 
   /** Changes attributes. An empty value removes one. */

@@ -149,14 +149,12 @@ public record ResourceChanges(ClusterDocument document) {
     replace(
         old,
         with(old, "utilization", SettingChanges.apply(YamlNodes.get(old, "utilization"), changes)));
-    changes
-        .keySet()
-        .forEach(
-            key ->
-                document.replaceOverride(
-                    ConfigurationOverride.Kind.RESOURCE_OPTION,
-                    name,
-                    ConfigurationOverride.UTILIZATION_PREFIX + key));
+    for (String key : changes.keySet()) {
+      document.replaceOverride(
+          ConfigurationOverride.Kind.RESOURCE_OPTION,
+          name,
+          ConfigurationOverride.UTILIZATION_PREFIX + key);
+    }
     document.addSubject(name);
   }
 
@@ -224,11 +222,9 @@ public record ResourceChanges(ClusterDocument document) {
   public void changeOptions(String name, Map<String, String> options) throws InputException {
     YamlNode.Mapping old = document.resource(name);
     replace(old, with(old, OPTIONS, SettingChanges.apply(YamlNodes.get(old, OPTIONS), options)));
-    options
-        .keySet()
-        .forEach(
-            option ->
-                document.replaceOverride(ConfigurationOverride.Kind.RESOURCE_OPTION, name, option));
+    for (String option : options.keySet()) {
+      document.replaceOverride(ConfigurationOverride.Kind.RESOURCE_OPTION, name, option);
+    }
     document.addSubject(name);
   }
 

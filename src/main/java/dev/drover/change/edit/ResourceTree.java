@@ -27,9 +27,7 @@ public final class ResourceTree {
 
   /** Returns the resources directly inside of a group, clone or bundle. */
   public static List<YamlNode> members(YamlNode resource) {
-    if (!(resource instanceof YamlNode.Mapping map)) {
-      return List.of();
-    }
+    YamlNode.Mapping map = YamlNodes.asMap(resource);
     List<YamlNode> members = new ArrayList<>(YamlNodes.items(YamlNodes.get(map, "members")));
     members.addAll(YamlNodes.items(YamlNodes.get(map, "of")));
     return members;

@@ -68,6 +68,13 @@ final class RuleExpression {
     return position < words.size() ? words.get(position) : "";
   }
 
+  /** Consumes the next word if it is this one. */
+  private boolean skip(String word) {
+    boolean isNext = next().equals(word);
+    position += isNext ? 1 : 0;
+    return isNext;
+  }
+
   private String take(String expected) {
     String word = next();
     if (ENDS.contains(word)) {
@@ -85,8 +92,7 @@ final class RuleExpression {
 
   private YamlNode readAlternatives() {
     List<YamlNode> parts = new ArrayList<>(List.of(readConjunction()));
-    while (next().equals("or")) {
-      position++;
+    while (skip("or")) {
       parts.add(readTest());
       if (next().equals("and")) {
         throw invalid("parentheses that say whether `or` or `and` comes first");
@@ -97,8 +103,7 @@ final class RuleExpression {
 
   private YamlNode readConjunction() {
     List<YamlNode> parts = new ArrayList<>(List.of(readTest()));
-    while (next().equals("and")) {
-      position++;
+    while (skip("and")) {
       parts.add(readTest());
     }
     return combine("all", parts);
@@ -120,10 +125,9 @@ final class RuleExpression {
     switch (word) {
       case "(" -> {
         YamlNode inner = readAlternatives();
-        if (!next().equals(")")) {
+        if (!skip(")")) {
           throw invalid("`)`");
         }
-        position++;
         return inner;
       }
       case "defined", "not_defined" -> {
@@ -179,34 +183,26 @@ final class RuleExpression {
   }
 
   private YamlNode readDate() {
-    String operation = take("`gt`, `lt` or `in_range`");
-    switch (operation) {
-      case "gt" -> {
-        return map("after", YamlNodes.text(take("a date")));
-      }
-      case "lt" -> {
-        return map("before", YamlNodes.text(take("a date")));
-      }
-      case "in_range" -> {
-        if (next().equals("to")) {
-          position++;
-          return map("before", YamlNodes.text(take("a date")));
-        }
-        YamlNode.Mapping range = map("after", YamlNodes.text(take("a date")));
-        if (!take("`to`").equals("to")) {
-          position--;
-          throw invalid("`to`");
-        }
-        String end = take("a date or `duration`");
-        return end.equals("duration")
-            ? YamlNodes.with(range, "lasting", readSettings("a duration such as `hours=2`"))
-            : YamlNodes.with(range, "before", YamlNodes.text(end));
-      }
-      default -> {
-        position--;
-        throw invalid("`gt`, `lt` or `in_range`");
-      }
+    if (skip("gt")) {
+      return map("after", YamlNodes.text(take("a date")));
     }
+    if (skip("lt")) {
+      return map("before", YamlNodes.text(take("a date")));
+    }
+    if (!skip("in_range")) {
+      throw invalid("`gt`, `lt` or `in_range`");
+    }
+    if (skip("to")) {
+      return map("before", YamlNodes.text(take("a date")));
+    }
+    YamlNode.Mapping range = map("after", YamlNodes.text(take("a date")));
+    if (!skip("to")) {
+      throw invalid("`to`");
+    }
+    String end = take("a date or `duration`");
+    return end.equals("duration")
+        ? YamlNodes.with(range, "lasting", readSettings("a duration such as `hours=2`"))
+        : YamlNodes.with(range, "before", YamlNodes.text(end));
   }
 
   private YamlNode readSettings(String expected) {

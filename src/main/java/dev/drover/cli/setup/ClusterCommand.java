@@ -19,8 +19,9 @@ import dev.drover.transport.peer.SiteFileReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -184,22 +185,18 @@ public final class ClusterCommand extends CommandWithSubcommands {
     static String describe(NewClusterNodes clusterNodes, ClusterFolder folder, int days) {
       StringBuilder text = new StringBuilder();
       text.append("Created the files of cluster `%s`:%n".formatted(clusterNodes.cluster()));
-      List<String[]> rows = new ArrayList<>();
+      Map<Path, String> rows = new LinkedHashMap<>();
       for (NewClusterNodes.NewNode node : clusterNodes.nodes()) {
-        rows.add(new String[] {folder.nodeFolder(node.name()).toString(), node.role().text()});
+        rows.put(folder.nodeFolder(node.name()), node.role().text());
       }
-      rows.add(
-          new String[] {
-            folder.nodeFolder(NewClusterNodes.OPERATOR).toString(),
-            "for operators, who can send commands from any machine"
-          });
-      rows.add(
-          new String[] {
-            folder.path().resolve("authority.key").toString(),
-            "issues certificates: do not copy it to a node"
-          });
-      int width = rows.stream().mapToInt(row -> row[0].length()).max().orElse(1);
-      rows.forEach(row -> text.append(("  %-" + width + "s  %s%n").formatted(row[0], row[1])));
+      rows.put(
+          folder.nodeFolder(NewClusterNodes.OPERATOR),
+          "for operators, who can send commands from any machine");
+      rows.put(
+          folder.path().resolve("authority.key"), "issues certificates: do not copy it to a node");
+      int width = rows.keySet().stream().mapToInt(path -> path.toString().length()).max().orElse(1);
+      rows.forEach(
+          (path, purpose) -> text.append(("  %-" + width + "s  %s%n").formatted(path, purpose)));
       text.append(
           "%nNext, copy the directory of each node to that node (as root; %s must not exist there yet):%n"
               .formatted(INSTALLATION_FOLDER));

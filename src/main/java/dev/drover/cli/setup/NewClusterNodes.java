@@ -168,7 +168,7 @@ public final class NewClusterNodes {
    * operators have more rights than they.
    */
   Map<String, SiteConfiguration> createSiteConfigurations(Path dataFolder) {
-    List<SiteConfiguration.Member> members = createMembers();
+    List<SiteConfiguration.Member> members = createMembers(List.of());
     List<String> workers = namesOf(PeerRole.WORKER);
     Map<String, SiteConfiguration> sites = new LinkedHashMap<>();
     for (NewNode node : nodes.values()) {
@@ -185,10 +185,6 @@ public final class NewClusterNodes {
         OPERATOR,
         createSiteConfiguration(OPERATOR, PeerRole.OPERATOR, dataFolder, members, workers));
     return sites;
-  }
-
-  private List<SiteConfiguration.Member> createMembers() {
-    return createMembers(List.of());
   }
 
   /** Creates the members and witnesses, whose replication uses no address of those that exist. */

@@ -16,7 +16,6 @@ import java.util.Map;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates many files, and writes each result to files of its own. A file that fails does not stop
@@ -37,7 +36,7 @@ final class BatchSimulation {
   int run(List<Path> files, PrintWriter out) throws IOException {
     int failed = 0;
     int withFailedExpectations = 0;
-    try (Progress progress = new Progress(files.size())) {
+    try (ProgressBar progress = System.console() == null ? null : showProgress(files.size())) {
       for (Path file : files) {
         try {
           withFailedExpectations += simulateIntoFiles(file) ? 0 : 1;
@@ -47,22 +46,27 @@ final class BatchSimulation {
           failed++;
           Files.writeString(outputFile(file, ".error"), describe(failure));
         }
-        progress.advance();
+        if (progress != null) {
+          progress.step();
+        }
       }
     }
+    int passed = files.size() - failed - withFailedExpectations;
+    String errors = failed == 0 ? "" : " (see " + outputFolder + "/*.error)";
     out.println(
-        files.size()
-            + " inputs: "
-            + (files.size() - failed - withFailedExpectations)
-            + " passed, "
-            + withFailedExpectations
-            + " failed, "
-            + failed
-            + " could not be simulated"
-            + (failed == 0 ? "" : " (see " + outputFolder + "/*.error)"));
+        "%s inputs: %s passed, %s failed, %s could not be simulated%s"
+            .formatted(files.size(), passed, withFailedExpectations, failed, errors));
     return failed > 0
         ? ExitCode.BAD_DATA.number()
         : withFailedExpectations > 0 ? ExitCode.EXPECTATION_FAILED.number() : 0;
+  }
+
+  private static ProgressBar showProgress(int inputCount) {
+    return new ProgressBarBuilder()
+        .setTaskName("simulate")
+        .setInitialMax(inputCount)
+        .setStyle(ProgressBarStyle.ASCII)
+        .build();
   }
 
   private boolean simulateIntoFiles(Path file) throws IOException, InputException {
@@ -122,34 +126,5 @@ final class BatchSimulation {
       text.append("    at ").append(element).append('\n');
     }
     return text.toString();
-  }
-
-  /** Shows a progress bar if the process has a terminal. */
-  private static final class Progress implements AutoCloseable {
-    private final @Nullable ProgressBar bar;
-
-    Progress(int inputCount) {
-      bar =
-          System.console() == null
-              ? null
-              : new ProgressBarBuilder()
-                  .setTaskName("simulate")
-                  .setInitialMax(inputCount)
-                  .setStyle(ProgressBarStyle.ASCII)
-                  .build();
-    }
-
-    void advance() {
-      if (bar != null) {
-        bar.step();
-      }
-    }
-
-    @Override
-    public void close() {
-      if (bar != null) {
-        bar.close();
-      }
-    }
   }
 }

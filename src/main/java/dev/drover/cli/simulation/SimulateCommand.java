@@ -293,19 +293,16 @@ public final class SimulateCommand implements Callable<Integer> {
       throws IOException, InputException {
     PrintWriter out = spec.commandLine().getOut();
     SimulationRunner runner = createRunner(scheduler);
-    int exitCode;
     if (profile) {
-      exitCode =
-          new SchedulingBenchmark(
-                  scheduler.get(), repeat, Duration.ofSeconds(warmUpSeconds), fixedTime)
-              .run(files, out);
-    } else if (outputFolder != null) {
-      Files.createDirectories(outputFolder);
-      exitCode = new BatchSimulation(runner, outputFolder).run(files, out);
-    } else {
-      exitCode = simulateEach(files, runner, scheduler, out, archives);
+      return new SchedulingBenchmark(
+              scheduler.get(), repeat, Duration.ofSeconds(warmUpSeconds), fixedTime)
+          .run(files, out);
     }
-    return exitCode;
+    if (outputFolder != null) {
+      Files.createDirectories(outputFolder);
+      return new BatchSimulation(runner, outputFolder).run(files, out);
+    }
+    return simulateEach(files, runner, scheduler, out, archives);
   }
 
   private int simulateEach(

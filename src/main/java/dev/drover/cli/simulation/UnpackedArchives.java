@@ -61,7 +61,8 @@ final class UnpackedArchives implements AutoCloseable {
         }
         remaining -= entry.getSize();
         if (++files > MAX_FILES || remaining < 0) {
-          throw problem(archive, "a larger archive", "at most 10000 files and 512 MB");
+          throw new InputException(
+              archive.toString(), "a larger archive", "at most 10000 files and 512 MB", null);
         }
         byte[] bytes = tar.readNBytes((int) entry.getSize());
         if (target.endsWith(CLUSTER_FILE)
@@ -77,7 +78,8 @@ final class UnpackedArchives implements AutoCloseable {
       throw damaged.describe(archive.toString());
     }
     if (!hasCluster) {
-      throw problem(archive, "no file to simulate", "an archive with CIBs or cluster files");
+      throw new InputException(
+          archive.toString(), "no file to simulate", "an archive with CIBs or cluster files", null);
     }
     return folder;
   }
@@ -105,10 +107,6 @@ final class UnpackedArchives implements AutoCloseable {
                         problem.expected(),
                         problem.suggestion()))
             .toList());
-  }
-
-  private static InputException problem(Path file, String found, String expected) {
-    return new InputException(file.toString(), found, expected, null);
   }
 
   @Override

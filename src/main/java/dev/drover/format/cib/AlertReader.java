@@ -17,17 +17,11 @@ import java.util.Set;
  * Reads the programs that are called for events. Faulty ones are left out, because clusters have
  * stored them that began with a release that read none.
  */
-final class AlertReader {
-  private final CibDocument document;
-  private final SettingReader settingReader;
-
-  private AlertReader(CibDocument document) {
-    this.document = document;
-    this.settingReader = new SettingReader(document, new ConditionReader(document));
-  }
+record AlertReader(CibDocument document, SettingReader settingReader) {
 
   static List<AlertConfig> read(CibDocument document, XmlElement configuration) {
-    AlertReader reader = new AlertReader(document.strict());
+    CibDocument strict = document.strict();
+    AlertReader reader = new AlertReader(strict, new SettingReader(strict));
     return configuration
         .grandchildren("alerts")
         .filter(each -> each.is("alert"))
@@ -51,7 +45,7 @@ final class AlertReader {
               document.requiredAttribute(recipient, "id"),
               document.requiredAttribute(recipient, "value"),
               options(recipient),
-              parameters(recipient)));
+              settingReader.readParameters(recipient)));
     }
     Set<EventKind> events = EnumSet.noneOf(EventKind.class);
     List<String> attributes = new ArrayList<>();
@@ -69,7 +63,7 @@ final class AlertReader {
         document.requiredAttribute(alert, "id"),
         document.requiredAttribute(alert, "path"),
         options(alert),
-        parameters(alert),
+        settingReader.readParameters(alert),
         events.isEmpty() ? EventKind.DEFAULT : Set.copyOf(events),
         List.copyOf(attributes),
         recipients);
@@ -77,10 +71,6 @@ final class AlertReader {
 
   private List<SettingSet> options(XmlElement owner) throws InputException {
     return settingReader.readSets(owner, "meta_attributes", SettingKind.OTHER);
-  }
-
-  private List<SettingSet> parameters(XmlElement owner) throws InputException {
-    return settingReader.readSets(owner, "instance_attributes", SettingKind.OTHER);
   }
 
   /** Returns the name of the element that selects a kind of events. */

@@ -17,12 +17,12 @@ final class AlertWriter {
     }
     XmlElement list = configuration.add("alerts");
     for (AlertConfig alert : alerts) {
-      XmlElement element = list.add("alert", "id", alert.id(), "path", alert.path());
+      XmlElement element = list.add("alert").with("id", alert.id()).with("path", alert.path());
       addSettings(element, alert.options(), alert.parameters());
       addSelection(element, alert);
       for (Recipient recipient : alert.recipients()) {
         XmlElement child =
-            element.add("recipient", "id", recipient.id(), "value", recipient.value());
+            element.add("recipient").with("id", recipient.id()).with("value", recipient.value());
         addSettings(child, recipient.options(), recipient.parameters());
       }
     }
@@ -43,10 +43,9 @@ final class AlertWriter {
       if (alert.events().contains(kind)) {
         XmlElement selected = selection.add(AlertReader.elementName(kind));
         if (kind == EventKind.ATTRIBUTES) {
-          alert
-              .attributes()
-              .forEach(
-                  name -> selected.add("attribute", "id", alert.id() + "-" + name, "name", name));
+          for (String name : alert.attributes()) {
+            selected.add("attribute").with("id", alert.id() + "-" + name).with("name", name);
+          }
         }
       }
     }

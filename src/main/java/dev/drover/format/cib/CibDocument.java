@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,14 +117,9 @@ final class CibDocument {
           element,
           value,
           "one of " + String.join(", ", known) + " in `" + attribute + "`",
-          suggestion(value, known));
+          SpellingSuggestion.hint(value, known));
     }
     return value;
-  }
-
-  /** Suggests the known word that is closest to an unknown one. */
-  static @Nullable String suggestion(String word, Collection<String> known) {
-    return SpellingSuggestion.hint(word, known);
   }
 
   /** Returns whether the CIB has a schema in which some defaults were cluster options. */
@@ -134,7 +130,7 @@ final class CibDocument {
   /** Adds a problem for a word that is not among the known ones. */
   void addUnknownWord(XmlElement element, String word, String expected, Collection<String> known)
       throws InputException {
-    addProblem(element, word, expected, suggestion(word, known));
+    addProblem(element, word, expected, SpellingSuggestion.hint(word, known));
   }
 
   /** Throws an exception if any problem was found. */
@@ -195,29 +191,13 @@ final class CibDocument {
   }
 
   @Nullable Score score(XmlElement element, String attribute) throws InputException {
-    String text = element.get(attribute);
-    if (text == null) {
-      return null;
-    }
-    Optional<Score> score = Score.parse(text);
-    if (score.isEmpty()) {
-      String expected = "a score in `" + attribute + "`: an integer, INFINITY or -INFINITY";
-      addUnknownWord(element, text, expected, List.of("INFINITY", "-INFINITY"));
-    }
-    return score.orElse(null);
+    String expected = "a score in `%s`: an integer, INFINITY or -INFINITY";
+    return parse(element, attribute, Score::parse, expected, List.of("INFINITY", "-INFINITY"));
   }
 
   @Nullable Boolean booleanValue(XmlElement element, String attribute) throws InputException {
-    String text = element.get(attribute);
-    if (text == null) {
-      return null;
-    }
-    Optional<Boolean> truth = ValueParser.parseBoolean(text);
-    if (truth.isEmpty()) {
-      addUnknownWord(
-          element, text, "`true` or `false` in `" + attribute + "`", List.of("true", "false"));
-    }
-    return truth.orElse(null);
+    String expected = "`true` or `false` in `%s`";
+    return parse(element, attribute, ValueParser::parseBoolean, expected, List.of("true", "false"));
   }
 
   boolean booleanValue(XmlElement element, String attribute, boolean defaultValue)
@@ -227,16 +207,24 @@ final class CibDocument {
   }
 
   @Nullable Role role(XmlElement element, String attribute) throws InputException {
+    String expected = "a role in `%s`: " + String.join(", ", ROLES);
+    return parse(element, attribute, Role::parse, expected, ROLES);
+  }
+
+  /** Parses an optional attribute. In {@code expected}, {@code %s} stands for its name. */
+  private <T> @Nullable T parse(
+      XmlElement element,
+      String attribute,
+      Function<String, Optional<T>> parser,
+      String expected,
+      List<String> known)
+      throws InputException {
     String text = element.get(attribute);
-    if (text == null) {
-      return null;
+    T value = text == null ? null : parser.apply(text).orElse(null);
+    if (text != null && value == null) {
+      addUnknownWord(element, text, expected.formatted(attribute), known);
     }
-    Optional<Role> role = Role.parse(text);
-    if (role.isEmpty()) {
-      addUnknownWord(
-          element, text, "a role in `" + attribute + "`: " + String.join(", ", ROLES), ROLES);
-    }
-    return role.orElse(null);
+    return value;
   }
 
   /** Returns an attribute as a whole number, or the default if it is missing or invalid. */

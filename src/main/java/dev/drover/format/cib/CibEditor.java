@@ -261,14 +261,10 @@ public final class CibEditor {
       return new XmlElement(model.name(), model.attributes(), 0, 0);
     }
     String interval = model.get("interval", "0");
-    return XmlElement.of(
-        "op",
-        "id",
-        model.id(),
-        "name",
-        model.get("name"),
-        "interval",
-        interval.equals("0") ? "0s" : interval);
+    return XmlElement.of("op")
+        .with("id", model.id())
+        .with("name", model.get("name"))
+        .with("interval", interval.equals("0") ? "0s" : interval);
   }
 
   /** Moves those children that are not in the given order. */

@@ -2,6 +2,7 @@ package dev.drover.format.cib;
 
 import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
+import dev.drover.format.cib.SettingReader.FormerNames;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlReader;
 import dev.drover.format.xml.XmlReader.XmlLimits;
@@ -42,17 +43,12 @@ public final class CibPositionFinder implements StatePositionFinder {
                       : withId(owner).flatMap(resource -> resource.children("meta_attributes")),
                   part);
           case NODE_ATTRIBUTE, PROMOTION_SCORE ->
-              values(
-                  Stream.concat(
-                      elements("node").filter(node -> owner.equals(node.get("uname"))),
-                      elements("node_state").filter(node -> owner.equals(node.get("uname")))),
-                  part);
-          case NODE -> elements("node_state").filter(node -> owner.equals(node.get("uname")));
+              values(Stream.concat(ofNode("node", owner), ofNode("node_state", owner)), part);
+          case NODE -> ofNode("node_state", owner);
           case CONSTRAINT -> withId(part);
           case TICKET -> elements("ticket_state").filter(ticket -> ticket.id().equals(part));
           case FAILURES ->
-              elements("node_state")
-                  .filter(node -> part.equals(node.get("uname")))
+              ofNode("node_state", part)
                   .flatMap(XmlElement::selfAndDescendants)
                   .filter(history -> history.is("lrm_resource"))
                   .filter(history -> history.id().replaceFirst(":\\d+$", "").equals(owner));
@@ -64,6 +60,10 @@ public final class CibPositionFinder implements StatePositionFinder {
 
   private Stream<XmlElement> elements(String elementName) {
     return root.selfAndDescendants().filter(element -> element.is(elementName));
+  }
+
+  private Stream<XmlElement> ofNode(String elementName, String node) {
+    return elements(elementName).filter(element -> node.equals(element.get("uname")));
   }
 
   private Stream<XmlElement> withId(String id) {
@@ -89,12 +89,8 @@ public final class CibPositionFinder implements StatePositionFinder {
                           ? elements("rsc_defaults")
                           : Stream.empty())
                   .flatMap(XmlElement::selfAndDescendants)
-                  .filter(
-                      element ->
-                          element.is("nvpair")
-                              && part.equals(
-                                  SettingReader.FormerNames.currentOption(
-                                      element.get("name", ""))));
+                  .filter(element -> element.is("nvpair"))
+                  .filter(pair -> part.equals(FormerNames.currentOption(pair.get("name", ""))));
           case PARAMETER -> values(subjectOf(finding), part);
           case OPERATION ->
               subjectOf(finding)
@@ -109,7 +105,7 @@ public final class CibPositionFinder implements StatePositionFinder {
   private Stream<XmlElement> subjectOf(Finding finding) {
     return switch (finding.subjectKind()) {
       case CLUSTER -> elements("crm_config");
-      case NODE -> elements("node").filter(node -> finding.subject().equals(node.get("uname")));
+      case NODE -> ofNode("node", finding.subject());
       case RESOURCE -> withId(finding.subject());
     };
   }

@@ -66,13 +66,7 @@ public final class CibQuery {
     tree.selfAndDescendants()
         .filter(element -> element.is("instance_attributes"))
         .flatMap(parameters -> parameters.children("nvpair"))
-        .forEach(
-            parameter ->
-                parameter
-                    .attributes()
-                    .computeIfPresent(
-                        "value",
-                        (key, value) -> Secrets.maskValue(parameter.get("name", ""), value)));
+        .forEach(CibQuery::maskValue);
     String leader = tree.get("dc-uuid");
     tree.selfAndDescendants()
         .filter(element -> element.is("node", "node_state"))
@@ -85,6 +79,13 @@ public final class CibQuery {
               }
             });
     return tree;
+  }
+
+  private static void maskValue(XmlElement parameter) {
+    String name = parameter.get("name", "");
+    parameter
+        .attributes()
+        .computeIfPresent("value", (key, value) -> Secrets.maskValue(name, value));
   }
 
   private static void adaptNode(XmlElement node) {

@@ -165,10 +165,9 @@ public final class CibReader {
       document.addUnknownWord(cib, cib.toString(), "<cib> as the root element", List.of("<cib>"));
       document.throwIfInvalid();
     }
-    ConditionReader rules = new ConditionReader(document);
-    SettingReader settings = new SettingReader(document, rules);
-    ConfigurationReader configurationReader = new ConfigurationReader(document, rules, settings);
-    Configuration configuration = configurationReader.read(configurationOf(cib));
+    SettingReader settings = new SettingReader(document);
+    Configuration configuration =
+        new ConfigurationReader(document, settings).read(configurationOf(cib));
     ClusterState state =
         new ClusterState(configuration, new StatusReader(document, settings).read(cib));
     document.throwIfInvalid();
@@ -182,11 +181,11 @@ public final class CibReader {
 
   /** Returns the resource default that has replaced a cluster option; null if there is none. */
   public static @Nullable String resourceDefaultFor(String option) {
-    return SettingReader.FormerNames.resourceDefaults().get(option);
+    return SettingReader.FormerNames.RESOURCE_DEFAULTS.get(option);
   }
 
   /** Returns the operation default that has replaced a cluster option; null if there is none. */
   public static @Nullable String operationDefaultFor(String option) {
-    return SettingReader.FormerNames.operationDefaults().get(option);
+    return SettingReader.FormerNames.OPERATION_DEFAULTS.get(option);
   }
 }

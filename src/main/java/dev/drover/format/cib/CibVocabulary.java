@@ -1,5 +1,6 @@
 package dev.drover.format.cib;
 
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.xml.XmlElement;
 import java.util.HashMap;
 import java.util.List;
@@ -130,7 +131,7 @@ final class CibVocabulary {
             attribute,
             "one of the attributes of <%s>: %s"
                 .formatted(element.name(), String.join(", ", words.attributes())),
-            CibDocument.suggestion(attribute, words.attributes()));
+            SpellingSuggestion.hint(attribute, words.attributes()));
       }
     }
     for (XmlElement child : element.children()) {
@@ -142,7 +143,7 @@ final class CibVocabulary {
             "<" + child.name() + ">",
             "one of the elements in <%s>: %s"
                 .formatted(element.name(), String.join(", ", words.children())),
-            CibDocument.suggestion(child.name(), words.children()));
+            SpellingSuggestion.hint(child.name(), words.children()));
       }
     }
   }

@@ -24,6 +24,25 @@ import java.util.function.Consumer;
 
 /** Writes a cluster state as a Cluster Information Base. */
 public final class CibWriter {
+  private static final Set<String> ELEMENTS_WITHOUT_REFERENCES =
+      Set.of(
+          "nvpair",
+          "meta_attributes",
+          "instance_attributes",
+          "utilization",
+          "cluster_property_set",
+          "op",
+          "resource_set",
+          "rule",
+          "expression",
+          "date_expression",
+          "date_spec",
+          "duration",
+          "rsc_expression",
+          "op_expression",
+          "port-mapping",
+          "storage-mapping");
+  private static final Set<String> REFERENCE_ELEMENTS = Set.of("resource_ref", "obj_ref");
 
   /** The feature set of Pacemaker 2.1.5, which rejects later ones. pcs requires one. */
   private static final String FEATURE_SET = "3.16.1";
@@ -60,7 +79,7 @@ public final class CibWriter {
         .filter(element -> element.is("op"))
         .toList()
         .forEach(CibWriter::adaptOperation);
-    DuplicateIdRenamer.assign(configuration);
+    renameDuplicateIds(configuration);
     for (XmlElement element : configuration.selfAndDescendants().toList()) {
       element
           .attributes()
@@ -94,9 +113,9 @@ public final class CibWriter {
     try {
       XmlWriter xml = new XmlWriter(out);
       xml.writeDeclaration();
-      xml.startElement("cib", rootElement(state.status()).attributes());
+      xml.startElement(rootElement(state.status()));
       xml.writeTree(configuration);
-      xml.startElement("status", Map.of());
+      xml.startElement(XmlElement.of("status"));
       StatusWriter.writeParts(state.status(), xml::writeTree);
       xml.endElement();
       xml.endElement();
@@ -116,32 +135,22 @@ public final class CibWriter {
   }
 
   private static XmlElement rootElement(ReportedClusterStatus status) {
-    return XmlElement.of(
-        "cib",
-        "validate-with",
-        CibSchema.DEFAULT,
-        "crm_feature_set",
-        FEATURE_SET,
-        "admin_epoch",
-        0,
-        "epoch",
-        1,
-        "num_updates",
-        0,
-        "have-quorum",
-        status.quorate() ? 1 : 0,
-        "no-quorum-panic",
-        status.fenceWithoutQuorum() ? 1 : null,
-        "dc-uuid",
-        status.leader(),
-        "execution-date",
-        status.executionDate());
+    return XmlElement.of("cib")
+        .with("validate-with", CibSchema.DEFAULT)
+        .with("crm_feature_set", FEATURE_SET)
+        .with("admin_epoch", 0)
+        .with("epoch", 1)
+        .with("num_updates", 0)
+        .with("have-quorum", status.quorate() ? 1 : 0)
+        .with("no-quorum-panic", status.fenceWithoutQuorum() ? 1 : null)
+        .with("dc-uuid", status.leader())
+        .with("execution-date", status.executionDate());
   }
 
   private static XmlElement withUniqueIds(Configuration configuration) {
     XmlElement element =
         configurationElement(new ConfigurationWithTemplates(configuration, List.of()));
-    DuplicateIdRenamer.assign(element);
+    renameDuplicateIds(element);
     return element;
   }
 
@@ -172,16 +181,11 @@ public final class CibWriter {
 
   private static XmlElement nodeElement(NodeConfig node) {
     XmlElement element =
-        XmlElement.of(
-            "node",
-            "id",
-            node.id(),
-            "uname",
-            node.name(),
-            "type",
-            node.kind() == NodeKind.MEMBER ? null : "remote",
-            "score",
-            node.score().equals(Score.ZERO) ? null : node.score());
+        XmlElement.of("node")
+            .with("id", node.id())
+            .with("uname", node.name())
+            .with("type", node.kind() == NodeKind.MEMBER ? null : "remote")
+            .with("score", node.score().equals(Score.ZERO) ? null : node.score());
     SettingWriter.addSets(element, "instance_attributes", node.attributes());
     SettingWriter.addSets(element, "utilization", node.utilization());
     return element;
@@ -193,22 +197,15 @@ public final class CibWriter {
     }
     XmlElement topology = configuration.add("fencing-topology");
     for (FencingLevel level : levels) {
-      topology.add(
-          "fencing-level",
-          "id",
-          SettingWriter.nullIfEmpty(level.id()),
-          "target",
-          level.target(),
-          "target-pattern",
-          level.targetPattern(),
-          "target-attribute",
-          level.targetAttribute(),
-          "target-value",
-          level.targetValue(),
-          "index",
-          level.index(),
-          "devices",
-          String.join(",", level.devices()));
+      topology
+          .add("fencing-level")
+          .with("id", SettingWriter.nullIfEmpty(level.id()))
+          .with("target", level.target())
+          .with("target-pattern", level.targetPattern())
+          .with("target-attribute", level.targetAttribute())
+          .with("target-value", level.targetValue())
+          .with("index", level.index())
+          .with("devices", String.join(",", level.devices()));
     }
   }
 
@@ -225,64 +222,38 @@ public final class CibWriter {
     XmlElement list = configuration.add("tags");
     tags.forEach(
         (tag, taggedIds) -> {
-          XmlElement element = list.add("tag", "id", tag);
-          taggedIds.forEach(taggedId -> element.add("obj_ref", "id", taggedId));
+          XmlElement element = list.add("tag").with("id", tag);
+          taggedIds.forEach(taggedId -> element.add("obj_ref").with("id", taggedId));
         });
   }
 
   /**
    * Replaces duplicate ids of elements that nothing refers to. Cluster files have no such ids, and
    * settings of a template appear in each of its primitives. Pacemaker rejects a CIB with duplicate
-   * ids.
+   * ids. Adds a number to every duplicate id of a configuration.
    */
-  private static final class DuplicateIdRenamer {
-    private static final Set<String> ELEMENTS_WITHOUT_REFERENCES =
-        Set.of(
-            "nvpair",
-            "meta_attributes",
-            "instance_attributes",
-            "utilization",
-            "cluster_property_set",
-            "op",
-            "resource_set",
-            "rule",
-            "expression",
-            "date_expression",
-            "date_spec",
-            "duration",
-            "rsc_expression",
-            "op_expression",
-            "port-mapping",
-            "storage-mapping");
+  private static void renameDuplicateIds(XmlElement configuration) {
+    Set<String> usedIds = new HashSet<>();
+    configuration
+        .selfAndDescendants()
+        .filter(
+            element ->
+                !ELEMENTS_WITHOUT_REFERENCES.contains(element.name())
+                    && !REFERENCE_ELEMENTS.contains(element.name()))
+        .forEach(element -> usedIds.add(element.id()));
+    configuration
+        .selfAndDescendants()
+        .filter(
+            element ->
+                ELEMENTS_WITHOUT_REFERENCES.contains(element.name()) && !element.id().isEmpty())
+        .forEach(part -> part.attributes().put("id", unusedId(part.id(), usedIds)));
+  }
 
-    private static final Set<String> REFERENCE_ELEMENTS = Set.of("resource_ref", "obj_ref");
-
-    private DuplicateIdRenamer() {}
-
-    /** Adds a number to every duplicate id of a configuration. */
-    static void assign(XmlElement configuration) {
-      Set<String> usedIds = new HashSet<>();
-      configuration
-          .selfAndDescendants()
-          .filter(
-              element ->
-                  !ELEMENTS_WITHOUT_REFERENCES.contains(element.name())
-                      && !REFERENCE_ELEMENTS.contains(element.name()))
-          .forEach(element -> usedIds.add(element.id()));
-      configuration
-          .selfAndDescendants()
-          .filter(
-              element ->
-                  ELEMENTS_WITHOUT_REFERENCES.contains(element.name()) && !element.id().isEmpty())
-          .forEach(part -> part.attributes().put("id", unusedId(part.id(), usedIds)));
+  private static String unusedId(String preferredId, Set<String> usedIds) {
+    String id = preferredId;
+    for (int i = 2; !usedIds.add(id); i++) {
+      id = preferredId + "-" + i;
     }
-
-    private static String unusedId(String preferredId, Set<String> usedIds) {
-      String id = preferredId;
-      for (int i = 2; !usedIds.add(id); i++) {
-        id = preferredId + "-" + i;
-      }
-      return id;
-    }
+    return id;
   }
 }

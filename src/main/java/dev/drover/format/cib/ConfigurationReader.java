@@ -3,6 +3,7 @@ package dev.drover.format.cib;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.cib.SettingReader.FormerNames;
+import dev.drover.format.cib.SettingReader.SettingKind;
 import dev.drover.format.configuration.ConfigurationBuilder;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.model.NodeKind;
@@ -29,60 +30,41 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code <configuration>} section of a CIB. */
-final class ConfigurationReader {
+record ConfigurationReader(CibDocument document, SettingReader settingReader) {
   /** Pacemaker ignores higher levels. */
   private static final int MAX_FENCING_LEVEL = 9;
 
   private static final List<String> CONSTRAINTS =
       List.of("rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket");
 
-  private final CibDocument document;
-  private final ConditionReader conditionReader;
-  private final SettingReader settingReader;
-
-  ConfigurationReader(
-      CibDocument document, ConditionReader conditionReader, SettingReader settingReader) {
-    this.document = document;
-    this.conditionReader = conditionReader;
-    this.settingReader = settingReader;
-  }
-
   Configuration read(XmlElement configuration) throws InputException {
     CibVocabulary.check(configuration, document);
-    List<SettingSet> options =
-        readSettings(
-            configuration,
-            "crm_config",
-            "cluster_property_set",
-            SettingReader.SettingKind.OPTIONS,
-            OptionScope.CLUSTER);
+    List<SettingSet> options = new ArrayList<>();
+    for (XmlElement section : configuration.children("crm_config").toList()) {
+      options.addAll(
+          settingReader.readSets(
+              section, "cluster_property_set", SettingKind.OPTIONS, OptionScope.CLUSTER));
+    }
     List<SettingSet> resourceDefaults =
-        readSettings(
+        readDefaults(
             configuration,
             "rsc_defaults",
-            "meta_attributes",
-            SettingReader.SettingKind.META,
             OptionScope.RESOURCE,
             OptionScope.CLONE,
             OptionScope.GROUP);
     List<SettingSet> operationDefaults =
-        readSettings(
-            configuration,
-            "op_defaults",
-            "meta_attributes",
-            SettingReader.SettingKind.META,
-            OptionScope.OPERATION);
+        readDefaults(configuration, "op_defaults", OptionScope.OPERATION);
     if (document.isBeforeVersion3()) {
-      moveDefaults(options, FormerNames.resourceDefaults(), resourceDefaults);
-      moveDefaults(options, FormerNames.operationDefaults(), operationDefaults);
+      moveDefaults(options, FormerNames.RESOURCE_DEFAULTS, resourceDefaults);
+      moveDefaults(options, FormerNames.OPERATION_DEFAULTS, operationDefaults);
     }
     List<NodeConfig> nodes = readNodes(configuration);
     List<ResourceConfig> resources = new ArrayList<>();
     ConfigurationBuilder<XmlElement> builder =
         new ConfigurationBuilder<>(new MistakeReporter(document));
-    ResourceReader resourceReader = new ResourceReader(document, settingReader, builder);
+    ResourceReader resourceReader = new ResourceReader(document, builder);
     for (XmlElement list : configuration.children("resources").toList()) {
-      rejectDuplicates(list, ResourceReader.elementNames());
+      rejectDuplicates(list, ResourceReader.ELEMENT_NAMES);
       resources.addAll(resourceReader.read(list));
     }
     Map<String, List<String>> tags = readTags(configuration);
@@ -92,7 +74,7 @@ final class ConfigurationReader {
     List<OrderConstraint> orders = new ArrayList<>();
     List<TicketConstraint> tickets = new ArrayList<>();
     ConstraintReader constraints =
-        new ConstraintReader(document, conditionReader, known, bundleIds(resources));
+        new ConstraintReader(document, new ConditionReader(document), known, bundleIds(resources));
     for (XmlElement list : configuration.children("constraints").toList()) {
       rejectDuplicates(list, CONSTRAINTS);
       for (XmlElement constraint : list.children()) {
@@ -128,10 +110,7 @@ final class ConfigurationReader {
   /** Reads the templates of a configuration, also those that no primitive uses. */
   static List<ResourceConfig> readTemplates(CibDocument document, XmlElement configuration) {
     CibDocument strict = document.strict();
-    return new ResourceReader(
-            strict,
-            new SettingReader(strict, new ConditionReader(strict)),
-            new ConfigurationBuilder<>(new MistakeReporter(strict)))
+    return new ResourceReader(strict, new ConfigurationBuilder<>(new MistakeReporter(strict)))
         .readTemplates(configuration);
   }
 
@@ -149,16 +128,11 @@ final class ConfigurationReader {
     }
   }
 
-  private List<SettingSet> readSettings(
-      XmlElement configuration,
-      String section,
-      String sets,
-      SettingReader.SettingKind kind,
-      OptionScope... scopes)
-      throws InputException {
+  private List<SettingSet> readDefaults(
+      XmlElement configuration, String section, OptionScope... scopes) throws InputException {
     List<SettingSet> found = new ArrayList<>();
     for (XmlElement element : configuration.children(section).toList()) {
-      found.addAll(settingReader.readSets(element, sets, kind, scopes));
+      found.addAll(settingReader.readOptions(element, scopes));
     }
     return found;
   }
@@ -194,9 +168,8 @@ final class ConfigurationReader {
                 id,
                 node.get("uname", id),
                 nodeKind(node),
-                settingReader.readSets(
-                    node, "instance_attributes", SettingReader.SettingKind.OTHER, OptionScope.NODE),
-                settingReader.readSets(node, "utilization", SettingReader.SettingKind.OTHER),
+                settingReader.readParameters(node, OptionScope.NODE),
+                settingReader.readSets(node, "utilization", SettingKind.OTHER),
                 score == null ? Score.ZERO : score));
       }
     }
@@ -257,7 +230,7 @@ final class ConfigurationReader {
   }
 
   private static boolean isResource(XmlElement element) {
-    return ResourceReader.elementNames().contains(element.name());
+    return ResourceReader.ELEMENT_NAMES.contains(element.name());
   }
 
   private void rejectDuplicates(XmlElement section, List<String> currentNames)

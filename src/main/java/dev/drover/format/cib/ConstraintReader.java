@@ -18,30 +18,17 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the constraints of a CIB. */
-final class ConstraintReader {
-
-  private final CibDocument document;
-  private final ConditionReader conditionReader;
-  private final Set<String> constraintTargets;
-  private final Set<String> bundles;
-
-  /**
-   * Creates a reader.
-   *
-   * @param constraintTargets the names of all resources, templates and tags
-   * @param bundles the names of all bundles
-   */
-  ConstraintReader(
-      CibDocument document,
-      ConditionReader conditions,
-      Set<String> constraintTargets,
-      Set<String> bundles) {
-    this.document = document;
-    this.conditionReader = conditions;
-    this.constraintTargets = constraintTargets;
-    this.bundles = bundles;
-  }
+/**
+ * Reads the constraints of a CIB.
+ *
+ * @param constraintTargets the names of all resources, templates and tags
+ * @param bundles the names of all bundles
+ */
+record ConstraintReader(
+    CibDocument document,
+    ConditionReader conditionReader,
+    Set<String> constraintTargets,
+    Set<String> bundles) {
 
   LocationConstraint readLocation(XmlElement element) throws InputException {
     List<LocationRule> locationRules = new ArrayList<>();
@@ -63,7 +50,7 @@ final class ConstraintReader {
       document.addProblem(
           element, element.toString(), "one of `rsc`, `rsc-pattern` and <resource_set>", null);
     }
-    return LifetimeConverter.apply(location, readLifetimeConditions(element));
+    return withLifetime(location, readLifetimeConditions(element));
   }
 
   private LocationRule readRule(XmlElement rule) throws InputException {
@@ -215,59 +202,54 @@ final class ConstraintReader {
     }
   }
 
-  /** Converts the former lifetime element of location constraints to rules. */
-  private static final class LifetimeConverter {
-    private LifetimeConverter() {}
-
-    /**
-     * Limits a constraint to the time when at least one condition holds.
-     *
-     * @param conditions the conditions of the lifetime element; if empty, the constraint always
-     *     applies
-     */
-    static LocationConstraint apply(
-        LocationConstraint location, List<ConditionExpression> conditions) {
-      if (conditions.isEmpty()) {
-        return location;
-      }
-      ConditionExpression lifetimeCondition =
-          conditions.size() == 1 ? conditions.get(0) : new ConditionExpression.Any(conditions);
-      List<LocationRule> rules =
-          location.rules().isEmpty()
-              ? nodeRules(location, lifetimeCondition)
-              : location.rules().stream()
-                  .map(rule -> addLifetime(rule, lifetimeCondition))
-                  .toList();
-      return new LocationConstraint(
-          location.id(),
-          location.resource(),
-          location.pattern(),
-          location.sets(),
-          location.role(),
-          null,
-          null,
-          rules,
-          location.discovery());
+  /**
+   * Converts the former lifetime element to rules.
+   *
+   * <p>Limits a constraint to the time when at least one condition holds.
+   *
+   * @param conditions the conditions of the lifetime element; if empty, the constraint always
+   *     applies
+   */
+  private static LocationConstraint withLifetime(
+      LocationConstraint location, List<ConditionExpression> conditions) {
+    if (conditions.isEmpty()) {
+      return location;
     }
+    ConditionExpression lifetimeCondition =
+        conditions.size() == 1 ? conditions.get(0) : new ConditionExpression.Any(conditions);
+    List<LocationRule> rules =
+        location.rules().isEmpty()
+            ? nodeRules(location, lifetimeCondition)
+            : location.rules().stream().map(rule -> addLifetime(rule, lifetimeCondition)).toList();
+    return new LocationConstraint(
+        location.id(),
+        location.resource(),
+        location.pattern(),
+        location.sets(),
+        location.role(),
+        null,
+        null,
+        rules,
+        location.discovery());
+  }
 
-    private static LocationRule addLifetime(
-        LocationRule rule, ConditionExpression lifetimeCondition) {
-      ConditionExpression both =
-          new ConditionExpression.All(List.of(rule.condition(), lifetimeCondition));
-      return new LocationRule(rule.id(), rule.score(), rule.scoreAttribute(), rule.role(), both);
-    }
+  private static LocationRule addLifetime(
+      LocationRule rule, ConditionExpression lifetimeCondition) {
+    ConditionExpression both =
+        new ConditionExpression.All(List.of(rule.condition(), lifetimeCondition));
+    return new LocationRule(rule.id(), rule.score(), rule.scoreAttribute(), rule.role(), both);
+  }
 
-    private static List<LocationRule> nodeRules(
-        LocationConstraint location, ConditionExpression lifetimeCondition) {
-      if (location.node() == null || location.score() == null) {
-        return List.of();
-      }
-      ConditionExpression onNode =
-          new ConditionExpression.AttributeTest("#uname", "eq", null, location.node(), "literal");
-      ConditionExpression both = new ConditionExpression.All(List.of(onNode, lifetimeCondition));
-      return List.of(
-          new LocationRule(
-              location.id() + "-lifetime", location.score(), null, location.role(), both));
+  private static List<LocationRule> nodeRules(
+      LocationConstraint location, ConditionExpression lifetimeCondition) {
+    if (location.node() == null || location.score() == null) {
+      return List.of();
     }
+    ConditionExpression onNode =
+        new ConditionExpression.AttributeTest("#uname", "eq", null, location.node(), "literal");
+    ConditionExpression both = new ConditionExpression.All(List.of(onNode, lifetimeCondition));
+    return List.of(
+        new LocationRule(
+            location.id() + "-lifetime", location.score(), null, location.role(), both));
   }
 }

@@ -26,131 +26,81 @@ final class ConstraintWriter {
 
   private static XmlElement locationElement(LocationConstraint location) {
     XmlElement element =
-        XmlElement.of(
-            "rsc_location",
-            "id",
-            location.id(),
-            "rsc",
-            location.resource(),
-            "rsc-pattern",
-            location.pattern(),
-            "role",
-            location.role(),
-            "node",
-            location.node(),
-            "score",
-            location.score(),
-            "resource-discovery",
-            location.discovery());
-    addSets(element, location.sets());
+        elementWithSets("rsc_location", location.sets())
+            .with("id", location.id())
+            .with("rsc", location.resource())
+            .with("rsc-pattern", location.pattern())
+            .with("role", location.role())
+            .with("node", location.node())
+            .with("score", location.score())
+            .with("resource-discovery", location.discovery());
+
     location.rules().forEach(rule -> element.add(ruleElement(rule)));
     return element;
   }
 
   private static XmlElement ruleElement(LocationRule rule) {
     XmlElement element =
-        XmlElement.of(
-            "rule",
-            "id",
-            SettingWriter.nullIfEmpty(rule.id()),
-            "score",
-            rule.score(),
-            "score-attribute",
-            rule.scoreAttribute(),
-            "role",
-            rule.role());
+        XmlElement.of("rule")
+            .with("id", SettingWriter.nullIfEmpty(rule.id()))
+            .with("score", rule.score())
+            .with("score-attribute", rule.scoreAttribute())
+            .with("role", rule.role());
     return SettingWriter.addCondition(element, rule.condition());
   }
 
   private static XmlElement colocationElement(ColocationConstraint colocation) {
-    XmlElement element =
-        XmlElement.of(
-            "rsc_colocation",
-            "id",
-            colocation.id(),
-            "rsc",
-            colocation.dependent(),
-            "rsc-role",
-            colocation.dependentRole(),
-            "with-rsc",
-            colocation.primary(),
-            "with-rsc-role",
-            colocation.primaryRole(),
-            "node-attribute",
-            colocation.nodeAttribute(),
-            "score",
-            colocation.score(),
-            "influence",
-            colocation.influence());
-    addSets(element, colocation.sets());
-    return element;
+    return elementWithSets("rsc_colocation", colocation.sets())
+        .with("id", colocation.id())
+        .with("rsc", colocation.dependent())
+        .with("rsc-role", colocation.dependentRole())
+        .with("with-rsc", colocation.primary())
+        .with("with-rsc-role", colocation.primaryRole())
+        .with("node-attribute", colocation.nodeAttribute())
+        .with("score", colocation.score())
+        .with("influence", colocation.influence());
   }
 
   private static XmlElement orderElement(OrderConstraint order) {
-    XmlElement element =
-        XmlElement.of(
-            "rsc_order",
-            "id",
-            order.id(),
-            "first",
-            order.first(),
-            "first-action",
-            order.firstAction(),
-            "then",
-            order.then(),
-            "then-action",
-            order.thenAction(),
-            "kind",
-            order.kind(),
-            "symmetrical",
-            order.symmetrical(),
-            "require-all",
-            nullIfTrue(order.requireAll()));
-    addSets(element, order.sets());
-    return element;
+    return elementWithSets("rsc_order", order.sets())
+        .with("id", order.id())
+        .with("first", order.first())
+        .with("first-action", order.firstAction())
+        .with("then", order.then())
+        .with("then-action", order.thenAction())
+        .with("kind", order.kind())
+        .with("symmetrical", order.symmetrical())
+        .with("require-all", nullIfTrue(order.requireAll()));
   }
 
   private static XmlElement ticketElement(TicketConstraint ticket) {
-    XmlElement element =
-        XmlElement.of(
-            "rsc_ticket",
-            "id",
-            ticket.id(),
-            "rsc",
-            ticket.resource(),
-            "rsc-role",
-            ticket.role(),
-            "ticket",
-            ticket.ticket(),
-            "loss-policy",
-            ticket.lossPolicy());
-    addSets(element, ticket.sets());
-    return element;
+    return elementWithSets("rsc_ticket", ticket.sets())
+        .with("id", ticket.id())
+        .with("rsc", ticket.resource())
+        .with("rsc-role", ticket.role())
+        .with("ticket", ticket.ticket())
+        .with("loss-policy", ticket.lossPolicy());
   }
 
-  private static void addSets(XmlElement constraint, List<ResourceSet> sets) {
+  private static XmlElement elementWithSets(String name, List<ResourceSet> sets) {
+    XmlElement constraint = XmlElement.of(name);
     for (ResourceSet set : sets) {
       XmlElement element =
-          constraint.add(
-              "resource_set",
-              "id",
-              SettingWriter.nullIfEmpty(set.id()),
-              "sequential",
-              set.orderedAtEndsOnly() ? Boolean.TRUE : nullIfTrue(set.sequential()),
-              "require-all",
-              nullIfTrue(set.requireAll()),
-              "action",
-              set.action(),
-              "role",
-              set.role(),
-              "score",
-              set.score(),
-              "ordering",
-              set.ordering(),
-              "kind",
-              set.kind());
-      set.resources().forEach(resource -> element.add("resource_ref", "id", resource));
+          constraint
+              .add("resource_set")
+              .with("id", SettingWriter.nullIfEmpty(set.id()))
+              .with(
+                  "sequential",
+                  set.orderedAtEndsOnly() ? Boolean.TRUE : nullIfTrue(set.sequential()))
+              .with("require-all", nullIfTrue(set.requireAll()))
+              .with("action", set.action())
+              .with("role", set.role())
+              .with("score", set.score())
+              .with("ordering", set.ordering())
+              .with("kind", set.kind());
+      set.resources().forEach(resource -> element.add("resource_ref").with("id", resource));
     }
+    return constraint;
   }
 
   /** Omits a value that equals the default. */

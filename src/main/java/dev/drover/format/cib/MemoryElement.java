@@ -35,89 +35,68 @@ final class MemoryElement {
         .fencings()
         .forEach(
             (node, last) ->
-                element.add(
-                    "fenced",
-                    "host",
-                    node,
-                    "at-ms",
-                    last.time(),
-                    "reason",
-                    last.reason(),
-                    "result",
-                    last.result(),
-                    "confirmed",
-                    last.isConfirmed()));
+                element
+                    .add("fenced")
+                    .with("host", node)
+                    .with("at-ms", last.time())
+                    .with("reason", last.reason())
+                    .with("result", last.result())
+                    .with("confirmed", last.isConfirmed()));
     memory
         .locations()
         .forEach(
             (resource, last) -> {
               XmlElement location =
-                  element.add(
-                      "ran",
-                      "primitive",
-                      resource,
-                      "promoted",
-                      last.role() == Role.PROMOTED,
-                      "host",
-                      last.node(),
-                      "at-ms",
-                      last.since(),
-                      "cause",
-                      last.departure(),
-                      "reason",
-                      last.reason());
+                  element
+                      .add("ran")
+                      .with("primitive", resource)
+                      .with("promoted", last.role() == Role.PROMOTED)
+                      .with("host", last.node())
+                      .with("at-ms", last.since())
+                      .with("cause", last.departure())
+                      .with("reason", last.reason());
               last.moves().forEach(move -> write(location, "moved", move));
               Stream.ofNullable(last.restart()).forEach(move -> write(location, "restarted", move));
             });
+    for (var node : memory.attributes().entrySet()) {
+      for (Map.Entry<String, Value> last : node.getValue().values().entrySet()) {
+        element
+            .add("reported")
+            .with("host", node.getKey())
+            .with("attribute", last.getKey())
+            .with("last", last.getValue().text())
+            .with("at-ms", last.getValue().changedAt())
+            .with("erased-ms", last.getValue().erasedAt());
+      }
+    }
+    for (var skipped : memory.skippedWaits().entrySet()) {
+      for (long end : skipped.getValue().ends()) {
+        element.add("skipped").with("for", skipped.getKey()).with("until-ms", end);
+      }
+    }
     memory
-        .attributes()
-        .forEach(
-            (node, attributes) ->
-                attributes
-                    .values()
-                    .forEach(
-                        (name, last) ->
-                            element.add(
-                                "reported",
-                                "host",
-                                node,
-                                "attribute",
-                                name,
-                                "last",
-                                last.text(),
-                                "at-ms",
-                                last.changedAt(),
-                                "erased-ms",
-                                last.erasedAt())));
-    memory
-        .skippedWaits()
-        .forEach(
-            (resource, skipped) ->
-                skipped
-                    .ends()
-                    .forEach(end -> element.add("skipped", "for", resource, "until-ms", end)));
-    memory.reboots().forEach((node, time) -> element.add("rebooted", "host", node, "at-ms", time));
+        .reboots()
+        .forEach((node, time) -> element.add("rebooted").with("host", node).with("at-ms", time));
     for (TrackedCondition each : memory.trackedConditions()) {
       XmlElement tracked =
-          element.add("tracked", "that", each.name(), "of", each.subject(), "holds", each.isTrue());
-      each.starts().forEach(time -> tracked.add("began", "at-ms", time));
+          element
+              .add("tracked")
+              .with("that", each.name())
+              .with("of", each.subject())
+              .with("holds", each.isTrue());
+      each.starts().forEach(time -> tracked.add("began").with("at-ms", time));
     }
     return element;
   }
 
   private static void write(XmlElement location, String name, Move move) {
-    location.add(
-        name,
-        "from",
-        move.source(),
-        "to",
-        move.target(),
-        "at-ms",
-        move.time(),
-        "cause",
-        move.cause(),
-        "reason",
-        move.reason());
+    location
+        .add(name)
+        .with("from", move.source())
+        .with("to", move.target())
+        .with("at-ms", move.time())
+        .with("cause", move.cause())
+        .with("reason", move.reason());
   }
 
   static ClusterMemory read(CibDocument document, XmlElement element) throws InputException {

@@ -25,24 +25,27 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the resources of a CIB, and merges templates into primitives. */
 final class ResourceReader {
-  private static final List<String> ELEMENT_NAMES =
+  /** Attributes that {@link OperationConfig} has components for, and one that is ignored. */
+  private static final Set<String> OPERATION_ATTRIBUTES =
+      Set.of("id", "name", "interval", "description");
+
+  static final List<String> ELEMENT_NAMES =
       List.of("primitive", "group", "clone", "bundle", "master");
   private static final List<String> ENGINES = List.of("docker", "podman");
 
   private final CibDocument document;
   private final SettingReader settingReader;
-  private final OperationReader operationReader;
+
   private final ConfigurationBuilder<XmlElement> builder;
   private final Map<String, XmlElement> templateElements = new LinkedHashMap<>();
 
   /** The templates that were used. Others may be invalid. */
   private final Map<String, ResourceConfig> templates = new HashMap<>();
 
-  ResourceReader(
-      CibDocument document, SettingReader settingReader, ConfigurationBuilder<XmlElement> builder) {
+  ResourceReader(CibDocument document, ConfigurationBuilder<XmlElement> builder) {
     this.document = document;
-    this.settingReader = settingReader;
-    this.operationReader = new OperationReader(document, settingReader, builder);
+    this.settingReader = new SettingReader(document);
+
     this.builder = builder;
   }
 
@@ -131,12 +134,10 @@ final class ResourceReader {
         ResourceKind.PRIMITIVE,
         agent,
         templateId,
-        settingReader.readSets(
-            element, "meta_attributes", SettingReader.SettingKind.META, OptionScope.RESOURCE),
-        settingReader.readSets(
-            element, "instance_attributes", SettingReader.SettingKind.OTHER, parameterScopes),
+        settingReader.readOptions(element, OptionScope.RESOURCE),
+        settingReader.readParameters(element, parameterScopes),
         settingReader.readSets(element, "utilization", SettingReader.SettingKind.OTHER),
-        operationReader.read(element),
+        readOperations(element),
         List.of(),
         null);
   }
@@ -171,13 +172,11 @@ final class ResourceReader {
         kind,
         null,
         null,
-        settingReader.readSets(
+        settingReader.readOptions(
             element,
-            "meta_attributes",
-            SettingReader.SettingKind.META,
             OptionScope.RESOURCE,
             kind == ResourceKind.GROUP ? OptionScope.GROUP : OptionScope.CLONE),
-        settingReader.readSets(element, "instance_attributes", SettingReader.SettingKind.OTHER),
+        settingReader.readParameters(element),
         settingReader.readSets(element, "utilization", SettingReader.SettingKind.OTHER),
         List.of(),
         members,
@@ -213,80 +212,55 @@ final class ResourceReader {
             .toList());
   }
 
-  /** Returns the names of all elements that define a resource. */
-  static List<String> elementNames() {
-    return ELEMENT_NAMES;
+  /** Reads the operations of a primitive or template. */
+  private List<OperationConfig> readOperations(XmlElement resource) throws InputException {
+    Optional<XmlElement> element = resource.child("operations");
+    List<OperationConfig> operations = new ArrayList<>();
+    if (element.isPresent()) {
+      XmlElement list = document.resolve(element.get()).orElse(element.get());
+      for (XmlElement operation : document.resolvedChildren(list, "op")) {
+        operations.add(builder.locate(readOperation(operation), operation));
+      }
+    }
+    return operations;
   }
 
-  /** Reads the operations of a primitive or template. */
-  private static final class OperationReader {
-    /** Attributes that {@link OperationConfig} has components for, and one that is ignored. */
-    private static final Set<String> MODELLED_ATTRIBUTES =
-        Set.of("id", "name", "interval", "description");
+  private OperationConfig readOperation(XmlElement element) throws InputException {
+    Map<String, String> attributes = new LinkedHashMap<>();
+    element
+        .attributes()
+        .forEach(
+            (name, value) -> {
+              if (!OPERATION_ATTRIBUTES.contains(name)) {
+                String current = FormerNames.currentMetaValue(name, value);
+                attributes.put(name, current);
+                settingReader.warnIfIneffective(element, name, current, OptionScope.OPERATION);
+              }
+            });
+    warnAboutInterval(element);
+    return new OperationConfig(
+        element.id(),
+        document.requiredAttribute(element, "name"),
+        element.get("interval", "0"),
+        attributes,
+        settingReader.readOptions(element, OptionScope.OPERATION),
+        settingReader.readParameters(element));
+  }
 
-    private final CibDocument document;
-    private final SettingReader settingReader;
-    private final ConfigurationBuilder<XmlElement> builder;
-
-    OperationReader(
-        CibDocument document,
-        SettingReader settingReader,
-        ConfigurationBuilder<XmlElement> builder) {
-      this.document = document;
-      this.settingReader = settingReader;
-      this.builder = builder;
-    }
-
-    List<OperationConfig> read(XmlElement resource) throws InputException {
-      Optional<XmlElement> element = resource.child("operations");
-      List<OperationConfig> operations = new ArrayList<>();
-      if (element.isPresent()) {
-        XmlElement list = document.resolve(element.get()).orElse(element.get());
-        for (XmlElement operation : document.resolvedChildren(list, "op")) {
-          operations.add(builder.locate(readOperation(operation), operation));
-        }
-      }
-      return operations;
-    }
-
-    private OperationConfig readOperation(XmlElement element) throws InputException {
-      Map<String, String> attributes = new LinkedHashMap<>();
-      element
-          .attributes()
-          .forEach(
-              (name, value) -> {
-                if (!MODELLED_ATTRIBUTES.contains(name)) {
-                  String current = FormerNames.currentMetaValue(name, value);
-                  attributes.put(name, current);
-                  settingReader.warnIfIneffective(element, name, current, OptionScope.OPERATION);
-                }
-              });
-      warnAboutInterval(element);
-      return new OperationConfig(
-          element.id(),
-          document.requiredAttribute(element, "name"),
-          element.get("interval", "0"),
-          attributes,
-          settingReader.readSets(
-              element, "meta_attributes", SettingReader.SettingKind.META, OptionScope.OPERATION),
-          settingReader.readSets(element, "instance_attributes", SettingReader.SettingKind.OTHER));
-    }
-
-    private void warnAboutInterval(XmlElement element) {
-      String interval = element.get("interval");
-      if (interval == null && Task.MONITOR.matches(element.get("name", ""))) {
-        document.addWarning(
-            element,
-            element.toString(),
-            "an attribute `interval`, because the resource is not monitored otherwise",
-            null);
-      } else if (interval != null && DurationParser.parse(interval).isEmpty()) {
-        document.addWarning(
-            element,
-            interval,
-            "an interval such as 10s, because the operation does not recur otherwise",
-            null);
-      }
+  private void warnAboutInterval(XmlElement element) {
+    String interval = element.get("interval");
+    if (interval == null && Task.MONITOR.matches(element.get("name", ""))) {
+      document.addWarning(
+          element,
+          element.toString(),
+          "an attribute `interval`, because the resource is not monitored otherwise",
+          null);
+    } else if (interval != null && DurationParser.parse(interval).isEmpty()) {
+      document.addWarning(
+          element,
+          interval,
+          "an interval such as 10s, because the operation does not recur otherwise",
+          null);
     }
   }
 }

@@ -39,16 +39,11 @@ final class ResourceWriter {
 
   /** Creates an element with the attributes of an agent. */
   static XmlElement elementWithAgent(String name, String id, AgentId agent) {
-    return XmlElement.of(
-        name,
-        "id",
-        id,
-        "class",
-        agent.standard(),
-        "provider",
-        agent.provider(),
-        "type",
-        agent.type());
+    return XmlElement.of(name)
+        .with("id", id)
+        .with("class", agent.standard())
+        .with("provider", agent.provider())
+        .with("type", agent.type());
   }
 
   private XmlElement writeResource(ResourceConfig merged) {
@@ -72,7 +67,7 @@ final class ResourceWriter {
     SettingWriter.addSets(element, "utilization", resource.utilization());
     if (!resource.operations().isEmpty()) {
       XmlElement operations =
-          element.add("operations", "id", SettingWriter.validId(resource.id(), "operations"));
+          element.add("operations").with("id", SettingWriter.validId(resource.id(), "operations"));
       resource.operations().forEach(operation -> operations.add(operationElement(operation)));
     }
     resource.members().forEach(member -> element.add(writeResource(member)));
@@ -82,7 +77,8 @@ final class ResourceWriter {
   private XmlElement resourceElement(ResourceConfig resource) {
     AgentId agent = resource.agent();
     if (resource.kind() != ResourceKind.PRIMITIVE || agent == null) {
-      return XmlElement.of(resource.kind().name().toLowerCase(Locale.ROOT), "id", resource.id());
+      return XmlElement.of(resource.kind().name().toLowerCase(Locale.ROOT))
+          .with("id", resource.id());
     }
     if (resource.template() == null) {
       return elementWithAgent("primitive", resource.id(), agent);
@@ -90,19 +86,17 @@ final class ResourceWriter {
     if (!knownTemplates.containsKey(resource.template())) {
       templates.putIfAbsent(resource.template(), agent);
     }
-    return XmlElement.of("primitive", "id", resource.id(), "template", resource.template());
+    return XmlElement.of("primitive")
+        .with("id", resource.id())
+        .with("template", resource.template());
   }
 
   private static XmlElement operationElement(OperationConfig operation) {
     XmlElement element =
-        XmlElement.of(
-            "op",
-            "id",
-            SettingWriter.nullIfEmpty(operation.id()),
-            "name",
-            operation.name(),
-            "interval",
-            operation.interval());
+        XmlElement.of("op")
+            .with("id", SettingWriter.nullIfEmpty(operation.id()))
+            .with("name", operation.name())
+            .with("interval", operation.interval());
     element.attributes().putAll(operation.attributes());
     SettingWriter.addSets(element, "meta_attributes", operation.meta());
     SettingWriter.addSets(element, "instance_attributes", operation.parameters());
@@ -110,9 +104,9 @@ final class ResourceWriter {
   }
 
   private static void addContainer(XmlElement bundle, String name, ContainerConfig container) {
-    bundle.add(elementWithAttributes(container.engine(), container.attributes()));
+    bundle.add(container.engine()).withAll(container.attributes());
     if (!container.network().isEmpty() || !container.ports().isEmpty()) {
-      XmlElement network = bundle.add(elementWithAttributes("network", container.network()));
+      XmlElement network = bundle.add("network").withAll(container.network());
       addMappings(network, "port-mapping", name + "-port-", container.ports());
     }
     if (!container.storage().isEmpty()) {
@@ -125,14 +119,8 @@ final class ResourceWriter {
   private static void addMappings(
       XmlElement parent, String element, String prefix, List<Map<String, String>> mappings) {
     for (int i = 0; i < mappings.size(); i++) {
-      XmlElement mapping = parent.add(elementWithAttributes(element, mappings.get(i)));
+      XmlElement mapping = parent.add(element).withAll(mappings.get(i));
       mapping.attributes().putIfAbsent("id", prefix + i);
     }
-  }
-
-  private static XmlElement elementWithAttributes(String name, Map<String, String> attributes) {
-    XmlElement element = XmlElement.of(name);
-    element.attributes().putAll(attributes);
-    return element;
   }
 }

@@ -224,7 +224,8 @@ final class SettingEditor {
   private EditableElement addPair(EditableElement set, String name, String value)
       throws InputException {
     return cib.add(
-        pairList(set), XmlElement.of("nvpair", "name", name, "value", spell(name, value)));
+        pairList(set),
+        XmlElement.of("nvpair").with("name", name).with("value", spell(name, value)));
   }
 
   private String spell(String name, String value) {

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads setting sets of a CIB, and translates former names. */
-final class SettingReader {
+record SettingReader(CibDocument document) {
   /** The purpose of a set, which determines how former names are translated. */
   enum SettingKind {
     OPTIONS,
@@ -50,14 +50,6 @@ final class SettingReader {
   private static final Set<String> WRITTEN_BY_TOOLS =
       Set.of("last-lrm-refresh", "expected-quorum-votes");
 
-  private final CibDocument document;
-  private final ConditionReader conditionReader;
-
-  SettingReader(CibDocument document, ConditionReader conditionReader) {
-    this.document = document;
-    this.conditionReader = conditionReader;
-  }
-
   /**
    * Reads the sets below an element, in reverse order. If scores are equal, the last set wins in
    * Pacemaker, but the first one wins in the model.
@@ -76,12 +68,20 @@ final class SettingReader {
     return sets;
   }
 
+  List<SettingSet> readOptions(XmlElement owner, OptionScope... scopes) throws InputException {
+    return readSets(owner, "meta_attributes", SettingKind.META, scopes);
+  }
+
+  List<SettingSet> readParameters(XmlElement owner, OptionScope... scopes) throws InputException {
+    return readSets(owner, "instance_attributes", SettingKind.OTHER, scopes);
+  }
+
   private SettingSet readSet(XmlElement set, SettingKind kind, OptionScope... scopes)
       throws InputException {
     Score score = document.score(set, "score");
     Optional<XmlElement> rule = set.child("rule");
     @Nullable ConditionExpression condition =
-        rule.isEmpty() ? null : conditionReader.readCondition(rule.get());
+        rule.isEmpty() ? null : new ConditionReader(document).readCondition(rule.get());
     return new SettingSet(
         set.id(), score == null ? Score.ZERO : score, condition, readValues(set, kind, scopes));
   }
@@ -141,8 +141,8 @@ final class SettingReader {
     Optional<OptionDefinition> option = OptionCatalogue.load().find(name, scopes);
     boolean isFormerDefault =
         document.isBeforeVersion3()
-            && (FormerNames.resourceDefaults().containsKey(name)
-                || FormerNames.operationDefaults().containsKey(name));
+            && (FormerNames.RESOURCE_DEFAULTS.containsKey(name)
+                || FormerNames.OPERATION_DEFAULTS.containsKey(name));
     boolean isUnset = value.isBlank() || value.equalsIgnoreCase("#default");
     OptionMistake mistake = null;
     if (option.isEmpty() && !isFormerDefault && !WRITTEN_BY_TOOLS.contains(name)) {
@@ -210,14 +210,16 @@ final class SettingReader {
     private static final Map<String, String> CURRENT_META_OPTIONS =
         Map.of("master-max", "promoted-max", "master-node-max", "promoted-node-max");
 
-    private static final Map<String, String> RESOURCE_DEFAULTS =
+    /** Maps former cluster options to the resource defaults that replaced them. */
+    static final Map<String, String> RESOURCE_DEFAULTS =
         Map.of(
             "default-resource-stickiness", "resource-stickiness",
             "default_resource_stickiness", "resource-stickiness",
             "is-managed-default", "is-managed",
             "is_managed_default", "is-managed");
 
-    private static final Map<String, String> OPERATION_DEFAULTS =
+    /** Maps former cluster options to the operation defaults that replaced them. */
+    static final Map<String, String> OPERATION_DEFAULTS =
         Map.of("default-action-timeout", "timeout", "default_action_timeout", "timeout");
 
     private FormerNames() {}
@@ -277,16 +279,6 @@ final class SettingReader {
         case "slave" -> "Unpromoted";
         default -> value;
       };
-    }
-
-    /** Maps former cluster options to the resource defaults that replaced them. */
-    static Map<String, String> resourceDefaults() {
-      return RESOURCE_DEFAULTS;
-    }
-
-    /** Maps former cluster options to the operation defaults that replaced them. */
-    static Map<String, String> operationDefaults() {
-      return OPERATION_DEFAULTS;
     }
   }
 }

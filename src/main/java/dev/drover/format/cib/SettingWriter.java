@@ -32,10 +32,13 @@ final class SettingWriter {
     List<XmlElement> elements = new ArrayList<>();
     for (SettingSet set : sets) {
       Score score = set.score().equals(Score.ZERO) ? null : set.score();
-      XmlElement element = XmlElement.of(name, "id", nullIfEmpty(set.id()), "score", score);
+      XmlElement element =
+          XmlElement.of(name).with("id", nullIfEmpty(set.id())).with("score", score);
       if (set.condition() != null) {
         XmlElement rule =
-            XmlElement.of("rule", "id", validId(set.id(), "rule"), "score", Score.INFINITY);
+            XmlElement.of("rule")
+                .with("id", validId(set.id(), "rule"))
+                .with("score", Score.INFINITY);
         element.add(addCondition(rule, set.condition()));
       }
       addPairs(element, set.id(), set.values());
@@ -48,7 +51,11 @@ final class SettingWriter {
   static void addPairs(XmlElement parent, String prefix, Map<String, String> values) {
     values.forEach(
         (name, value) ->
-            parent.add("nvpair", "id", validId(prefix, name), "name", name, "value", value));
+            parent
+                .add("nvpair")
+                .with("id", validId(prefix, name))
+                .with("name", name)
+                .with("value", value));
   }
 
   /** Adds a condition to a rule. */
@@ -74,60 +81,45 @@ final class SettingWriter {
 
   private static XmlElement conditionElement(String id, ConditionExpression part) {
     if (part instanceof AttributeTest test) {
-      return XmlElement.of(
-          "expression",
-          "id",
-          id,
-          "attribute",
-          test.attribute(),
-          "operation",
-          test.operation(),
-          "type",
-          test.type(),
-          "value",
-          test.value(),
-          "value-source",
-          test.source().equals("literal") ? null : test.source());
+      return XmlElement.of("expression")
+          .with("id", id)
+          .with("attribute", test.attribute())
+          .with("operation", test.operation())
+          .with("type", test.type())
+          .with("value", test.value())
+          .with("value-source", test.source().equals("literal") ? null : test.source());
     }
     if (part instanceof DateTest test) {
       return dateElement(id, test);
     }
     if (part instanceof ResourceTest test) {
-      return XmlElement.of(
-          "rsc_expression",
-          "id",
-          id,
-          "class",
-          test.standard(),
-          "provider",
-          test.provider(),
-          "type",
-          test.type());
+      return XmlElement.of("rsc_expression")
+          .with("id", id)
+          .with("class", test.standard())
+          .with("provider", test.provider())
+          .with("type", test.type());
     }
     if (part instanceof OperationTest test) {
-      return XmlElement.of(
-          "op_expression", "id", id, "name", test.name(), "interval", test.interval());
+      return XmlElement.of("op_expression")
+          .with("id", id)
+          .with("name", test.name())
+          .with("interval", test.interval());
     }
-    return addCondition(XmlElement.of("rule", "id", id, "score", "0"), part);
+    return addCondition(XmlElement.of("rule").with("id", id).with("score", "0"), part);
   }
 
   private static XmlElement dateElement(String id, DateTest test) {
     XmlElement element =
-        XmlElement.of(
-            "date_expression",
-            "id",
-            id,
-            "operation",
-            test.operation(),
-            "start",
-            test.start(),
-            "end",
-            test.end());
+        XmlElement.of("date_expression")
+            .with("id", id)
+            .with("operation", test.operation())
+            .with("start", test.start())
+            .with("end", test.end());
     if (!test.duration().isEmpty()) {
-      element.add("duration", "id", id + "-duration").attributes().putAll(test.duration());
+      element.add("duration").with("id", id + "-duration").withAll(test.duration());
     }
     if (!test.spec().isEmpty()) {
-      element.add("date_spec", "id", id + "-spec").attributes().putAll(test.spec());
+      element.add("date_spec").with("id", id + "-spec").withAll(test.spec());
     }
     return element;
   }

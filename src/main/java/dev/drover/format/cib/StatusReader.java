@@ -25,20 +25,33 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the status section of a CIB, and the attributes of its root element. */
-final class StatusReader {
+record StatusReader(CibDocument document, SettingReader settingReader) {
+  /** Action number, transition number, expected exit code and id of the leader. */
+  private static final Pattern TRANSITION_KEY =
+      Pattern.compile("\\s*[+-]?\\d+:\\s*[+-]?\\d+:\\s*([+-]?\\d{1,9}):.+");
+
+  /** Attributes that {@link OperationRecord} has components for. */
+  private static final Set<String> OPERATION_ATTRIBUTES =
+      Set.of(
+          "id",
+          "operation_key",
+          "operation",
+          "interval",
+          "call-id",
+          "op-status",
+          "rc-code",
+          "transition-key",
+          "last-run",
+          "last-rc-change",
+          "exit-reason",
+          "migrate_source",
+          "migrate_target");
+
   private static final Set<String> NODE_ATTRIBUTES =
       Set.of("id", "uname", "remote_node", "in_ccm", "crmd", "join", "expected");
   private static final Set<String> AGENT_ATTRIBUTES = Set.of("id", "class", "provider", "type");
   private static final Set<String> TICKET_ATTRIBUTES =
       Set.of("id", "granted", "standby", "last-granted");
-
-  private final CibDocument document;
-  private final SettingReader settingReader;
-
-  StatusReader(CibDocument document, SettingReader settingReader) {
-    this.document = document;
-    this.settingReader = settingReader;
-  }
 
   ReportedClusterStatus read(XmlElement cib) throws InputException {
     List<NodeState> nodes = new ArrayList<>();
@@ -147,7 +160,7 @@ final class StatusReader {
     List<OperationRecord> operations = new ArrayList<>(element.children().size());
     for (XmlElement child : element.children()) {
       if (child.name().equals("lrm_rsc_op") && hasId(child)) {
-        OperationRecordReader.read(document, child).ifPresent(operations::add);
+        readOperation(child).ifPresent(operations::add);
       }
     }
     String id = document.requiredAttribute(element, "id");
@@ -188,68 +201,43 @@ final class StatusReader {
     return rest;
   }
 
-  /** Reads {@code <lrm_rsc_op>} elements: the last result of one operation each. */
-  private static final class OperationRecordReader {
-    /** Action number, transition number, expected exit code and id of the leader. */
-    private static final Pattern TRANSITION_KEY =
-        Pattern.compile("\\s*[+-]?\\d+:\\s*[+-]?\\d+:\\s*([+-]?\\d{1,9}):.+");
-
-    /** Attributes that {@link OperationRecord} has components for. */
-    private static final Set<String> MODELLED_ATTRIBUTES =
-        Set.of(
-            "id",
-            "operation_key",
-            "operation",
-            "interval",
-            "call-id",
-            "op-status",
-            "rc-code",
-            "transition-key",
-            "last-run",
-            "last-rc-change",
-            "exit-reason",
-            "migrate_source",
-            "migrate_target");
-
-    private OperationRecordReader() {}
-
-    /**
-     * Reads one record.
-     *
-     * @return empty if the record contains no result
-     */
-    static Optional<OperationRecord> read(CibDocument document, XmlElement element)
-        throws InputException {
-      if (element.get("op-status") == null
-          || element.get("rc-code") == null
-          || element.get("operation") == null) {
-        return Optional.empty();
-      }
-      String id = document.requiredAttribute(element, "id");
-      String key = element.get("transition-key", "");
-      return Optional.of(
-          new OperationRecord(
-              id,
-              element.get("operation_key", id),
-              TaskName.of(element.get("operation", "")),
-              document.number(element, "interval", 0),
-              (int) document.number(element, "call-id", -1),
-              (int) document.number(element, "op-status", -1),
-              (int) document.number(element, "rc-code", 0),
-              expectedExitCode(key),
-              key,
-              document.number(element, "last-run", 0),
-              document.number(element, "last-rc-change", 0),
-              element.get("exit-reason", ""),
-              element.get("migrate_source"),
-              element.get("migrate_target"),
-              document.intern(StatusReader.attributesExcept(element, MODELLED_ATTRIBUTES))));
+  /**
+   * Reads an {@code <lrm_rsc_op>}: the last result of one operation.
+   *
+   * <p>Reads one record.
+   *
+   * @return empty if the record contains no result
+   */
+  private Optional<OperationRecord> readOperation(XmlElement element) throws InputException {
+    if (element.get("op-status") == null
+        || element.get("rc-code") == null
+        || element.get("operation") == null) {
+      return Optional.empty();
     }
+    String id = document.requiredAttribute(element, "id");
+    String key = element.get("transition-key", "");
+    return Optional.of(
+        new OperationRecord(
+            id,
+            element.get("operation_key", id),
+            TaskName.of(element.get("operation", "")),
+            document.number(element, "interval", 0),
+            (int) document.number(element, "call-id", -1),
+            (int) document.number(element, "op-status", -1),
+            (int) document.number(element, "rc-code", 0),
+            expectedExitCode(key),
+            key,
+            document.number(element, "last-run", 0),
+            document.number(element, "last-rc-change", 0),
+            element.get("exit-reason", ""),
+            element.get("migrate_source"),
+            element.get("migrate_target"),
+            document.intern(attributesExcept(element, OPERATION_ATTRIBUTES))));
+  }
 
-    /** Returns the expected exit code of a transition key; −1 if the key is invalid. */
-    private static int expectedExitCode(String key) {
-      Matcher matcher = TRANSITION_KEY.matcher(key);
-      return matcher.matches() ? Integer.parseInt(matcher.group(1)) : -1;
-    }
+  /** Returns the expected exit code of a transition key; −1 if the key is invalid. */
+  private static int expectedExitCode(String key) {
+    Matcher matcher = TRANSITION_KEY.matcher(key);
+    return matcher.matches() ? Integer.parseInt(matcher.group(1)) : -1;
   }
 }

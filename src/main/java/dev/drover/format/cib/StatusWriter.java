@@ -35,26 +35,18 @@ final class StatusWriter {
 
   private static XmlElement nodeElement(NodeState node) {
     XmlElement element =
-        XmlElement.of(
-            "node_state",
-            "id",
-            node.id(),
-            "uname",
-            node.name(),
-            "remote_node",
-            node.remote() ? true : null,
-            "in_ccm",
-            node.membershipStatus(),
-            "crmd",
-            node.daemonStatus(),
-            "join",
-            node.join(),
-            "expected",
-            node.expected());
+        XmlElement.of("node_state")
+            .with("id", node.id())
+            .with("uname", node.name())
+            .with("remote_node", node.remote() ? true : null)
+            .with("in_ccm", node.membershipStatus())
+            .with("crmd", node.daemonStatus())
+            .with("join", node.join())
+            .with("expected", node.expected());
     element.attributes().putAll(node.flags());
     element.attributes().keySet().removeIf(flag -> flag.startsWith(Claim.FLAG_PREFIX));
     if (!node.attributes().isEmpty() || !node.utilization().isEmpty()) {
-      XmlElement transients = element.add("transient_attributes", "id", node.id());
+      XmlElement transients = element.add("transient_attributes").with("id", node.id());
       addValues(
           transients,
           "instance_attributes",
@@ -67,7 +59,7 @@ final class StatusWriter {
           node.utilization());
     }
     if (!node.history().isEmpty()) {
-      XmlElement executor = element.add("lrm", "id", node.id());
+      XmlElement executor = element.add("lrm").with("id", node.id());
       XmlElement resources = executor.add("lrm_resources");
       node.history().forEach(history -> resources.add(historyElement(history)));
     }
@@ -77,7 +69,7 @@ final class StatusWriter {
   private static void addValues(
       XmlElement parent, String name, String id, Map<String, String> values) {
     if (!values.isEmpty()) {
-      SettingWriter.addPairs(parent.add(name, "id", id), id, values);
+      SettingWriter.addPairs(parent.add(name).with("id", id), id, values);
     }
   }
 
@@ -85,7 +77,7 @@ final class StatusWriter {
     AgentId agent = history.agent();
     XmlElement element =
         agent == null
-            ? XmlElement.of("lrm_resource", "id", history.resource())
+            ? XmlElement.of("lrm_resource").with("id", history.resource())
             : ResourceWriter.elementWithAgent("lrm_resource", history.resource(), agent);
     element.attributes().putAll(history.attributes());
     history.operations().forEach(operation -> element.add(operationElement(operation)));
@@ -93,53 +85,30 @@ final class StatusWriter {
   }
 
   private static XmlElement operationElement(OperationRecord operation) {
-    XmlElement element =
-        XmlElement.of(
-            "lrm_rsc_op",
-            "id",
-            operation.id(),
-            "operation_key",
-            operation.key(),
-            "operation",
-            operation.operation(),
-            "transition-key",
-            SettingWriter.nullIfEmpty(operation.transitionKey()),
-            "exit-reason",
-            SettingWriter.nullIfEmpty(operation.exitReason()),
-            "call-id",
-            operation.callId(),
-            "rc-code",
-            operation.exitCode(),
-            "op-status",
-            operation.status(),
-            "interval",
-            operation.intervalMs(),
-            "last-run",
-            nullIfZero(operation.lastRun()),
-            "last-rc-change",
-            nullIfZero(operation.lastChange()),
-            "migrate_source",
-            operation.migrateSource(),
-            "migrate_target",
-            operation.migrateTarget());
-    element.attributes().putAll(operation.attributes());
-    return element;
+    return XmlElement.of("lrm_rsc_op")
+        .with("id", operation.id())
+        .with("operation_key", operation.key())
+        .with("operation", operation.operation())
+        .with("transition-key", SettingWriter.nullIfEmpty(operation.transitionKey()))
+        .with("exit-reason", SettingWriter.nullIfEmpty(operation.exitReason()))
+        .with("call-id", operation.callId())
+        .with("rc-code", operation.exitCode())
+        .with("op-status", operation.status())
+        .with("interval", operation.intervalMs())
+        .with("last-run", nullIfZero(operation.lastRun()))
+        .with("last-rc-change", nullIfZero(operation.lastChange()))
+        .with("migrate_source", operation.migrateSource())
+        .with("migrate_target", operation.migrateTarget())
+        .withAll(operation.attributes());
   }
 
   private static XmlElement ticketElement(TicketState ticket) {
-    XmlElement element =
-        XmlElement.of(
-            "ticket_state",
-            "id",
-            ticket.id(),
-            "granted",
-            ticket.granted(),
-            "standby",
-            ticket.standby() ? true : null,
-            "last-granted",
-            ticket.lastGranted() < 0 ? null : ticket.lastGranted());
-    element.attributes().putAll(ticket.attributes());
-    return element;
+    return XmlElement.of("ticket_state")
+        .with("id", ticket.id())
+        .with("granted", ticket.granted())
+        .with("standby", ticket.standby() ? true : null)
+        .with("last-granted", ticket.lastGranted() < 0 ? null : ticket.lastGranted())
+        .withAll(ticket.attributes());
   }
 
   private static @Nullable Long nullIfZero(long seconds) {

@@ -45,7 +45,9 @@ public record OptionMistake(String found, String expected, @Nullable String sugg
     List<String> known =
         OptionCatalogue.load().inScopes(scopes).stream().map(OptionDefinition::name).toList();
     return new OptionMistake(
-        name, "the name of an option (" + scopes[0].label() + ")", closest(name, known));
+        name,
+        "the name of an option (" + scopes[0].label() + ")",
+        SpellingSuggestion.hint(name, known));
   }
 
   /** Describes a value that an option does not accept. */
@@ -57,7 +59,7 @@ public record OptionMistake(String found, String expected, @Nullable String sugg
         option.expectation() + " for " + option.name(),
         normalized.isPresent()
             ? SpellingSuggestion.didYouMean(normalized.get())
-            : closest(value, option.values()));
+            : SpellingSuggestion.hint(value, option.values()));
   }
 
   /**
@@ -75,9 +77,5 @@ public record OptionMistake(String found, String expected, @Nullable String sugg
 
   private static boolean isOnlyBegun(OptionDefinition option, String value) {
     return option.type() == OptionType.DURATION && SEVERAL_UNITS.matcher(value).matches();
-  }
-
-  private static @Nullable String closest(String word, List<String> known) {
-    return SpellingSuggestion.hint(word, known);
   }
 }

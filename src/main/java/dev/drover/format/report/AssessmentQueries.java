@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -70,15 +69,5 @@ record AssessmentQueries(
   /** Returns the nodes on which any primitive of a resource is active. */
   static List<String> nodesOf(ResourceAssessment resource) {
     return resource.primitives().flatMap(part -> part.activeOn().stream()).distinct().toList();
-  }
-
-  /** Returns whether a resource or any of its descendants passes a test. */
-  static boolean anyMatch(ResourceAssessment resource, Predicate<ResourceAssessment> test) {
-    return resource.selfAndDescendants().anyMatch(test);
-  }
-
-  /** Returns whether a resource and all of its descendants pass a test. */
-  static boolean allMatch(ResourceAssessment resource, Predicate<ResourceAssessment> test) {
-    return resource.selfAndDescendants().allMatch(test);
   }
 }

@@ -53,9 +53,9 @@ final class CloneSection {
   }
 
   private boolean needsOwnLine(ResourceAssessment instance) {
-    return AssessmentQueries.anyMatch(instance, ResourceAssessment::removed)
-        || !AssessmentQueries.allMatch(instance, ResourceAssessment::managed)
-        || AssessmentQueries.anyMatch(instance, ResourceAssessment::failed)
+    return instance
+            .selfAndDescendants()
+            .anyMatch(part -> part.removed() || !part.managed() || part.failed())
         || !queries.isFullyActive(instance);
   }
 

@@ -186,14 +186,9 @@ public record ClusterStatusData(
       }
       parts.add((state == State.PENDING ? "since " : "at ") + AssessmentReport.date(at));
       String reason = detail.isEmpty() ? "" : " (" + detail + ")";
-      return action
-          + " of "
-          + target
-          + " "
-          + DecisionJson.toKebabCase(state)
-          + ": "
-          + String.join(", ", parts)
-          + reason;
+      return "%s of %s %s: %s%s"
+          .formatted(
+              action, target, DecisionJson.toKebabCase(state), String.join(", ", parts), reason);
     }
   }
 }

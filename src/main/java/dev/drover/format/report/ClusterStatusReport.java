@@ -150,10 +150,9 @@ public final class ClusterStatusReport {
 
   private void writeFailCounts() {
     Map<String, List<String>> byNode = new LinkedHashMap<>();
-    data.failCounts()
-        .forEach(
-            count ->
-                byNode.computeIfAbsent(count.node(), node -> new ArrayList<>()).add(count.line()));
+    for (ClusterStatusData.FailCountEntry count : data.failCounts()) {
+      byNode.computeIfAbsent(count.node(), node -> new ArrayList<>()).add(count.line());
+    }
     BulletList out = new BulletList().startSection("Migration Summary");
     if (byNode.isEmpty()) {
       out.addItem("No failures");

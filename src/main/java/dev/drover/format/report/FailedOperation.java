@@ -1,5 +1,6 @@
 package dev.drover.format.report;
 
+import dev.drover.format.DurationFormat;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
@@ -8,6 +9,7 @@ import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,13 +75,10 @@ public record FailedOperation(
 
   /** Returns the line of this operation, in the layout of Pacemaker's {@code crm_mon}. */
   String line() {
-    String interval = intervalMs == 0 ? "" : interval() + "-interval ";
+    String interval =
+        intervalMs == 0 ? "" : DurationFormat.format(Duration.ofMillis(intervalMs)) + "-interval ";
     String when = at == null ? "" : " at " + AssessmentReport.date(at);
     return resource + " " + interval + operation + " on " + node + " " + resultText() + when;
-  }
-
-  private String interval() {
-    return intervalMs % 1000 == 0 ? intervalMs / 1000 + "s" : intervalMs + "ms";
   }
 
   private String resultText() {
@@ -92,10 +91,8 @@ public record FailedOperation(
           + "'"
           + (reason.isEmpty() ? "" : " (" + reason + ")");
     }
-    return "could not be executed ("
-        + statusText(status)
-        + (reason.isEmpty() ? "" : ": " + reason)
-        + ")";
+    return "could not be executed (%s%s)"
+        .formatted(statusText(status), reason.isEmpty() ? "" : ": " + reason);
   }
 
   /**

@@ -109,7 +109,7 @@ public final class JsonObjectWriter {
     writeArray(name, values, out::writeString);
   }
 
-  void writeTexts(String name, Map<String, String> values) throws IOException {
+  public void writeTexts(String name, Map<String, String> values) throws IOException {
     if (!values.isEmpty()) {
       startObject(name);
       for (Map.Entry<String, String> value : values.entrySet()) {

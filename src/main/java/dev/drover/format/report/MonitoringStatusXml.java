@@ -12,12 +12,14 @@ import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.TicketConstraint;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -103,45 +105,33 @@ public final class MonitoringStatusXml {
 
   private XmlElement summary(PacemakerStatusXml basics) {
     XmlElement summary = XmlElement.of("summary");
-    summary.add("stack", "type", "drover");
+    summary.add("stack").with("type", "drover");
     summary.add(basics.leader());
-    summary.add("last_update", "time", time(data.updated()));
-    summary.add(
-        "last_change",
-        "time",
-        time(Objects.requireNonNullElse(data.changed(), Instant.EPOCH)),
-        "user",
-        Objects.requireNonNullElse(data.changedBy(), ""),
-        "client",
-        "drover",
-        "origin",
-        "");
-    summary.add("nodes_configured", "number", assessment.nodes().size());
+    summary.add("last_update").with("time", time(data.updated()));
+    summary
+        .add("last_change")
+        .with("time", time(Objects.requireNonNullElse(data.changed(), Instant.EPOCH)))
+        .with("user", Objects.requireNonNullElse(data.changedBy(), ""))
+        .with("client", "drover")
+        .with("origin", "");
+    summary.add("nodes_configured").with("number", assessment.nodes().size());
     ResourceInstanceTotals totals = ResourceInstanceTotals.of(assessment);
-    summary.add(
-        "resources_configured",
-        "number",
-        totals.all(),
-        "disabled",
-        totals.disabled(),
-        "blocked",
-        totals.blocked());
-    summary.add(
-        "cluster_options",
-        "stonith-enabled",
-        ValueParser.isTrue(option("fencing-enabled")),
-        "symmetric-cluster",
-        ValueParser.isTrue(option("symmetric-cluster")),
-        "no-quorum-policy",
-        option("no-quorum-policy").replace("fence", "suicide"),
-        "maintenance-mode",
-        assessment.management() == ManagementMode.MAINTENANCE,
-        "stop-all-resources",
-        ValueParser.isTrue(option("stop-all-resources")),
-        "stonith-timeout-ms",
-        DurationParser.parseMillisOrZero(option("fencing-timeout")),
-        "priority-fencing-delay-ms",
-        DurationParser.parseMillisOrZero(option("priority-fencing-delay")));
+    summary
+        .add("resources_configured")
+        .with("number", totals.all())
+        .with("disabled", totals.disabled())
+        .with("blocked", totals.blocked());
+    summary
+        .add("cluster_options")
+        .with("stonith-enabled", ValueParser.isTrue(option("fencing-enabled")))
+        .with("symmetric-cluster", ValueParser.isTrue(option("symmetric-cluster")))
+        .with("no-quorum-policy", option("no-quorum-policy").replace("fence", "suicide"))
+        .with("maintenance-mode", assessment.management() == ManagementMode.MAINTENANCE)
+        .with("stop-all-resources", ValueParser.isTrue(option("stop-all-resources")))
+        .with("stonith-timeout-ms", DurationParser.parseMillisOrZero(option("fencing-timeout")))
+        .with(
+            "priority-fencing-delay-ms",
+            DurationParser.parseMillisOrZero(option("priority-fencing-delay")));
     return summary;
   }
 
@@ -165,24 +155,19 @@ public final class MonitoringStatusXml {
     for (NodeConfig node : state.configuration().nodes()) {
       byNode.put(node.name(), new TreeMap<>(unconditionalValues(node.attributes())));
     }
-    state
-        .status()
-        .nodes()
-        .forEach(
-            node ->
-                byNode
-                    .computeIfAbsent(node.name(), name -> new TreeMap<>())
-                    .putAll(node.attributes()));
+    for (NodeState node : state.status().nodes()) {
+      byNode.computeIfAbsent(node.name(), name -> new TreeMap<>()).putAll(node.attributes());
+    }
     XmlElement list = XmlElement.of("node_attributes");
     for (NodeAssessment node : assessment.nodes()) {
-      XmlElement element = XmlElement.of("node", "name", node.name());
+      XmlElement element = XmlElement.of("node").with("name", node.name());
       byNode
           .getOrDefault(node.name(), Map.of())
           .forEach(
               (name, value) -> {
                 if (isShown(name)) {
                   String masked = secrets.maskText(Secrets.maskValue(name, value));
-                  element.add("attribute", "name", name, "value", masked);
+                  element.add("attribute").with("name", name).with("value", masked);
                 }
               });
       if (node.online() && !element.children().isEmpty()) {
@@ -212,48 +197,35 @@ public final class MonitoringStatusXml {
       list.children()
           .add(
               0,
-              XmlElement.of(
-                  "fence_event",
-                  "action",
-                  entry.action(),
-                  "target",
-                  entry.target(),
-                  "client",
-                  "drover",
-                  "origin",
-                  entry.requestedBy(),
-                  "status",
-                  status,
-                  "exit-reason",
-                  entry.detail().isEmpty() ? null : secrets.maskText(entry.detail()),
-                  "completed",
-                  isPending ? null : AssessmentReport.date(entry.at())));
+              XmlElement.of("fence_event")
+                  .with("action", entry.action())
+                  .with("target", entry.target())
+                  .with("client", "drover")
+                  .with("origin", entry.requestedBy())
+                  .with("status", status)
+                  .with(
+                      "exit-reason",
+                      entry.detail().isEmpty() ? null : secrets.maskText(entry.detail()))
+                  .with("completed", isPending ? null : AssessmentReport.date(entry.at())));
     }
     return list;
   }
 
   private XmlElement tickets() {
     Map<String, TicketState> tickets = new TreeMap<>();
-    state
-        .configuration()
-        .tickets()
-        .forEach(
-            need ->
-                tickets.put(
-                    need.ticket(), new TicketState(need.ticket(), false, false, -1, Map.of())));
+    for (TicketConstraint need : state.configuration().tickets()) {
+      tickets.put(need.ticket(), new TicketState(need.ticket(), false, false, -1, Map.of()));
+    }
     state.status().tickets().forEach(ticket -> tickets.put(ticket.id(), ticket));
     XmlElement list = XmlElement.of("tickets");
     for (TicketState ticket : tickets.values()) {
-      list.add(
-          "ticket",
-          "id",
-          ticket.id(),
-          "status",
-          ticket.granted() ? "granted" : "revoked",
-          "standby",
-          ticket.standby(),
-          "last-granted",
-          ticket.lastGranted() < 0 ? null : time(Instant.ofEpochSecond(ticket.lastGranted())));
+      list.add("ticket")
+          .with("id", ticket.id())
+          .with("status", ticket.granted() ? "granted" : "revoked")
+          .with("standby", ticket.standby())
+          .with(
+              "last-granted",
+              ticket.lastGranted() < 0 ? null : time(Instant.ofEpochSecond(ticket.lastGranted())));
     }
     return list;
   }
@@ -270,20 +242,13 @@ public final class MonitoringStatusXml {
           && score != null
           && score.compareTo(Score.ZERO) < 0) {
         boolean isForPromoted = location.role() == Role.PROMOTED;
-        list.add(
-            "ban",
-            "id",
-            location.id(),
-            "resource",
-            location.resource(),
-            "node",
-            node,
-            "weight",
-            score.value(),
-            "promoted-only",
-            isForPromoted,
-            "master_only",
-            isForPromoted);
+        list.add("ban")
+            .with("id", location.id())
+            .with("resource", location.resource())
+            .with("node", node)
+            .with("weight", score.value())
+            .with("promoted-only", isForPromoted)
+            .with("master_only", isForPromoted);
       }
     }
     return list;

@@ -90,7 +90,7 @@ final class OperationHistoryXml {
   XmlElement nodeHistory() {
     XmlElement list = XmlElement.of("node_history");
     for (NodeState node : reportingNodes()) {
-      XmlElement element = XmlElement.of("node", "name", node.name());
+      XmlElement element = XmlElement.of("node").with("name", node.name());
       Map<String, FailCount> failCounts = FailCount.read(node.attributes(), this::shownName);
       Map<String, List<OperationRecord>> operations = new LinkedHashMap<>();
       for (ResourceHistory history : node.history()) {
@@ -146,39 +146,24 @@ final class OperationHistoryXml {
     int count = failCount == null ? 0 : failCount.count().value();
     Long lastFailure = failCount == null ? null : failCount.lastFailure();
     // Exporters read both numbers as integers, so INFINITY is 1000000.
-    return XmlElement.of(
-        "resource_history",
-        "id",
-        resource,
-        "orphan",
-        threshold == null,
-        "migration-threshold",
-        (threshold == null ? Score.INFINITY : threshold).value(),
-        "fail-count",
-        count > 0 ? count : null,
-        "last-failure",
-        lastFailure == null ? null : time(lastFailure));
+    return XmlElement.of("resource_history")
+        .with("id", resource)
+        .with("orphan", threshold == null)
+        .with("migration-threshold", (threshold == null ? Score.INFINITY : threshold).value())
+        .with("fail-count", count > 0 ? count : null)
+        .with("last-failure", lastFailure == null ? null : time(lastFailure));
   }
 
   private static XmlElement operationHistory(OperationRecord operation) {
-    return XmlElement.of(
-        "operation_history",
-        "call",
-        operation.callId(),
-        "task",
-        isProbe(operation) ? "probe" : operation.operation(),
-        "rc",
-        operation.exitCode(),
-        "rc_text",
-        exitText(operation),
-        "interval",
-        operation.intervalMs() == 0 ? null : operation.intervalMs() + "ms",
-        "last-rc-change",
-        time(operation.lastChange()),
-        "exec-time",
-        duration(operation, "exec-time"),
-        "queue-time",
-        duration(operation, "queue-time"));
+    return XmlElement.of("operation_history")
+        .with("call", operation.callId())
+        .with("task", isProbe(operation) ? "probe" : operation.operation())
+        .with("rc", operation.exitCode())
+        .with("rc_text", exitText(operation))
+        .with("interval", operation.intervalMs() == 0 ? null : operation.intervalMs() + "ms")
+        .with("last-rc-change", time(operation.lastChange()))
+        .with("exec-time", duration(operation, "exec-time"))
+        .with("queue-time", duration(operation, "queue-time"));
   }
 
   XmlElement failures() {
@@ -193,32 +178,20 @@ final class OperationHistoryXml {
   }
 
   private XmlElement failure(String node, OperationRecord operation) {
-    return XmlElement.of(
-        "failure",
-        "op_key",
-        operation.key(),
-        "node",
-        node,
-        "exitstatus",
-        exitText(operation),
-        "exitreason",
-        secrets.maskText(operation.exitReason()),
-        "exitcode",
-        Math.max(0, operation.exitCode()),
-        "call",
-        operation.callId(),
-        "status",
-        statusText(operation.status()),
-        "last-rc-change",
-        AssessmentReport.date(Instant.ofEpochSecond(operation.lastChange())),
-        "queued",
-        millis(operation, "queue-time"),
-        "exec",
-        millis(operation, "exec-time"),
-        "interval",
-        operation.intervalMs(),
-        "task",
-        operation.operation());
+    return XmlElement.of("failure")
+        .with("op_key", operation.key())
+        .with("node", node)
+        .with("exitstatus", exitText(operation))
+        .with("exitreason", secrets.maskText(operation.exitReason()))
+        .with("exitcode", Math.max(0, operation.exitCode()))
+        .with("call", operation.callId())
+        .with("status", statusText(operation.status()))
+        .with(
+            "last-rc-change", AssessmentReport.date(Instant.ofEpochSecond(operation.lastChange())))
+        .with("queued", millis(operation, "queue-time"))
+        .with("exec", millis(operation, "exec-time"))
+        .with("interval", operation.intervalMs())
+        .with("task", operation.operation());
   }
 
   private static String statusText(int status) {

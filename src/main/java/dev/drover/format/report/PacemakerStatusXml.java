@@ -1,6 +1,5 @@
 package dev.drover.format.report;
 
-import static dev.drover.format.xml.XmlElement.attributesOf;
 
 import dev.drover.format.NodeNumber;
 import dev.drover.format.xml.XmlElement;
@@ -79,7 +78,7 @@ public final class PacemakerStatusXml {
         request,
         xml -> {
           sections.forEach(xml::writeTree);
-          xml.writeEmptyElement("status", attributesOf("code", 0, "message", "OK"));
+          xml.writeTree(XmlElement.of("status").with("code", 0).with("message", "OK"));
         });
   }
 
@@ -88,9 +87,9 @@ public final class PacemakerStatusXml {
     return writeResult(
         request,
         xml -> {
-          xml.startElement("status", attributesOf("code", code, "message", message));
-          xml.startElement("errors", Map.of());
-          xml.writeTextElement("error", Map.of(), cause);
+          xml.startElement(XmlElement.of("status").with("code", code).with("message", message));
+          xml.startElement(XmlElement.of("errors"));
+          xml.writeTextElement(XmlElement.of("error"), cause);
           xml.endElement();
           xml.endElement();
         });
@@ -99,7 +98,8 @@ public final class PacemakerStatusXml {
   private static String writeResult(String request, Consumer<XmlWriter> content) {
     StringWriter text = new StringWriter();
     XmlWriter xml = new XmlWriter(text);
-    xml.startElement(ROOT, attributesOf("api-version", FORMAT_VERSION, "request", request));
+    xml.startElement(
+        XmlElement.of(ROOT).with("api-version", FORMAT_VERSION).with("request", request));
     content.accept(xml);
     xml.endElement();
     xml.endDocument();
@@ -114,20 +114,14 @@ public final class PacemakerStatusXml {
 
   XmlElement leader() {
     return leader == null
-        ? XmlElement.of("current_dc", "present", false)
-        : XmlElement.of(
-            "current_dc",
-            "present",
-            true,
-            "version",
-            RELEASE + "-drover",
-            "name",
-            leader,
+        ? XmlElement.of("current_dc").with("present", false)
+        : XmlElement.of("current_dc")
+            .with("present", true)
+            .with("version", RELEASE + "-drover")
+            .with("name", leader)
             // A witness may lead, although it is no node of the configuration.
-            "id",
-            nodeIds.getOrDefault(leader, Long.toString(NodeNumber.of(leader, leader))),
-            "with_quorum",
-            assessment.quorate());
+            .with("id", nodeIds.getOrDefault(leader, Long.toString(NodeNumber.of(leader, leader))))
+            .with("with_quorum", assessment.quorate());
   }
 
   XmlElement nodes() {
@@ -138,38 +132,22 @@ public final class PacemakerStatusXml {
             .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
     XmlElement list = XmlElement.of("nodes");
     for (NodeAssessment node : assessment.nodes()) {
-      list.add(
-          "node",
-          "name",
-          node.name(),
-          "id",
-          idOf(node),
-          "online",
-          node.online(),
-          "standby",
-          node.standby(),
-          "standby_onfail",
-          node.standbyOnFail(),
-          "maintenance",
-          node.maintenance(),
-          "pending",
-          node.pending(),
-          "unclean",
-          node.uncleanReason() != null,
-          "health",
-          node.health().isEmpty() ? "green" : node.health(),
-          "shutdown",
-          node.shutdown(),
-          "expected_up",
-          expectedNodes.contains(node.name()),
-          "is_dc",
-          node.name().equals(leader),
-          "resources_running",
-          resourceCounts.getOrDefault(node.name(), 0L),
-          "type",
-          node.kind() == NodeKind.MEMBER ? "member" : "remote",
-          "id_as_resource",
-          node.container());
+      list.add("node")
+          .with("name", node.name())
+          .with("id", idOf(node))
+          .with("online", node.online())
+          .with("standby", node.standby())
+          .with("standby_onfail", node.standbyOnFail())
+          .with("maintenance", node.maintenance())
+          .with("pending", node.pending())
+          .with("unclean", node.uncleanReason() != null)
+          .with("health", node.health().isEmpty() ? "green" : node.health())
+          .with("shutdown", node.shutdown())
+          .with("expected_up", expectedNodes.contains(node.name()))
+          .with("is_dc", node.name().equals(leader))
+          .with("resources_running", resourceCounts.getOrDefault(node.name(), 0L))
+          .with("type", node.kind() == NodeKind.MEMBER ? "member" : "remote")
+          .with("id_as_resource", node.container());
     }
     return list;
   }
@@ -197,35 +175,21 @@ public final class PacemakerStatusXml {
         switch (resource.kind()) {
           case PRIMITIVE -> primitive(resource, isUnique);
           case GROUP ->
-              XmlElement.of(
-                  "group",
-                  "id",
-                  resource.id(),
-                  "number_resources",
-                  resource.members().size(),
-                  "managed",
-                  resource.managed(),
-                  "disabled",
-                  isDisabled);
+              XmlElement.of("group")
+                  .with("id", resource.id())
+                  .with("number_resources", resource.members().size())
+                  .with("managed", resource.managed())
+                  .with("disabled", isDisabled);
           case CLONE ->
-              XmlElement.of(
-                  "clone",
-                  "id",
-                  resource.id(),
-                  "multi_state",
-                  resource.promotable(),
-                  "unique",
-                  resource.unique(),
-                  "managed",
-                  resource.managed(),
-                  "disabled",
-                  isDisabled,
-                  "failed",
-                  resource.failed(),
-                  "failure_ignored",
-                  resource.failures().ignored(),
-                  "target_role",
-                  targetRole(resource));
+              XmlElement.of("clone")
+                  .with("id", resource.id())
+                  .with("multi_state", resource.promotable())
+                  .with("unique", resource.unique())
+                  .with("managed", resource.managed())
+                  .with("disabled", isDisabled)
+                  .with("failed", resource.failed())
+                  .with("failure_ignored", resource.failures().ignored())
+                  .with("target_role", targetRole(resource));
           case BUNDLE -> bundle(resource);
         };
     if (resource.bundle() == null) {
@@ -243,27 +207,20 @@ public final class PacemakerStatusXml {
             .primitives()
             .anyMatch(each -> each.agent() != null && each.agent().type().equals("docker"));
     XmlElement element =
-        XmlElement.of(
-            "bundle",
-            "id",
-            resource.id(),
-            "type",
-            isDocker ? "docker" : "podman",
-            "image",
-            bundle == null ? "" : bundle.image(),
-            "unique",
-            resource.unique(),
-            "managed",
-            resource.managed(),
-            "failed",
-            resource.failed());
+        XmlElement.of("bundle")
+            .with("id", resource.id())
+            .with("type", isDocker ? "docker" : "podman")
+            .with("image", bundle == null ? "" : bundle.image())
+            .with("unique", resource.unique())
+            .with("managed", resource.managed())
+            .with("failed", resource.failed());
     if (bundle == null) {
       return element;
     }
     Map<String, ResourceAssessment> parts = new HashMap<>();
     resource.primitives().forEach(part -> parts.put(part.id(), part));
     for (BundleAssessment.Replica replica : bundle.replicas()) {
-      XmlElement list = element.add("replica", "id", replica.number());
+      XmlElement list = element.add("replica").with("id", replica.number());
       Stream.of(replica.address(), replica.service(), replica.container(), replica.connection())
           .flatMap(id -> Stream.ofNullable(parts.get(id)))
           .forEach(part -> list.add(primitive(part, part.unique())));
@@ -276,43 +233,26 @@ public final class PacemakerStatusXml {
     String pending = resource.pendingOperation();
     boolean isMonitoring = resource.pending() != null && resource.pending().task() == Task.MONITOR;
     XmlElement element =
-        XmlElement.of(
-            "resource",
-            "id",
-            isUnique ? resource.displayName() : resource.baseName(),
-            "resource_agent",
-            resource.agent(),
-            "role",
-            pending == null || isMonitoring ? resource.role().label() : pending,
-            "target_role",
-            targetRole(resource),
-            "active",
-            resource.role().isActive(),
-            "orphaned",
-            resource.removed(),
-            "blocked",
-            resource.blocked(),
-            "managed",
-            resource.managed(),
-            "failed",
-            resource.failed(),
-            "failure_ignored",
-            resource.failures().ignored(),
-            "nodes_running_on",
-            resource.activeOn().size(),
-            "pending",
-            isMonitoring ? pending : null,
-            "locked_to",
-            resource.lockedTo());
+        XmlElement.of("resource")
+            .with("id", isUnique ? resource.displayName() : resource.baseName())
+            .with("resource_agent", resource.agent())
+            .with("role", pending == null || isMonitoring ? resource.role().label() : pending)
+            .with("target_role", targetRole(resource))
+            .with("active", resource.role().isActive())
+            .with("orphaned", resource.removed())
+            .with("blocked", resource.blocked())
+            .with("managed", resource.managed())
+            .with("failed", resource.failed())
+            .with("failure_ignored", resource.failures().ignored())
+            .with("nodes_running_on", resource.activeOn().size())
+            .with("pending", isMonitoring ? pending : null)
+            .with("locked_to", resource.lockedTo());
     for (String node : resource.activeOn()) {
-      element.add(
-          "node",
-          "name",
-          node,
-          "id",
-          nodeIds.getOrDefault(node, node),
-          "cached",
-          onlineNodes.contains(node));
+      element
+          .add("node")
+          .with("name", node)
+          .with("id", nodeIds.getOrDefault(node, node))
+          .with("cached", onlineNodes.contains(node));
     }
     return element;
   }

@@ -14,14 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the list of resources with their members. */
-final class ResourceSection {
-  private final AssessmentQueries queries;
-  private final InheritedProperties inherited;
-
-  private ResourceSection(AssessmentQueries queries, InheritedProperties inherited) {
-    this.queries = queries;
-    this.inherited = inherited;
-  }
+record ResourceSection(AssessmentQueries queries, InheritedProperties inherited) {
 
   /** Writes the complete list with its heading. */
   static void write(AssessmentQueries queries, BulletList out) {
@@ -109,15 +102,8 @@ final class ResourceSection {
     String management =
         resource.maintenance() ? " (maintenance)" : resource.managed() ? "" : " (unmanaged)";
     out.openList(
-        "Container bundle"
-            + set
-            + ": "
-            + resource.id()
-            + " ["
-            + bundle.image()
-            + "]"
-            + unique
-            + management);
+        "Container bundle%s: %s [%s]%s%s"
+            .formatted(set, resource.id(), bundle.image(), unique, management));
     Map<String, ResourceAssessment> parts = new HashMap<>();
     resource.primitives().forEach(part -> parts.put(part.id(), part));
     PrimitiveLine line = new PrimitiveLine(queries, inherited.forMembersOf(resource));
@@ -137,16 +123,8 @@ final class ResourceSection {
   }
 
   /** Writes the line of one primitive with its agent, state, node and flags. */
-  private static final class PrimitiveLine {
+  private record PrimitiveLine(AssessmentQueries queries, InheritedProperties inherited) {
     private static final String MONITORING = "Monitoring";
-
-    private final AssessmentQueries queries;
-    private final InheritedProperties inherited;
-
-    PrimitiveLine(AssessmentQueries queries, InheritedProperties inherited) {
-      this.queries = queries;
-      this.inherited = inherited;
-    }
 
     /** Writes a primitive with its own name and node. */
     String format(ResourceAssessment resource) {

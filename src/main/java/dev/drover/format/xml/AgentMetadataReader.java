@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -81,8 +80,7 @@ public final class AgentMetadataReader {
     flags.removeIf(
         flag -> !ValueParser.isTrue(element.get(flag.name().toLowerCase(Locale.ROOT), "0")));
     element.child("deprecated").ifPresent(note -> flags.add(Flag.DEPRECATED));
-    XmlElement content =
-        element.child("content").orElseGet(() -> new XmlElement("content", Map.of(), 0, 0));
+    XmlElement content = element.child("content").orElseGet(() -> XmlElement.of("content"));
     String description = description(element, "longdesc");
     return new Parameter(
         element.get("name", ""),

@@ -277,7 +277,7 @@ public final class EditableElement {
   /** Returns the start tag with the id as its only attribute. */
   @Override
   public String toString() {
-    return XmlElement.of(name, "id", get("id")).toString();
+    return XmlElement.of(name).with("id", get("id")).toString();
   }
 
   /** Splits a well-formed document into tags and the text between them. */

@@ -29,21 +29,23 @@ public record XmlElement(
     this(name, attributes, new ArrayList<>(), "", line, column);
   }
 
-  /** Creates an element for writing, with attributes as for {@link #attributesOf}. */
-  public static XmlElement of(String name, @Nullable Object... namesAndValues) {
-    return new XmlElement(name, attributesOf(namesAndValues), 0, 0);
+  /** Creates an element for writing. */
+  public static XmlElement of(String name) {
+    return new XmlElement(name, new LinkedHashMap<>(), 0, 0);
   }
 
-  /** Returns attributes from names and values in turn, without those whose value is null. */
-  public static Map<String, String> attributesOf(@Nullable Object... namesAndValues) {
-    Map<String, String> attributes = new LinkedHashMap<>();
-    for (int i = 0; i + 1 < namesAndValues.length; i += 2) {
-      Object value = namesAndValues[i + 1];
-      if (value != null) {
-        attributes.put(String.valueOf(namesAndValues[i]), value.toString());
-      }
+  /** Sets an attribute unless its value is null, and returns this element. */
+  public XmlElement with(String attribute, @Nullable Object value) {
+    if (value != null) {
+      attributes.put(attribute, value.toString());
     }
-    return attributes;
+    return this;
+  }
+
+  /** Sets several attributes, and returns this element. */
+  public XmlElement withAll(Map<String, String> values) {
+    attributes.putAll(values);
+    return this;
   }
 
   /** Adds a child, and returns it. */
@@ -53,8 +55,8 @@ public record XmlElement(
   }
 
   /** Adds a new child, and returns it. */
-  public XmlElement add(String childName, @Nullable Object... namesAndValues) {
-    return add(of(childName, namesAndValues));
+  public XmlElement add(String childName) {
+    return add(of(childName));
   }
 
   /** Returns the value of an attribute; null if it is missing. */

@@ -128,7 +128,7 @@ public final class XmlReader {
         }
         case XMLStreamConstants.DTD ->
             throw new InputException(
-                problem(name, reader.getLocation(), "<!DOCTYPE", "no document type", null));
+                problem(name, reader.getLocation(), "<!DOCTYPE", "no document type"));
         default -> {
           // Comments, white space and processing instructions have no meaning here.
         }
@@ -170,17 +170,13 @@ public final class XmlReader {
     String message = String.valueOf(malformed.getMessage()).lines().findFirst().orElse("").strip();
     String expected =
         message.matches(".*\\blimit\\b.*") ? "a document within the limits" : "well-formed XML";
-    return new InputException(problem(name, malformed.getLocation(), message, expected, null));
+    return new InputException(problem(name, malformed.getLocation(), message, expected));
   }
 
   private static InputProblem problem(
-      String name,
-      @Nullable Location location,
-      String found,
-      String expected,
-      @Nullable String suggestion) {
+      String name, @Nullable Location location, String found, String expected) {
     int line = location == null ? 0 : Math.max(0, location.getLineNumber());
     int column = location == null ? 0 : Math.max(0, location.getColumnNumber());
-    return new InputProblem(name, line, column, found, expected, suggestion);
+    return new InputProblem(name, line, column, found, expected, null);
   }
 }

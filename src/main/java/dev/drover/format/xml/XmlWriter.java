@@ -15,7 +15,7 @@ import javax.xml.stream.XMLStreamWriter;
  * <p>Every method throws {@link UncheckedIOException} if writing fails.
  */
 public final class XmlWriter {
-  private static final String REPLACEMENT = "\uFFFD";
+  private static final int REPLACEMENT = 0xFFFD;
 
   private final XMLStreamWriter writer;
 
@@ -44,12 +44,12 @@ public final class XmlWriter {
   }
 
   /** Writes the start tag of an element with children. */
-  public void startElement(String element, Map<String, String> attributes) {
+  public void startElement(XmlElement element) {
     write(
         () -> {
           indent();
-          writer.writeStartElement(element);
-          writeAttributes(attributes);
+          writer.writeStartElement(element.name());
+          writeAttributes(element.attributes());
           writer.writeCharacters("\n");
           depth++;
         });
@@ -67,23 +67,23 @@ public final class XmlWriter {
   }
 
   /** Writes an element without children. */
-  public void writeEmptyElement(String element, Map<String, String> attributes) {
+  private void writeEmptyElement(XmlElement element) {
     write(
         () -> {
           indent();
-          writer.writeEmptyElement(element);
-          writeAttributes(attributes);
+          writer.writeEmptyElement(element.name());
+          writeAttributes(element.attributes());
           writer.writeCharacters("\n");
         });
   }
 
   /** Writes an element that contains only text. */
-  public void writeTextElement(String element, Map<String, String> attributes, String text) {
+  public void writeTextElement(XmlElement element, String text) {
     write(
         () -> {
           indent();
-          writer.writeStartElement(element);
-          writeAttributes(attributes);
+          writer.writeStartElement(element.name());
+          writeAttributes(element.attributes());
           writer.writeCharacters(withoutInvalidCharacters(text));
           writer.writeEndElement();
           writer.writeCharacters("\n");
@@ -93,9 +93,9 @@ public final class XmlWriter {
   /** Writes an element with all of its descendants. */
   public void writeTree(XmlElement element) {
     if (element.children().isEmpty()) {
-      writeEmptyElement(element.name(), element.attributes());
+      writeEmptyElement(element);
     } else {
-      startElement(element.name(), element.attributes());
+      startElement(element);
       element.children().forEach(this::writeTree);
       endElement();
     }
@@ -126,14 +126,8 @@ public final class XmlWriter {
     }
     StringBuilder allowed = new StringBuilder(text.length());
     text.codePoints()
-        .forEach(
-            point -> {
-              if (isAllowed(point)) {
-                allowed.appendCodePoint(point);
-              } else {
-                allowed.append(REPLACEMENT);
-              }
-            });
+        .map(point -> isAllowed(point) ? point : REPLACEMENT)
+        .forEach(allowed::appendCodePoint);
     return allowed.toString();
   }
 

@@ -28,31 +28,24 @@ final class AlertReader {
   }
 
   List<AlertConfig> read(List<YamlNode> nodes) {
-    List<AlertConfig> alerts = new ArrayList<>();
-    for (YamlNode each : nodes) {
-      alerts.add(readAlert(MapReader.open(each, "an alert", KEYS, problems)));
-    }
-    return alerts;
+    return nodes.stream().map(this::readAlert).toList();
   }
 
-  private AlertConfig readAlert(MapReader mapReader) {
+  private AlertConfig readAlert(YamlNode node) {
+    MapReader mapReader = MapReader.open(node, "an alert", KEYS, problems);
     String id = mapReader.newName("alert");
     if (!ids.add(id) && !id.isEmpty()) {
-      problems.add(mapReader.valuePosition("alert"), id, "a name that no other alert has", null);
+      mapReader.reject("alert", id, "a name that no other alert has");
     }
     String path = mapReader.requiredText("path");
     if (!path.isEmpty() && !path.startsWith("/")) {
-      problems.add(mapReader.valuePosition("path"), path, "the absolute path of a program", null);
+      mapReader.reject("path", path, "the absolute path of a program");
     }
     Set<EventKind> events = readEvents(mapReader);
     List<String> attributes =
         mapReader.texts("attributes").stream().map(YamlNode.Scalar::value).toList();
     if (!attributes.isEmpty() && !events.contains(EventKind.ATTRIBUTES)) {
-      problems.add(
-          mapReader.valuePosition("attributes"),
-          "names of attributes",
-          "`attributes` under `select` as well",
-          null);
+      mapReader.reject("attributes", "names of attributes", "`attributes` under `select` as well");
     }
     return new AlertConfig(
         id,

@@ -10,12 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the programs that are called for events, as {@link AlertReader} reads them. */
-final class AlertWriter {
-  private final SettingWriter settingWriter;
-
-  AlertWriter(SettingWriter settingWriter) {
-    this.settingWriter = settingWriter;
-  }
+record AlertWriter(SettingWriter settingWriter) {
 
   List<YamlNode> write(List<AlertConfig> alerts) {
     return alerts.stream().map(this::write).toList();

@@ -35,14 +35,14 @@ final class CheckSections {
   private static void readCheck(
       String name, YamlNode.Entry entry, Map<String, String> values, ProblemCollector problems) {
     if (!name.matches("[\\w-]{1,50}") || !(entry.value() instanceof YamlNode.Mapping)) {
-      problems.add(entry.keyPosition(), name, "a named check such as `up: {tcp: HOST:PORT}`", null);
+      problems.add(entry.keyPosition(), name, "a named check such as `up: {tcp: HOST:PORT}`");
       return;
     }
     MapReader check = MapReader.open(entry.value(), "a check", CheckConfig.KEYS, problems);
     Map<String, String> settings = MapReader.texts(check);
     settings.keySet().retainAll(CheckConfig.KEYS);
     for (CheckMistake each : CheckMistake.findAll(new CheckConfig(name, settings))) {
-      problems.add(check.valuePosition(each.key()), each.found(), each.expected(), null);
+      check.reject(each.key(), each.found(), each.expected());
     }
     settings.forEach((key, value) -> values.put(CheckConfig.PREFIX + name + "." + key, value));
   }

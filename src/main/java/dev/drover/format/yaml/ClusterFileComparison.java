@@ -55,7 +55,7 @@ public final class ClusterFileComparison {
   }
 
   private void compare(String path, @Nullable YamlNode before, @Nullable YamlNode after) {
-    if (NamedItems.haveSameContent(before, after)) {
+    if (YamlEditor.hasSameContent(before, after)) {
       return;
     }
     if (before == null) {

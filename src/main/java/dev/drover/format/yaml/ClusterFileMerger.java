@@ -84,10 +84,10 @@ public final class ClusterFileMerger {
       @Nullable YamlNode base,
       @Nullable YamlNode changed,
       @Nullable YamlNode present) {
-    if (NamedItems.haveSameContent(changed, present) || NamedItems.haveSameContent(base, changed)) {
+    if (YamlEditor.hasSameContent(changed, present) || YamlEditor.hasSameContent(base, changed)) {
       return present;
     }
-    if (NamedItems.haveSameContent(base, present)) {
+    if (YamlEditor.hasSameContent(base, present)) {
       return changed;
     }
     if (changed != null && present != null && changed.getClass() == present.getClass()) {

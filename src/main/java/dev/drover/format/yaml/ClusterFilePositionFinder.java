@@ -3,12 +3,9 @@ package dev.drover.format.yaml;
 import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.format.yaml.YamlNode.TextPosition;
-import dev.drover.model.config.ColocationConstraint;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.LocationConstraint;
-import dev.drover.model.config.OrderConstraint;
 import dev.drover.model.config.ResourceSet;
-import dev.drover.model.config.TicketConstraint;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
@@ -54,12 +51,16 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
                 configuration.locations().stream().map(ClusterFilePositionFinder::idsOf).iterator(),
             "colocate",
                 configuration.colocations().stream()
-                    .map(ClusterFilePositionFinder::idsOf)
+                    .map(each -> withSets(each.id(), each.sets()))
                     .iterator(),
             "order",
-                configuration.orders().stream().map(ClusterFilePositionFinder::idsOf).iterator(),
+                configuration.orders().stream()
+                    .map(each -> withSets(each.id(), each.sets()))
+                    .iterator(),
             "ticket",
-                configuration.tickets().stream().map(ClusterFilePositionFinder::idsOf).iterator());
+                configuration.tickets().stream()
+                    .map(each -> withSets(each.id(), each.sets()))
+                    .iterator());
     for (YamlNode item : entry(root, "constraints").map(YamlNodes::items).orElse(List.of())) {
       idsByKey.entrySet().stream()
           .filter(ids -> isOfType(item, ids.getKey()) && ids.getValue().hasNext())
@@ -79,18 +80,6 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
     List<String> ids = withSets(constraint.id(), constraint.sets());
     constraint.rules().forEach(rule -> ids.add(rule.id()));
     return ids;
-  }
-
-  private static List<String> idsOf(ColocationConstraint constraint) {
-    return withSets(constraint.id(), constraint.sets());
-  }
-
-  private static List<String> idsOf(OrderConstraint constraint) {
-    return withSets(constraint.id(), constraint.sets());
-  }
-
-  private static List<String> idsOf(TicketConstraint constraint) {
-    return withSets(constraint.id(), constraint.sets());
   }
 
   private static List<String> withSets(String id, List<ResourceSet> sets) {
@@ -160,25 +149,13 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
   private static Optional<YamlNode> findResource(
       YamlNode part, List<String> kinds, String resource) {
     return mappings(part)
-        .filter(
-            map ->
-                kinds.stream()
-                    .anyMatch(
-                        key ->
-                            entry(map, key)
-                                .filter(
-                                    value ->
-                                        value instanceof YamlNode.Scalar text
-                                            && text.value().equals(resource))
-                                .isPresent()))
+        .filter(map -> kinds.stream().anyMatch(key -> resource.equals(YamlNodes.getText(map, key))))
         .map(map -> (YamlNode) map)
         .findFirst();
   }
 
   private static Optional<YamlNode> entry(YamlNode node, String key) {
-    return node instanceof YamlNode.Mapping map
-        ? Optional.ofNullable(map.entries().get(key)).map(YamlNode.Entry::value)
-        : Optional.empty();
+    return Optional.ofNullable(YamlNodes.get(YamlNodes.asMap(node), key));
   }
 
   /** Returns the position of the first key with this name in a part of the file. */

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a cluster file. {@code docs/reference/cluster-file.md} describes the format. */
 public final class ClusterFileReader {
+  private static final List<String> LEVEL_KEYS =
+      List.of("node", "pattern", "attribute", "value", "level", "devices");
+
   /** The keys of a cluster file, in their usual order. */
   public static final List<String> KEYS =
       List.of(
@@ -149,22 +152,17 @@ public final class ClusterFileReader {
         new ConfigurationBuilder<>(new MistakeReporter(problems));
     ResourceReader reader = new ResourceReader(problems, names, builder);
     templates = mapReader.items("templates").stream().map(reader::readTemplate).toList();
-    List<ResourceConfig> resources = new ArrayList<>();
+
     List<YamlNode> items = new ArrayList<>(mapReader.items("resources"));
     if (mapReader.hasKey("checks")) {
       items.add(CheckSections.nodeClone(mapReader.requiredNode("checks")));
     }
-    for (YamlNode each : items) {
-      ResourceConfig resource = reader.read(each);
-      if (resource != null) {
-        resources.add(resource);
-      }
-    }
+    List<ResourceConfig> resources =
+        items.stream().map(reader::read).filter(Objects::nonNull).toList();
     Map<String, List<String>> tags = readTags(mapReader);
     ConstraintsByType constraints =
         new ConstraintReader(problems, names, builder::locate).read(mapReader.items("constraints"));
-    List<FencingLevel> levels =
-        new FencingLevelReader(problems, names).read(mapReader.items("fencing"));
+    List<FencingLevel> levels = mapReader.items("fencing").stream().map(this::readLevel).toList();
     YamlNode defaults = Objects.requireNonNullElse(mapReader.node("defaults"), YamlNodes.map());
     MapReader defaultsReader =
         MapReader.open(defaults, "defaults", List.of("resource", "operation"), problems);
@@ -172,7 +170,7 @@ public final class ClusterFileReader {
         new Configuration(
             readOptions(mapReader),
             nodes.configured(),
-            List.copyOf(resources),
+            resources,
             constraints.locations(),
             constraints.colocations(),
             constraints.orders(),
@@ -253,10 +251,9 @@ public final class ClusterFileReader {
           .forEach(
               (tag, field) -> {
                 tagReader.checkName(tag, field.keyPosition());
-                List<YamlNode.Scalar> tagged = tagReader.texts(tag);
-                tagged.forEach(each -> names.checkResourceOrNode(each.value(), each.position()));
+                List<String> tagged = tagReader.names(tag, names::checkResourceOrNode);
                 names.addTemplateOrTag(tag, field.keyPosition());
-                tags.put(tag, tagged.stream().map(YamlNode.Scalar::value).toList());
+                tags.put(tag, tagged);
               });
     }
     return tags;
@@ -282,58 +279,35 @@ public final class ClusterFileReader {
    * Reads the fencing levels of a cluster file. The devices of one level fence a node together; if
    * they fail, the next level is tried.
    */
-  private static final class FencingLevelReader {
-    private static final List<String> KEYS =
-        List.of("node", "pattern", "attribute", "value", "level", "devices");
-
-    private final ProblemCollector problems;
-    private final KnownNames names;
-
-    FencingLevelReader(ProblemCollector problems, KnownNames names) {
-      this.problems = problems;
-      this.names = names;
+  private FencingLevel readLevel(YamlNode level) {
+    MapReader mapReader = MapReader.open(level, "a fencing level", LEVEL_KEYS, problems);
+    List<String> targetKeys =
+        List.of("node", "pattern", "attribute").stream().filter(mapReader::hasKey).toList();
+    if (targetKeys.size() != 1) {
+      problems.add(
+          mapReader.position(),
+          targetKeys.size() + " targets",
+          "one of `node`, `pattern` and `attribute`");
+    }
+    String node = names.readNode(mapReader, "node");
+    if (mapReader.hasKey("attribute") && !mapReader.hasKey("value")) {
+      mapReader.addMissing("value");
+    }
+    mapReader.require("level");
+    int index = mapReader.integer("level", 1, 9, 1);
+    List<String> devices = mapReader.names("devices", names::checkFenceDevice);
+    if (devices.isEmpty()) {
+      mapReader.addMissing("devices");
     }
 
-    List<FencingLevel> read(List<YamlNode> nodes) {
-      List<FencingLevel> levels = new ArrayList<>();
-      for (YamlNode each : nodes) {
-        levels.add(readLevel(MapReader.open(each, "a fencing level", KEYS, problems)));
-      }
-      return levels;
-    }
-
-    private FencingLevel readLevel(MapReader mapReader) {
-      List<String> targetKeys =
-          List.of("node", "pattern", "attribute").stream().filter(mapReader::hasKey).toList();
-      if (targetKeys.size() != 1) {
-        problems.add(
-            mapReader.position(),
-            targetKeys.size() + " targets",
-            "one of `node`, `pattern` and `attribute`",
-            null);
-      }
-      String node = names.readNode(mapReader, "node");
-      if (mapReader.hasKey("attribute") && !mapReader.hasKey("value")) {
-        mapReader.addMissing("value");
-      }
-      if (!mapReader.hasKey("level")) {
-        mapReader.addMissing("level");
-      }
-      int index = mapReader.integer("level", 1, 9, 1);
-      List<YamlNode.Scalar> devices = mapReader.texts("devices");
-      if (devices.isEmpty()) {
-        mapReader.addMissing("devices");
-      }
-      devices.forEach(device -> names.checkFenceDevice(device.value(), device.position()));
-      String target = targetKeys.isEmpty() ? "nothing" : mapReader.requiredText(targetKeys.get(0));
-      return new FencingLevel(
-          "fencing-" + target.replaceAll("[^A-Za-z0-9_.-]", "_") + "-" + index,
-          node,
-          mapReader.text("pattern"),
-          mapReader.text("attribute"),
-          mapReader.text("value"),
-          index,
-          devices.stream().map(YamlNode.Scalar::value).toList());
-    }
+    String target = targetKeys.isEmpty() ? "nothing" : mapReader.requiredText(targetKeys.get(0));
+    return new FencingLevel(
+        "fencing-" + target.replaceAll("[^A-Za-z0-9_.-]", "_") + "-" + index,
+        node,
+        mapReader.text("pattern"),
+        mapReader.text("attribute"),
+        mapReader.text("value"),
+        index,
+        devices);
   }
 }

@@ -96,10 +96,7 @@ public final class ConditionReader {
       String expected =
           "one comparison: " + String.join(", ", COMPARISONS.keySet()) + " or defined";
       problems.add(
-          mapReader.position(),
-          used.isEmpty() ? "none" : String.join(" and ", used),
-          expected,
-          null);
+          mapReader.position(), used.isEmpty() ? "none" : String.join(" and ", used), expected);
       return new ConditionExpression.All(List.of());
     }
     String type = mapReader.oneOf("type", List.of("string", "integer", "number", "version"));
@@ -173,11 +170,7 @@ public final class ConditionReader {
         MapReader.open(node, "a condition on the agent", List.of("agent"), problems);
     String[] words = mapReader.requiredText("agent").split(":", -1);
     if (words.length < 2 || words.length > 3) {
-      problems.add(
-          mapReader.valuePosition("agent"),
-          String.join(":", words),
-          "such as ocf:heartbeat:* or systemd:*",
-          null);
+      mapReader.reject("agent", String.join(":", words), "such as ocf:heartbeat:* or systemd:*");
       return new ConditionExpression.All(List.of());
     }
     return new ConditionExpression.ResourceTest(

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,9 +107,7 @@ public final class ConstraintReader {
   }
 
   private String readResource(MapReader mapReader, String key) {
-    String name = mapReader.requiredText(key);
-    names.checkConstraintTarget(name, mapReader.valuePosition(key));
-    return name;
+    return mapReader.name(key, names::checkConstraintTarget);
   }
 
   private LocationConstraint readLocation(YamlNode node, String constraintKey) {
@@ -137,16 +136,11 @@ public final class ConstraintReader {
         constraintKey.equals("locate-sets")
             ? resourceSetReader.read(id, mapReader.items(constraintKey))
             : List.of();
-    int placementCount =
-        (mapReader.hasKey("on") ? 1 : 0)
-            + (mapReader.hasKey("where") ? 1 : 0)
-            + (mapReader.hasKey("rules") ? 1 : 0);
-    if (placementCount != 1) {
-      problems.add(
-          mapReader.valuePosition(constraintKey),
+    if (Stream.of("on", "where", "rules").filter(mapReader::hasKey).count() != 1) {
+      mapReader.reject(
+          constraintKey,
           resource == null ? constraintKey : resource,
-          "one of `on`, `where` and `rules`",
-          null);
+          "one of `on`, `where` and `rules`");
     }
     Score score = mapReader.score("score");
     if (!mapReader.hasKey("score") && mapReader.hasKey("on")) {
@@ -169,7 +163,7 @@ public final class ConstraintReader {
     try {
       Pattern.compile(text.startsWith("!") ? text.substring(1) : text);
     } catch (PatternSyntaxException e) {
-      problems.add(mapReader.valuePosition(key), text, "a regular expression", null);
+      mapReader.reject(key, text, "a regular expression");
     }
     return text;
   }
@@ -192,8 +186,7 @@ public final class ConstraintReader {
     Score score = mapReader.score("score");
     String attribute = mapReader.text("score-attribute");
     if (mapReader.hasKey("score") == mapReader.hasKey("score-attribute")) {
-      problems.add(
-          mapReader.position(), "a rule", "either `score` or `score-attribute` in it", null);
+      problems.add(mapReader.position(), "a rule", "either `score` or `score-attribute` in it");
     }
     return new LocationRule(
         id,
@@ -213,9 +206,7 @@ public final class ConstraintReader {
     MapReader mapReader = MapReader.open(node, "a colocation constraint", keys, problems);
     String dependent = hasTwoResources ? readResource(mapReader, constraintKey) : null;
     String primary = hasTwoResources ? readResource(mapReader, "with") : null;
-    if (!mapReader.hasKey("score")) {
-      mapReader.addMissing("score");
-    }
+    mapReader.require("score");
     String id = readId(mapReader, DefaultConstraintNames.colocation(dependent, primary));
     return new ColocationConstraint(
         id,
@@ -238,7 +229,7 @@ public final class ConstraintReader {
     String[] words = text.value().trim().split("\\s+");
     String resource = words[words.length - 1];
     if (words.length > 2) {
-      problems.add(text.position(), text.value(), "one action, such as `start web`", null);
+      problems.add(text.position(), text.value(), "one action, such as `start web`");
       return new ActionOfResource(null, resource);
     }
     names.checkConstraintTarget(resource, text.position());
@@ -268,13 +259,12 @@ public final class ConstraintReader {
       if (texts.size() == 2) {
         actions = texts.stream().map(this::readAction).toList();
       } else {
-        problems.add(
-            mapReader.valuePosition(constraintKey),
+        mapReader.reject(
+            constraintKey,
             mapReader.node(constraintKey) instanceof YamlNode.Scalar text
                 ? text.displayText()
                 : texts.size() + " actions",
-            "a list of two actions, such as [start db, start web]",
-            null);
+            "a list of two actions, such as [start db, start web]");
         actions = List.of(new ActionOfResource(null, ""), new ActionOfResource(null, ""));
       }
     }
@@ -309,7 +299,7 @@ public final class ConstraintReader {
             problems);
     String ticket = mapReader.newName("ticket");
     if (mapReader.hasKey("resource") == mapReader.hasKey("sets")) {
-      problems.add(mapReader.valuePosition("ticket"), ticket, "either `resource` or `sets`", null);
+      mapReader.reject("ticket", ticket, "either `resource` or `sets`");
     }
     String resource = mapReader.hasKey("resource") ? readResource(mapReader, "resource") : null;
     String id = readId(mapReader, DefaultConstraintNames.ticket(resource, ticket));

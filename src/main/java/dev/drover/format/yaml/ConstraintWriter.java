@@ -46,20 +46,18 @@ final class ConstraintWriter {
   }
 
   /** Returns whether all names in a constraint are known; if not, omits the constraint. */
-  private boolean hasKnownNames(String id, Stream<@Nullable String> resources) {
+  private boolean hasKnownNames(String id, List<ResourceSet> sets, @Nullable String... resources) {
     if (omissions.keepsInvalidParts()) {
       return true;
     }
     List<String> unknown =
-        resources.filter(each -> each != null && !names.hasConstraintTarget(each)).toList();
+        Stream.concat(Stream.of(resources), sets.stream().flatMap(set -> set.resources().stream()))
+            .filter(each -> each != null && !names.hasConstraintTarget(each))
+            .toList();
     if (!unknown.isEmpty()) {
       omit(id, "there is no resource " + unknown.get(0));
     }
     return unknown.isEmpty();
-  }
-
-  private static Stream<@Nullable String> resources(List<ResourceSet> sets) {
-    return sets.stream().flatMap(set -> set.resources().stream());
   }
 
   private static @Nullable String idUnlessDefault(String id, String defaultId) {
@@ -74,8 +72,7 @@ final class ConstraintWriter {
     boolean hasScore =
         location.score() != null || location.sets().stream().anyMatch(set -> set.score() != null);
     String node = location.node() != null && hasScore ? location.node() : null;
-    if (!hasKnownNames(
-        location.id(), Stream.concat(Stream.of(location.resource()), resources(location.sets())))) {
+    if (!hasKnownNames(location.id(), location.sets(), location.resource())) {
       return;
     }
     if (node != null && !names.hasNode(node) && !omissions.keepsInvalidParts()) {
@@ -128,10 +125,7 @@ final class ConstraintWriter {
 
   private void addColocation(ColocationConstraint colocation) {
     if (!hasKnownNames(
-        colocation.id(),
-        Stream.concat(
-            Stream.of(colocation.dependent(), colocation.primary()),
-            resources(colocation.sets())))) {
+        colocation.id(), colocation.sets(), colocation.dependent(), colocation.primary())) {
       return;
     }
     MapBuilder map = new MapBuilder();
@@ -157,9 +151,7 @@ final class ConstraintWriter {
   }
 
   private void addOrder(OrderConstraint order) {
-    if (!hasKnownNames(
-        order.id(),
-        Stream.concat(Stream.of(order.first(), order.then()), resources(order.sets())))) {
+    if (!hasKnownNames(order.id(), order.sets(), order.first(), order.then())) {
       return;
     }
     MapBuilder map = new MapBuilder();
@@ -190,8 +182,7 @@ final class ConstraintWriter {
   }
 
   private void addTicket(TicketConstraint ticket) {
-    if (!hasKnownNames(
-        ticket.id(), Stream.concat(Stream.of(ticket.resource()), resources(ticket.sets())))) {
+    if (!hasKnownNames(ticket.id(), ticket.sets(), ticket.resource())) {
       return;
     }
     MapBuilder map = new MapBuilder().put("ticket", ticket.ticket());

@@ -108,13 +108,13 @@ public final class KnownNames {
 
   void addNode(String name, TextPosition position) {
     if (!nodes.add(name)) {
-      problems.add(position, name, "each node once", null);
+      problems.add(position, name, "each node once");
     }
   }
 
   void addResourceName(String name, TextPosition position) {
     if (!usedNames.add(name)) {
-      problems.add(position, name, "each name of a resource, template or tag once", null);
+      problems.add(position, name, "each name of a resource, template or tag once");
     }
   }
 
@@ -138,7 +138,7 @@ public final class KnownNames {
 
   void addConstraint(String name, TextPosition position) {
     if (!constraints.add(name)) {
-      problems.add(position, name, "each name of a constraint once", null);
+      problems.add(position, name, "each name of a constraint once");
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -183,10 +184,7 @@ public final class MapReader {
 
   /** Returns a text. If it is missing, adds a problem and returns an empty text. */
   public String requiredText(String key) {
-    if (!hasKey(key)) {
-      addMissing(key);
-      return "";
-    }
+    require(key);
     String text = text(key);
     return text == null ? "" : text;
   }
@@ -194,25 +192,46 @@ public final class MapReader {
   /** Adds a problem for a missing key. */
   public void addMissing(String key) {
     if (node instanceof YamlNode.Mapping) {
-      problems.add(position(), description + " without `" + key + "`", "that key", null);
+      problems.add(position(), description + " without `" + key + "`", "that key");
     }
+  }
+
+  /** Reports a problem if the key is missing. */
+  void require(String key) {
+    if (!hasKey(key)) {
+      addMissing(key);
+    }
+  }
+
+  /** Reports a problem at the value of a key. */
+  public void reject(String key, String found, String expected) {
+    problems.add(valuePosition(key), found, expected);
+  }
+
+  /** Returns a required name, after passing it to the check with its position. */
+  public String name(String key, BiConsumer<String, TextPosition> check) {
+    String name = requiredText(key);
+    check.accept(name, valuePosition(key));
+    return name;
+  }
+
+  /** Returns the names under a key, after passing each to the check with its position. */
+  public List<String> names(String key, BiConsumer<String, TextPosition> check) {
+    List<YamlNode.Scalar> names = texts(key);
+    names.forEach(each -> check.accept(each.value(), each.position()));
+    return names.stream().map(YamlNode.Scalar::value).toList();
   }
 
   /** Returns the value of a key. If it is missing, adds a problem and returns an empty map. */
   public YamlNode requiredNode(String key) {
+    require(key);
     YamlNode value = node(key);
-    if (value == null) {
-      addMissing(key);
-      return new YamlNode.Mapping(Map.of(), position());
-    }
-    return value;
+    return value == null ? new YamlNode.Mapping(Map.of(), position()) : value;
   }
 
   /** Returns the name of a new object, and checks its characters. */
   public String newName(String key) {
-    String name = requiredText(key);
-    checkName(name, valuePosition(key));
-    return name;
+    return name(key, this::checkName);
   }
 
   void checkName(String name, TextPosition position) {
@@ -220,8 +239,7 @@ public final class MapReader {
       problems.add(
           position,
           name,
-          "a name of letters, digits, `_`, `-` and `.` that does not begin with `-` or `.`",
-          null);
+          "a name of letters, digits, `_`, `-` and `.` that does not begin with `-` or `.`");
     }
   }
 
@@ -234,7 +252,7 @@ public final class MapReader {
   /** Returns one text or a list of texts. */
   public List<YamlNode.Scalar> texts(YamlNode value, String description) {
     List<YamlNode.Scalar> texts = new ArrayList<>();
-    for (YamlNode each : value instanceof YamlNode.Sequence list ? list.items() : List.of(value)) {
+    for (YamlNode each : YamlNodes.items(value)) {
       if (textOf(each, description) != null) {
         texts.add((YamlNode.Scalar) each);
       }
@@ -366,7 +384,7 @@ public final class MapReader {
     }
     Optional<T> value = parse.apply(text);
     if (value.isEmpty()) {
-      problems.add(valuePosition(key), text, expectation, null);
+      problems.add(valuePosition(key), text, expectation);
     }
     return value.orElse(null);
   }

@@ -87,9 +87,7 @@ final class MemoryReader {
   private void readMove(Entry entry) {
     MapReader map = entry.map;
     String resource = primitive(map);
-    if (!map.hasKey("cause")) {
-      map.addMissing("cause");
-    }
+    map.require("cause");
     MoveCause cause =
         MoveCause.values()[
             Math.max(
@@ -117,19 +115,16 @@ final class MemoryReader {
             value, entry.time, map.hasKey("erased") ? time(map, "erased") : 0));
     if (!RememberedAttributes.isKept(name, value)
         || values.size() > RememberedAttributes.MAX_COUNT) {
-      problems.add(
-          map.valuePosition("name"),
+      map.reject(
+          "name",
           name,
           "one of at most %d attributes, without a secret, and of at most %d characters"
-              .formatted(RememberedAttributes.MAX_COUNT, RememberedAttributes.MAX_LENGTH),
-          null);
+              .formatted(RememberedAttributes.MAX_COUNT, RememberedAttributes.MAX_LENGTH));
     }
   }
 
   private String node(MapReader map, String key) {
-    if (!map.hasKey(key)) {
-      map.addMissing(key);
-    }
+    map.require(key);
     return Objects.requireNonNullElse(names.readNode(map, key), "");
   }
 
@@ -157,7 +152,7 @@ final class MemoryReader {
     Optional<OffsetDateTime> time =
         IsoDateParser.tryParse(text).filter(parsed -> parsed.toEpochSecond() > 0);
     if (time.isEmpty() && map.hasKey(key)) {
-      problems.add(map.valuePosition(key), text, "a time such as 2026-01-31T12:00:00Z", null);
+      map.reject(key, text, "a time such as 2026-01-31T12:00:00Z");
     }
     return time.map(parsed -> parsed.toInstant().toEpochMilli()).orElse(0L);
   }

@@ -61,13 +61,11 @@ final class NamedItems {
       return root;
     }
     Map<String, Entry> names = new LinkedHashMap<>();
-    MapReader.openWithAnyKeys(root, "a cluster", ProblemCollector.forStoredText("a configuration"))
-        .texts(NODES)
-        .forEach(
-            name ->
-                names.put(
-                    name.value(),
-                    new Entry(name.position(), new YamlNode.Scalar("", name.position()))));
+    ProblemCollector ignored = ProblemCollector.forStoredText("a configuration");
+    for (YamlNode.Scalar name :
+        MapReader.openWithAnyKeys(root, "a cluster", ignored).texts(NODES)) {
+      names.put(name.value(), new Entry(name.position(), new YamlNode.Scalar("", name.position())));
+    }
     return withNodes((Mapping) root, new Mapping(names, nodes.position()));
   }
 
@@ -89,7 +87,8 @@ final class NamedItems {
                 .map(name -> (YamlNode) new YamlNode.Scalar(name, names.position()))
                 .toList(),
             names.position());
-    return withNodes((Mapping) root, haveSameContent(list, formerNodes) ? formerNodes : list);
+    return withNodes(
+        (Mapping) root, YamlEditor.hasSameContent(list, formerNodes) ? formerNodes : list);
   }
 
   private static boolean isMissing(YamlNode node) {
@@ -100,11 +99,6 @@ final class NamedItems {
     Map<String, Entry> entries = new LinkedHashMap<>(root.entries());
     entries.computeIfPresent(NODES, (key, entry) -> new Entry(entry.keyPosition(), nodes));
     return new Mapping(entries, root.position());
-  }
-
-  /** Returns whether two nodes have the same content, or neither exists. */
-  static boolean haveSameContent(@Nullable YamlNode one, @Nullable YamlNode other) {
-    return one == null || other == null ? one == other : YamlEditor.hasSameContent(one, other);
   }
 
   /** Returns the parts of a map or list by name; empty if not every part has its own name. */

@@ -51,26 +51,23 @@ final class NodeReader {
   void read(MapReader cluster, String defaultState) {
     YamlNode nodes = cluster.requiredNode("nodes");
     YamlNode emptyMapping = new YamlNode.Mapping(Map.of(), nodes.position());
-    if (!(nodes instanceof YamlNode.Mapping)) {
+    if (!(nodes instanceof YamlNode.Mapping byName)) {
       for (YamlNode.Scalar each : cluster.texts("nodes")) {
         readNode(each.value(), each.position(), emptyMapping, defaultState);
       }
     } else {
-      MapReader.openWithAnyKeys(nodes, "nodes", problems)
-          .entries()
-          .forEach(
-              (name, field) -> {
-                boolean isEmpty =
-                    field.value() instanceof YamlNode.Scalar text && text.value().isEmpty();
-                readNode(
-                    name,
-                    field.keyPosition(),
-                    isEmpty ? emptyMapping : field.value(),
-                    defaultState);
-              });
+      for (Map.Entry<String, YamlNode.Entry> node : byName.entries().entrySet()) {
+        YamlNode.Entry field = node.getValue();
+        boolean isEmpty = field.value() instanceof YamlNode.Scalar text && text.value().isEmpty();
+        readNode(
+            node.getKey(),
+            field.keyPosition(),
+            isEmpty ? emptyMapping : field.value(),
+            defaultState);
+      }
     }
     if (configured.isEmpty() && cluster.hasKey("nodes")) {
-      problems.add(nodes.position(), "no nodes", "at least one", null);
+      problems.add(nodes.position(), "no nodes", "at least one");
     }
   }
 

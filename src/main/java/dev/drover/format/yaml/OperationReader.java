@@ -87,8 +87,7 @@ public final class OperationReader {
       String key = operation.name() + " with interval " + operation.interval();
       distinct.putIfAbsent(key + " " + operation.attributes().get("role"), operation);
       if (!keys.add(key)) {
-        problems.add(
-            node.position(), key + " twice", "each operation once with the same interval", null);
+        problems.add(node.position(), key + " twice", "each operation once with the same interval");
       }
     }
     return List.copyOf(distinct.values());
@@ -157,7 +156,7 @@ public final class OperationReader {
     if (OptionType.DURATION.wasAccepted(interval)) {
       problems.addUnlessStored(position, interval, expected, null);
     } else if (!OptionType.DURATION.accepts(interval)) {
-      problems.add(position, interval, expected, null);
+      problems.add(position, interval, expected);
     }
   }
 

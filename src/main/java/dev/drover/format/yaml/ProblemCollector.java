@@ -53,6 +53,11 @@ public final class ProblemCollector {
     }
   }
 
+  /** Adds a problem without a suggestion. */
+  public void add(TextPosition position, String found, String expected) {
+    add(position, found, expected, null);
+  }
+
   /** Adds a problem that the first release accepted. In a stored text, it is only a warning. */
   void addUnlessStored(
       TextPosition position, String found, String expected, @Nullable String suggestion) {

@@ -10,7 +10,6 @@ import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads resources and templates of a cluster file. */
 final class ResourceReader {
+  private static final List<String> STANDARDS =
+      List.of("ocf", "systemd", "lsb", "service", "stonith", "compose");
   private static final List<String> KINDS = List.of("primitive", "group", "clone", "bundle");
   private static final List<String> TEMPLATE_KEYS =
       List.of(
@@ -131,10 +132,7 @@ final class ResourceReader {
     AgentId agent = template == null ? null : template.agent();
     if (agent == null || mapReader.hasKey("agent")) {
       String text = mapReader.requiredText("agent");
-      agent =
-          text.isEmpty()
-              ? null
-              : AgentIdReader.parse(text, mapReader.valuePosition("agent"), problems);
+      agent = text.isEmpty() ? null : parseAgent(text, mapReader.valuePosition("agent"));
     }
     boolean isFenceDevice = agent != null && agent.isFenceDevice();
     OptionScope[] parameterScopes =
@@ -143,7 +141,7 @@ final class ResourceReader {
         && agent != null
         && agent.standard().matches("ocf|stonith|check")) {
       String expected = "a systemd, Compose or LSB service with `roles`";
-      problems.add(mapReader.valuePosition("roles"), agent.toString(), expected, null);
+      mapReader.reject("roles", agent.toString(), expected);
     }
     List<SettingSet> options =
         settingReader.readOptions(mapReader.node("options"), id + "-options", OptionScope.RESOURCE);
@@ -168,22 +166,16 @@ final class ResourceReader {
         MapReader.open(
             node, "a group", List.of("group", "options", "parameters", "members"), problems);
     String id = readNewId(mapReader, "group");
-    List<ResourceConfig> members = new ArrayList<>();
+
     List<YamlNode> items = mapReader.items("members");
-    for (YamlNode each : items) {
-      ResourceConfig member = read(each, List.of("primitive"));
-      if (member != null) {
-        members.add(member);
-      }
-    }
+    List<ResourceConfig> members =
+        items.stream()
+            .flatMap(each -> Stream.ofNullable(read(each, List.of("primitive"))))
+            .toList();
     boolean hasOtherValue =
         mapReader.hasKey("members") && !(mapReader.node("members") instanceof YamlNode.Sequence);
     if (items.isEmpty() && !hasOtherValue) {
-      problems.add(
-          mapReader.valuePosition("group"),
-          id,
-          "a group with at least one member under `members`",
-          null);
+      mapReader.reject("group", id, "a group with at least one member under `members`");
     }
     List<SettingSet> meta = readOptions(mapReader, id, OptionScope.GROUP);
     return collectiveResource(mapReader, id, ResourceKind.GROUP, meta, members, null);
@@ -283,46 +275,36 @@ final class ResourceReader {
   }
 
   /** Reads agent names such as {@code ocf:heartbeat:IPaddr2}. */
-  private static final class AgentIdReader {
-    private static final List<String> STANDARDS =
-        List.of("ocf", "systemd", "lsb", "service", "stonith", "compose");
+  private @Nullable AgentId parseAgent(String text, TextPosition position) {
+    String[] words = text.split(":", -1);
+    boolean ocf = words[0].equals("ocf");
+    boolean complete =
+        words.length == (ocf ? 3 : 2) && List.of(words).stream().noneMatch(String::isEmpty);
+    if ((complete && STANDARDS.contains(words[0]))
+        || text.equals(CheckConfig.NODE_AGENT.toString())) {
+      return AgentId.parse(text);
+    }
+    String others = String.join(", ", STANDARDS.subList(1, STANDARDS.size()));
+    problems.add(
+        position,
+        text,
+        "an agent: ocf:PROVIDER:TYPE, or one of " + others + " with :TYPE",
+        suggestAgent(words));
+    return null;
+  }
 
-    private AgentIdReader() {}
-
-    static @Nullable AgentId parse(String text, TextPosition position, ProblemCollector problems) {
-      String[] words = text.split(":", -1);
-      boolean ocf = words[0].equals("ocf");
-      boolean complete =
-          words.length == (ocf ? 3 : 2) && List.of(words).stream().noneMatch(String::isEmpty);
-      if ((complete && STANDARDS.contains(words[0]))
-          || text.equals(CheckConfig.NODE_AGENT.toString())) {
-        return AgentId.parse(text);
-      }
-      problems.add(
-          position,
-          text,
-          "an agent: ocf:PROVIDER:TYPE, or one of " + otherStandards() + " with :TYPE",
-          suggestion(words));
+  private static @Nullable String suggestAgent(String[] words) {
+    String last = words[words.length - 1];
+    if (last.isEmpty()) {
       return null;
     }
-
-    private static String otherStandards() {
-      return String.join(", ", STANDARDS.subList(1, STANDARDS.size()));
+    if (words[0].equals("ocf")) {
+      return SpellingSuggestion.didYouMean(
+          "ocf:" + (words.length == 4 ? words[2] : "heartbeat") + ":" + last);
     }
-
-    private static @Nullable String suggestion(String[] words) {
-      String last = words[words.length - 1];
-      if (last.isEmpty()) {
-        return null;
-      }
-      if (words[0].equals("ocf")) {
-        return SpellingSuggestion.didYouMean(
-            "ocf:" + (words.length == 4 ? words[2] : "heartbeat") + ":" + last);
-      }
-      if (words.length == 1) {
-        return "did you mean `ocf:heartbeat:" + last + "` or `systemd:" + last + "`?";
-      }
-      return SpellingSuggestion.hint(words[0], STANDARDS);
+    if (words.length == 1) {
+      return "did you mean `ocf:heartbeat:" + last + "` or `systemd:" + last + "`?";
     }
+    return SpellingSuggestion.hint(words[0], STANDARDS);
   }
 }

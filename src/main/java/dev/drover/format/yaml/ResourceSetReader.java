@@ -10,7 +10,7 @@ import java.util.Map;
  * Reads the resource sets of a constraint. A set is a list of names, or a map with the key {@code
  * resources} and settings.
  */
-final class ResourceSetReader {
+record ResourceSetReader(ProblemCollector problems, KnownNames names) {
   private static final List<String> KEYS =
       List.of(
           "id",
@@ -22,14 +22,6 @@ final class ResourceSetReader {
           "score",
           "ordering",
           "kind");
-
-  private final ProblemCollector problems;
-  private final KnownNames names;
-
-  ResourceSetReader(ProblemCollector problems, KnownNames names) {
-    this.problems = problems;
-    this.names = names;
-  }
 
   /**
    * Reads the sets of a constraint.
@@ -63,14 +55,11 @@ final class ResourceSetReader {
   }
 
   private ResourceSet readSet(MapReader mapReader, String defaultId) {
-    if (!mapReader.hasKey("resources")) {
-      mapReader.addMissing("resources");
-    }
-    List<YamlNode.Scalar> resources = mapReader.texts("resources");
-    resources.forEach(each -> names.checkConstraintTarget(each.value(), each.position()));
+    mapReader.require("resources");
+    List<String> resources = mapReader.names("resources", names::checkConstraintTarget);
     return new ResourceSet(
         mapReader.hasKey("id") ? mapReader.newName("id") : defaultId,
-        resources.stream().map(YamlNode.Scalar::value).toList(),
+        resources,
         mapReader.booleanValue("sequential", true),
         mapReader.booleanValue("require-all", true),
         mapReader.oneOf("action", ConstraintWords.ACTIONS),

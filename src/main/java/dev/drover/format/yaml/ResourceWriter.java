@@ -15,10 +15,8 @@ import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -270,9 +268,7 @@ final class ResourceWriter {
                 .formatted(operation.name(), primitive.id()));
       }
     }
-    Set<String> names = new LinkedHashSet<>();
-    operations.forEach(operation -> names.add(operation.name()));
-    if (names.size() < operations.size()) {
+    if (operations.stream().map(OperationConfig::name).distinct().count() < operations.size()) {
       return YamlNodes.list(
           operations.stream()
               .map(

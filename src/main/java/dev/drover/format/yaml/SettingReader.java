@@ -8,11 +8,11 @@ import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.Score;
 import dev.drover.model.config.SettingSet;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,11 +46,8 @@ public final class SettingReader {
     return read(node, id, values -> checkReservedNames(values, scopes));
   }
 
-  private interface ValueCheck {
-    Map<String, String> apply(MapReader values);
-  }
-
-  private List<SettingSet> read(@Nullable YamlNode node, String id, ValueCheck check) {
+  private List<SettingSet> read(
+      @Nullable YamlNode node, String id, Function<MapReader, Map<String, String>> check) {
     if (node == null) {
       return List.of();
     }
@@ -83,35 +80,31 @@ public final class SettingReader {
 
   private Map<String, String> checkOptions(MapReader mapReader, OptionScope... scopes) {
     OptionCatalogue catalogue = OptionCatalogue.load();
-    Map<String, String> values = new LinkedHashMap<>();
-    MapReader.texts(mapReader)
-        .forEach(
-            (name, value) -> {
-              Optional<OptionDefinition> option = catalogue.find(name, scopes);
-              if (option.isPresent()) {
-                checkValue(option.get(), value, mapReader.valuePosition(name));
-              } else if (!OptionCatalogue.isCustom(name)) {
-                addUnknownOption(mapReader, name, scopes);
-              }
-              values.put(name, value);
-            });
+    Map<String, String> values = MapReader.texts(mapReader);
+    values.forEach(
+        (name, value) -> {
+          Optional<OptionDefinition> option = catalogue.find(name, scopes);
+          if (option.isPresent()) {
+            checkValue(option.get(), value, mapReader.valuePosition(name));
+          } else if (!OptionCatalogue.isCustom(name)) {
+            addUnknownOption(mapReader, name, scopes);
+          }
+        });
     return values;
   }
 
   private Map<String, String> checkReservedNames(MapReader mapReader, OptionScope... scopes) {
     Map<String, String> values = mapReader.textsWithQuotedEmpty();
     values.forEach(
-        (name, value) ->
-            OptionCatalogue.load()
-                .find(name, scopes)
-                .ifPresentOrElse(
-                    option -> checkValue(option, value, mapReader.valuePosition(name)),
-                    () -> {
-                      if (name.startsWith("pcmk_")
-                          && List.of(scopes).contains(OptionScope.FENCE_DEVICE)) {
-                        addUnknownOption(mapReader, name, scopes);
-                      }
-                    }));
+        (name, value) -> {
+          Optional<OptionDefinition> option = OptionCatalogue.load().find(name, scopes);
+          if (option.isPresent()) {
+            checkValue(option.get(), value, mapReader.valuePosition(name));
+          } else if (name.startsWith("pcmk_")
+              && List.of(scopes).contains(OptionScope.FENCE_DEVICE)) {
+            addUnknownOption(mapReader, name, scopes);
+          }
+        });
     return values;
   }
 

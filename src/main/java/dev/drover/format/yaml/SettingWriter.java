@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,12 +113,8 @@ final class SettingWriter {
     return sets.stream().filter(set -> !set.values().isEmpty()).sorted(BY_PRECEDENCE).toList();
   }
 
-  private interface ValueCheck {
-    /** Returns the values that a cluster file can contain. */
-    Map<String, String> apply(Map<String, String> values);
-  }
-
-  private @Nullable YamlNode write(List<SettingSet> sets, ValueCheck check) {
+  private @Nullable YamlNode write(
+      List<SettingSet> sets, UnaryOperator<Map<String, String>> check) {
     List<SettingSet> simplified = simplify(sets);
     if (simplified.size() == 1 && simplified.get(0).condition() == null) {
       return map(check.apply(simplified.get(0).values())).buildUnlessEmpty();
@@ -125,7 +122,8 @@ final class SettingWriter {
     return writeList(simplified, check);
   }
 
-  private @Nullable YamlNode writeList(List<SettingSet> sets, ValueCheck check) {
+  private @Nullable YamlNode writeList(
+      List<SettingSet> sets, UnaryOperator<Map<String, String>> check) {
     List<YamlNode> items = new ArrayList<>();
     for (SettingSet set : sets) {
       YamlNode values = map(check.apply(set.values())).buildUnlessEmpty();

@@ -10,7 +10,9 @@ import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes a YAML text, and keeps everything else: comments, order, quotes and indentation.
@@ -76,16 +78,16 @@ public final class YamlEditor {
   }
 
   /** Returns whether two trees have the same content. The order of keys in a map has no meaning. */
-  static boolean hasSameContent(YamlNode one, YamlNode other) {
+  static boolean hasSameContent(@Nullable YamlNode one, @Nullable YamlNode other) {
+    if (one == null || other == null) {
+      return one == other;
+    }
     if (one instanceof YamlNode.Mapping map && other instanceof YamlNode.Mapping otherMap) {
-      Map<String, Entry> otherEntries = otherMap.entries();
-      return map.entries().keySet().equals(otherEntries.keySet())
-          && map.entries().entrySet().stream()
+      Set<String> keys = map.entries().keySet();
+      return keys.equals(otherMap.entries().keySet())
+          && keys.stream()
               .allMatch(
-                  entry ->
-                      hasSameContent(
-                          entry.getValue().value(),
-                          Objects.requireNonNull(otherEntries.get(entry.getKey())).value()));
+                  key -> hasSameContent(YamlNodes.get(map, key), YamlNodes.get(otherMap, key)));
     }
     if (one instanceof YamlNode.Sequence list && other instanceof YamlNode.Sequence otherList) {
       return haveSameContent(list.items(), otherList.items());
@@ -97,15 +99,9 @@ public final class YamlEditor {
   }
 
   private static boolean haveSameContent(List<YamlNode> nodes, List<YamlNode> others) {
-    if (nodes.size() != others.size()) {
-      return false;
-    }
-    for (int i = 0; i < nodes.size(); i++) {
-      if (!hasSameContent(nodes.get(i), others.get(i))) {
-        return false;
-      }
-    }
-    return true;
+    return nodes.size() == others.size()
+        && IntStream.range(0, nodes.size())
+            .allMatch(i -> hasSameContent(nodes.get(i), others.get(i)));
   }
 
   private String expandAliases() {

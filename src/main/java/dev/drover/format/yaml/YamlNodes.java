@@ -32,7 +32,12 @@ public final class YamlNodes {
 
   /** Creates a map of texts. */
   public static YamlNode.Mapping texts(Map<String, String> values) {
-    YamlNode.Mapping map = map();
+    return withTexts(map(), values);
+  }
+
+  /** Returns a copy of the map in which these keys have these texts. */
+  public static YamlNode.Mapping withTexts(YamlNode.Mapping old, Map<String, String> values) {
+    YamlNode.Mapping map = old;
     for (Map.Entry<String, String> value : values.entrySet()) {
       map = with(map, value.getKey(), text(value.getValue()));
     }

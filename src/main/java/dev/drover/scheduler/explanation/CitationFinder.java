@@ -1,6 +1,7 @@
 package dev.drover.scheduler.explanation;
 
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ClusterOption;
@@ -74,13 +75,9 @@ final class CitationFinder {
     this.nodeName = nodeName;
     this.defaults = tracer.defaults().values();
     this.hasOwnRules = tracer.hasOwnRules();
-    configuration
-        .locations()
-        .forEach(
-            constraint ->
-                constraint
-                    .rules()
-                    .forEach(rule -> constraintsByRule.put(rule.id(), constraint.id())));
+    for (LocationConstraint constraint : configuration.locations()) {
+      constraint.rules().forEach(rule -> constraintsByRule.put(rule.id(), constraint.id()));
+    }
     for (RuleDescription rule : tracer.rules().rules()) {
       rules.put(rule.name(), new CitedRule(rule.file(), rule.line(), rule.text()));
       if (rule.isFromPolicy()) {

@@ -2,7 +2,9 @@ package dev.drover.simulator.page;
 
 import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.format.report.AssessmentReport;
+import dev.drover.model.Role;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.ResourceAssessment;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,21 +33,14 @@ public record Placement(
         .forEach(node -> unclean.add(node.name()));
     Map<String, Map<String, String>> running = new LinkedHashMap<>();
     nodes.keySet().forEach(node -> running.put(node, new LinkedHashMap<>()));
-    assessment
-        .primitives()
-        .forEach(
-            primitive ->
-                primitive
-                    .roles()
-                    .forEach(
-                        (node, role) ->
-                            running
-                                .computeIfAbsent(node, name -> new LinkedHashMap<>())
-                                .put(
-                                    names.agentName(primitive.id()),
-                                    primitive.failures().nodes().contains(node)
-                                        ? FAILED
-                                        : role.label())));
+    for (ResourceAssessment primitive : assessment.primitives().toList()) {
+      for (Map.Entry<String, Role> role : primitive.roles().entrySet()) {
+        boolean hasFailed = primitive.failures().nodes().contains(role.getKey());
+        running
+            .computeIfAbsent(role.getKey(), name -> new LinkedHashMap<>())
+            .put(names.agentName(primitive.id()), hasFailed ? FAILED : role.getValue().label());
+      }
+    }
     return new Placement(nodes, unclean, running);
   }
 

@@ -4,6 +4,7 @@ import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.page.SimulationPage.PageSource;
 import dev.drover.simulator.page.Timeline.NodeRow;
@@ -18,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a timeline with its explanations as the JSON that the script of the page reads. */
 final class TimelineJson {
@@ -75,19 +77,12 @@ final class TimelineJson {
     json.writeTextList("members", view.members());
     json.startObject("instances");
     for (Map.Entry<String, Map<String, String>> node : instances.entrySet()) {
-      json.startObject(node.getKey());
-      for (Map.Entry<String, String> instance : node.getValue().entrySet()) {
-        json.writeText(instance.getKey(), instance.getValue());
-      }
-      json.endObject();
+      json.writeTexts(node.getKey(), node.getValue());
     }
     json.endObject();
     json.startObject("why");
     for (String subject : explained) {
-      Integer explanation = explanations.add(view.decision(), subject).orElse(null);
-      if (explanation != null) {
-        json.writeNumber(subject, explanation);
-      }
+      writeIfPresent(subject, explanations.add(view.decision(), subject).orElse(null));
     }
     json.endObject();
   }
@@ -96,18 +91,16 @@ final class TimelineJson {
   private static Map<String, Map<String, String>> findInstances(ClusterAssessment assessment) {
     RecordedResourceNames names = new RecordedResourceNames(assessment);
     Map<String, Map<String, String>> instances = new LinkedHashMap<>();
-    assessment
-        .primitives()
-        .filter(primitive -> !names.agentName(primitive.id()).equals(primitive.id()))
-        .forEach(
-            primitive ->
-                primitive
-                    .activeOn()
-                    .forEach(
-                        node ->
-                            instances
-                                .computeIfAbsent(node, name -> new LinkedHashMap<>())
-                                .put(names.agentName(primitive.id()), primitive.id())));
+    for (ResourceAssessment primitive : assessment.primitives().toList()) {
+      String service = names.agentName(primitive.id());
+      if (!service.equals(primitive.id())) {
+        for (String node : primitive.activeOn()) {
+          instances
+              .computeIfAbsent(node, name -> new LinkedHashMap<>())
+              .put(service, primitive.id());
+        }
+      }
+    }
     return instances;
   }
 
@@ -132,10 +125,7 @@ final class TimelineJson {
   private void write(Span span) throws IOException {
     json.writeNumber("period", span.period());
     json.writeNumber("from", span.from());
-    Long to = span.to();
-    if (to != null) {
-      json.writeNumber("to", to);
-    }
+    writeIfPresent("to", span.to());
     json.writeText("state", span.state());
     json.writeText("cause", span.cause());
   }
@@ -152,10 +142,14 @@ final class TimelineJson {
     json.writeBoolean("failed", occurrence.failed());
     json.writeBoolean("routine", occurrence.isRoutine());
     if (occurrence.decision() != null && occurrence.node() != null) {
-      Integer explanation = explanations.add(occurrence.decision(), occurrence.node()).orElse(null);
-      if (explanation != null) {
-        json.writeNumber("why", explanation);
-      }
+      writeIfPresent(
+          "why", explanations.add(occurrence.decision(), occurrence.node()).orElse(null));
+    }
+  }
+
+  private void writeIfPresent(String name, @Nullable Number value) throws IOException {
+    if (value != null) {
+      json.writeNumber(name, value.longValue());
     }
   }
 }

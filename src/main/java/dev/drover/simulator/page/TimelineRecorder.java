@@ -45,12 +45,10 @@ final class TimelineRecorder {
   void startPeriod(long time) {
     endPeriod();
     periodStarts.add(time);
-    allTracks()
-        .forEach(
-            track -> {
-              track.since = time;
-              track.cause = null;
-            });
+    for (Track track : allTracks()) {
+      track.since = time;
+      track.cause = null;
+    }
   }
 
   private void endPeriod() {
@@ -69,14 +67,12 @@ final class TimelineRecorder {
   void addResources(ClusterAssessment assessment) {
     RecordedResourceNames names = new RecordedResourceNames(assessment);
     for (ResourceAssessment root : assessment.resources()) {
-      root.primitives()
-          .forEach(
-              primitive ->
-                  configured.putIfAbsent(
-                      names.agentName(primitive.id()),
-                      new ConfiguredService(
-                          root.baseName(),
-                          primitive.agent() != null && primitive.agent().isFenceDevice())));
+      for (ResourceAssessment primitive : root.primitives().toList()) {
+        configured.putIfAbsent(
+            names.agentName(primitive.id()),
+            new ConfiguredService(
+                root.baseName(), primitive.agent() != null && primitive.agent().isFenceDevice()));
+      }
     }
   }
 

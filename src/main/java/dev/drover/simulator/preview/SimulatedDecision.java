@@ -61,13 +61,11 @@ public record SimulatedDecision(
               reportedState, assessmentBefore, decision.executionPolicy().fatalTasks(), now);
       decision = decisionFunction.decide(applied.state(), now);
     }
-    if (!carryOut) {
-      return new SimulatedDecision(
-          assessmentBefore, applied.modifications(), applied.state(), decision, null, null);
-    }
+
     TransitionPreview.Result preview =
-        TransitionPreview.create(applied.state(), decision, failures, now);
-    Decision decisionAfter = decisionFunction.decide(preview.stateAfter(), now);
+        carryOut ? TransitionPreview.create(applied.state(), decision, failures, now) : null;
+    Decision decisionAfter =
+        preview == null ? null : decisionFunction.decide(preview.stateAfter(), now);
     return new SimulatedDecision(
         assessmentBefore,
         applied.modifications(),

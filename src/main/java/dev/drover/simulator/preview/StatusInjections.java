@@ -136,14 +136,9 @@ public record StatusInjections(
     Set<String> known = new HashSet<>();
     assessment.nodes().forEach(node -> known.add(node.name()));
     state.status().nodes().forEach(node -> known.add(node.name()));
+    List<String> injected = operations.stream().map(InjectedResult::node).toList();
     List<String> named =
-        Stream.of(
-                nodesUp.stream(),
-                nodesDown.stream(),
-                nodesFailing.stream(),
-                operations.stream().map(InjectedResult::node))
-            .flatMap(names -> names)
-            .toList();
+        Stream.of(nodesUp, nodesDown, nodesFailing, injected).flatMap(List::stream).toList();
     for (String node : named) {
       if (!known.contains(node)) {
         throw UnknownNameException.ofNode(node, known);

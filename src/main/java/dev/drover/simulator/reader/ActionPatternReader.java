@@ -7,22 +7,15 @@ import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads scenario actions such as {@code start VIP1 on pcmk2} or {@code fence pcmk1}. */
-final class ActionPatternReader {
+record ActionPatternReader(ProblemCollector problemCollector, KnownNames names) {
   private static final List<String> ACTION_NAMES =
       Arrays.stream(ActionPattern.ActionType.values())
           .map(ActionPattern.ActionType::label)
           .toList();
-
-  private final ProblemCollector problemCollector;
-  private final KnownNames names;
-
-  ActionPatternReader(ProblemCollector problemCollector, KnownNames names) {
-    this.problemCollector = problemCollector;
-    this.names = names;
-  }
 
   @Nullable ActionPattern read(YamlNode.Scalar text) {
     // Texts from web pages contain no-break spaces.
@@ -52,9 +45,6 @@ final class ActionPatternReader {
   }
 
   List<ActionPattern> read(List<YamlNode.Scalar> texts) {
-    return texts.stream()
-        .map(this::read)
-        .flatMap(actionPattern -> Optional.ofNullable(actionPattern).stream())
-        .toList();
+    return texts.stream().map(this::read).flatMap(Stream::ofNullable).toList();
   }
 }

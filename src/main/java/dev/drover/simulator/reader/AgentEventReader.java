@@ -9,7 +9,6 @@ import dev.drover.model.plan.Notification;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads scenario events about services, agents and fencing devices. */
-final class AgentEventReader {
+record AgentEventReader(ProblemCollector problemCollector, KnownNames names) {
   /** The exit code for a failure without a more specific one. */
   private static final int GENERIC_ERROR = 1;
 
@@ -28,14 +27,6 @@ final class AgentEventReader {
       Stream.of(List.of("probe"), OperationReader.NAMES, Notification.labels())
           .flatMap(Collection::stream)
           .toList();
-
-  private final ProblemCollector problemCollector;
-  private final KnownNames names;
-
-  AgentEventReader(ProblemCollector problemCollector, KnownNames names) {
-    this.problemCollector = problemCollector;
-    this.names = names;
-  }
 
   List<ScenarioEvent> read(MapReader event, String eventName) {
     return switch (eventName) {
@@ -58,12 +49,7 @@ final class AgentEventReader {
 
   private List<ScenarioEvent> readDeviceEvents(
       MapReader event, String eventName, Function<String, ScenarioEvent> createEvent) {
-    List<ScenarioEvent> events = new ArrayList<>();
-    for (YamlNode.Scalar each : event.texts(eventName)) {
-      names.checkFenceDevice(each.value(), each.position());
-      events.add(createEvent.apply(each.value()));
-    }
-    return events;
+    return event.names(eventName, names::checkFenceDevice).stream().map(createEvent).toList();
   }
 
   private ScenarioEvent readFailure(YamlNode node) {
@@ -160,9 +146,7 @@ final class AgentEventReader {
   }
 
   private String readResource(MapReader mapReader) {
-    String name = mapReader.requiredText("resource");
-    names.checkResource(name, mapReader.valuePosition("resource"));
-    return name;
+    return mapReader.name("resource", names::checkResource);
   }
 
   private @Nullable String readOperation(MapReader mapReader, boolean isRequired) {

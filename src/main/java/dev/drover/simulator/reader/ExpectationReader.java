@@ -72,12 +72,10 @@ final class ExpectationReader {
           node.position(), map.entries().keySet(), "an expectation", knownTypes);
       return List.of();
     }
-    List<String> keys = Stream.concat(Stream.of(type), furtherKeys(type).stream()).toList();
+    List<String> keys =
+        Stream.concat(Stream.of(type), EXPECTATION_KEYS.getOrDefault(type, List.of()).stream())
+            .toList();
     return read(MapReader.open(node, "the expectation " + type, keys, problemCollector), type);
-  }
-
-  private static List<String> furtherKeys(String type) {
-    return Objects.requireNonNull(EXPECTATION_KEYS.get(type));
   }
 
   private List<Expectation> read(MapReader mapReader, String type) {
@@ -111,18 +109,14 @@ final class ExpectationReader {
 
   private List<Expectation> readForEachResource(
       MapReader mapReader, String key, Function<String, Expectation> factory) {
-    List<YamlNode.Scalar> texts = mapReader.texts(key);
-    texts.forEach(each -> names.checkResource(each.value(), each.position()));
-    return texts.stream().map(each -> factory.apply(each.value())).toList();
+    return mapReader.names(key, names::checkResource).stream().map(factory).toList();
   }
 
   private List<Expectation> readRuns(MapReader mapReader, String type) {
-    List<YamlNode.Scalar> nodes = mapReader.texts("on");
-    if (nodes.isEmpty()) {
+    List<String> on = mapReader.names("on", names::checkNode);
+    if (on.isEmpty()) {
       mapReader.addMissing("on");
     }
-    nodes.forEach(each -> names.checkNode(each.value(), each.position()));
-    List<String> on = nodes.stream().map(YamlNode.Scalar::value).toList();
     Role role = mapReader.role("role");
     if (type.equals("does-not-run")) {
       if (role == Role.STOPPED) {
@@ -137,35 +131,29 @@ final class ExpectationReader {
   }
 
   private List<Expectation> readNodeCondition(MapReader mapReader) {
-    List<YamlNode.Scalar> nodes = mapReader.texts("node");
-    nodes.forEach(each -> names.checkNode(each.value(), each.position()));
-    mapReader.requiredText("is");
-    String word =
-        mapReader.oneOf(
-            "is", Arrays.stream(NodeCondition.values()).map(NodeCondition::label).toList());
-    String seenBy = names.readNode(mapReader, "seen-by");
+    List<String> nodes = mapReader.names("node", names::checkNode);
     NodeCondition condition =
-        Arrays.stream(NodeCondition.values())
-            .filter(each -> each.label().equals(word))
-            .findFirst()
-            .orElse(NodeCondition.ONLINE);
+        readCondition(mapReader, NodeCondition.values(), NodeCondition::label);
+    String seenBy = names.readNode(mapReader, "seen-by");
     return nodes.stream()
-        .<Expectation>map(n -> new Expectation.NodeIs(n.value(), condition, seenBy))
+        .<Expectation>map(n -> new Expectation.NodeIs(n, condition, seenBy))
         .toList();
   }
 
   private List<Expectation> readResourceCondition(MapReader mapReader) {
-    mapReader.requiredText("is");
-    String word =
-        mapReader.oneOf(
-            "is", Arrays.stream(ResourceCondition.values()).map(ResourceCondition::label).toList());
     ResourceCondition condition =
-        Arrays.stream(ResourceCondition.values())
-            .filter(each -> each.label().equals(word))
-            .findFirst()
-            .orElse(ResourceCondition.MANAGED);
+        readCondition(mapReader, ResourceCondition.values(), ResourceCondition::label);
     return readForEachResource(
         mapReader, "resource", resource -> new Expectation.ResourceIs(resource, condition));
+  }
+
+  /** Reads the value of {@code is}. After a problem, the first condition stands in for it. */
+  private static <T> T readCondition(
+      MapReader mapReader, T[] conditions, Function<T, String> label) {
+    mapReader.requiredText("is");
+    List<String> labels = Arrays.stream(conditions).map(label).toList();
+    String word = mapReader.oneOf("is", labels);
+    return conditions[word == null ? 0 : labels.indexOf(word)];
   }
 
   private List<Expectation> readFailureCount(MapReader mapReader) {
@@ -224,25 +212,20 @@ final class ExpectationReader {
   }
 
   private List<Expectation> readNeverTogether(MapReader mapReader) {
-    List<YamlNode.Scalar> pair = mapReader.texts("never-together");
-    pair.forEach(each -> names.checkResource(each.value(), each.position()));
+    List<String> pair = mapReader.names("never-together", names::checkResource);
     if (pair.size() != 2) {
-      problemCollector.add(
-          mapReader.valuePosition("never-together"), pair.size() + " names", "two resources", null);
+      mapReader.reject("never-together", pair.size() + " names", "two resources");
       return List.of();
     }
-    return List.of(
-        new Expectation.NeverTogether(
-            pair.get(0).value(), pair.get(1).value(), mapReader.text("by")));
+    return List.of(new Expectation.NeverTogether(pair.get(0), pair.get(1), mapReader.text("by")));
   }
 
   private List<Expectation> readLimit(MapReader mapReader) {
-    List<YamlNode.Scalar> resources = mapReader.texts("of");
-    resources.forEach(each -> names.checkResource(each.value(), each.position()));
+    List<String> resources = mapReader.names("of", names::checkResource);
     return List.of(
         new Expectation.AtMostOnNode(
             mapReader.integer("at-most", 0, 1_000_000, 0),
-            resources.stream().map(YamlNode.Scalar::value).toList(),
+            resources,
             names.readNode(mapReader, "on")));
   }
 

@@ -1,6 +1,7 @@
 package dev.drover.simulator.reader;
 
 import dev.drover.format.InputException;
+import dev.drover.format.PackagedText;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
@@ -11,9 +12,6 @@ import io.cucumber.cucumberexpressions.Argument;
 import io.cucumber.cucumberexpressions.Expression;
 import io.cucumber.cucumberexpressions.ExpressionFactory;
 import io.cucumber.cucumberexpressions.ParameterTypeRegistry;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -114,9 +112,9 @@ public final class FeatureSentences {
     }
     ExpressionFactory expressions = new ExpressionFactory(types);
     List<Sentence> sentences = new ArrayList<>();
-    try (InputStream file =
-        Objects.requireNonNull(FeatureSentences.class.getResourceAsStream("sentences.yaml"))) {
-      YamlNode root = YamlTreeReader.parse(YamlTreeReader.load(file, problems), problems);
+    try {
+      String file = PackagedText.read(FeatureSentences.class, "sentences.yaml");
+      YamlNode root = YamlTreeReader.parse(file, problems);
       for (YamlNode each : ((YamlNode.Sequence) root).items()) {
         YamlNode.Mapping entry = (YamlNode.Mapping) each;
         for (SentenceKind kind : SentenceKind.values()) {
@@ -133,8 +131,6 @@ public final class FeatureSentences {
       }
     } catch (InputException invalid) {
       throw new IllegalStateException(invalid);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
     }
     return new FeatureSentences(List.copyOf(sentences));
   }

@@ -7,6 +7,7 @@ import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.SettingReader;
 import dev.drover.format.yaml.YamlNode;
+import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
@@ -89,13 +90,11 @@ final class ScenarioEventReader {
   private final ProblemCollector problemCollector;
   private final KnownNames names;
   private final AgentEventReader agentEventReader;
-  private final OptionChangeReader optionReader;
 
   ScenarioEventReader(ProblemCollector problemCollector, Configuration configuration) {
     this.problemCollector = problemCollector;
     this.names = KnownNames.of(configuration, problemCollector);
     this.agentEventReader = new AgentEventReader(problemCollector, names);
-    this.optionReader = new OptionChangeReader(problemCollector);
   }
 
   List<ScenarioEvent> read(YamlNode event) {
@@ -104,7 +103,7 @@ final class ScenarioEventReader {
     if (mapReader.entries().size() != 1) {
       if (node instanceof YamlNode.Mapping) {
         problemCollector.add(
-            node.position(), mapReader.entries().size() + " events", "one event in each map", null);
+            node.position(), mapReader.entries().size() + " events", "one event in each map");
       }
       return List.of();
     }
@@ -153,15 +152,21 @@ final class ScenarioEventReader {
       case "cluster-options" ->
           List.of(
               new ConfigurationChange.ClusterOptions(
-                  optionReader.readClusterOptions(mapReader.requiredNode(eventName))));
+                  readChanges(mapReader.requiredNode(eventName), true, OptionScope.CLUSTER)));
       case "resource-options" -> List.of(readResourceOptions(mapReader.requiredNode(eventName)));
       case "add-constraint" ->
           List.of(
               new ConfigurationChange.ConstraintsAdded(
                   new ConstraintReader(problemCollector, names)
                       .read(List.of(mapReader.requiredNode(eventName)))));
-      case "remove-constraint" -> List.of(readRemovedConstraint(mapReader, eventName));
-      case "remove-resource" -> List.of(readRemovedResource(mapReader, eventName));
+      case "remove-constraint" ->
+          List.of(
+              new ConfigurationChange.ConstraintRemoved(
+                  mapReader.name(eventName, names::checkConstraint)));
+      case "remove-resource" ->
+          List.of(
+              new ConfigurationChange.ResourceRemoved(
+                  mapReader.name(eventName, names::checkResource)));
       default -> agentEventReader.read(mapReader, eventName);
     };
   }
@@ -194,12 +199,7 @@ final class ScenarioEventReader {
 
   private List<ScenarioEvent> readNodeEvents(
       MapReader mapReader, String key, Function<String, ScenarioEvent> event) {
-    List<ScenarioEvent> events = new ArrayList<>();
-    for (YamlNode.Scalar each : mapReader.texts(key)) {
-      names.checkNode(each.value(), each.position());
-      events.add(event.apply(each.value()));
-    }
-    return events;
+    return mapReader.names(key, names::checkNode).stream().map(event).toList();
   }
 
   private static Function<String, ScenarioEvent> attributeChange(Map<String, String> values) {
@@ -243,12 +243,11 @@ final class ScenarioEventReader {
                     mapReader.requiredText("action"), false, mapReader.valuePosition("action")));
     YamlNode written = mapReader.requiredNode("event");
     List<ScenarioEvent> events = new ArrayList<>();
-    for (YamlNode item :
-        written instanceof YamlNode.Sequence list ? list.items() : List.of(written)) {
+    for (YamlNode item : YamlNodes.items(written)) {
       List<ScenarioEvent> read = read(item);
       if (read.stream().anyMatch(ScenarioEvent.TimePasses.class::isInstance)) {
         problemCollector.add(
-            item.position(), "time-passes", "an event that takes no time during an action", null);
+            item.position(), "time-passes", "an event that takes no time during an action");
       }
       events.addAll(read);
     }
@@ -262,8 +261,7 @@ final class ScenarioEventReader {
   private ScenarioEvent readReportedAttribute(YamlNode node) {
     MapReader mapReader =
         MapReader.open(node, "a report", List.of("node", "name", "value"), problemCollector);
-    String name = mapReader.requiredText("node");
-    names.checkNode(name, mapReader.valuePosition("node"));
+    String name = mapReader.name("node", names::checkNode);
     String value = mapReader.hasKey("value") ? mapReader.text("value") : "";
     return new NodeEvent.AttributeChanged(
         name, mapReader.requiredText("name"), value == null ? "" : value);
@@ -272,20 +270,19 @@ final class ScenarioEventReader {
   private ScenarioEvent readNodeAttributes(YamlNode node) {
     MapReader mapReader =
         MapReader.open(node, "a change of a node", List.of("node", "values"), problemCollector);
-    String name = mapReader.requiredText("node");
-    names.checkNode(name, mapReader.valuePosition("node"));
+    String name = mapReader.name("node", names::checkNode);
     return new ConfigurationChange.NodeAttributes(
-        name, optionReader.readNodeAttributes(mapReader.requiredNode("values")));
+        name, readChanges(mapReader.requiredNode("values"), false, OptionScope.NODE));
   }
 
   private ScenarioEvent readResourceOptions(YamlNode node) {
     MapReader mapReader =
         MapReader.open(
             node, "a change of a resource", List.of("resource", "values"), problemCollector);
-    String name = mapReader.requiredText("resource");
-    names.checkResource(name, mapReader.valuePosition("resource"));
+    String name = mapReader.name("resource", names::checkResource);
+    OptionScope[] scopes = {OptionScope.RESOURCE, OptionScope.CLONE, OptionScope.GROUP};
     return new ConfigurationChange.ResourceOptions(
-        name, optionReader.readResourceOptions(mapReader.requiredNode("values")));
+        name, readChanges(mapReader.requiredNode("values"), true, scopes));
   }
 
   private ScenarioEvent readNetwork(MapReader mapReader, String key) {
@@ -303,7 +300,7 @@ final class ScenarioEventReader {
         names.checkNode(member.value(), member.position());
         if (!seen.add(member.value())) {
           problemCollector.add(
-              member.position(), member.value(), "each node in one partition only", null);
+              member.position(), member.value(), "each node in one partition only");
         }
       }
       partitions.add(members.stream().map(YamlNode.Scalar::value).toList());
@@ -312,8 +309,7 @@ final class ScenarioEventReader {
       problemCollector.add(
           value.position(),
           partitions.size() + " partitions",
-          "`splits` with at least two lists of nodes",
-          null);
+          "`splits` with at least two lists of nodes");
     }
     return new ScenarioEvent.NetworkSplits(List.copyOf(partitions));
   }
@@ -348,53 +344,21 @@ final class ScenarioEventReader {
     return new ScenarioEvent.FailuresCleanedUp(resource, node);
   }
 
-  private ScenarioEvent readRemovedConstraint(MapReader mapReader, String key) {
-    String id = mapReader.requiredText(key);
-    names.checkConstraint(id, mapReader.valuePosition(key));
-    return new ConfigurationChange.ConstraintRemoved(id);
-  }
-
-  private ScenarioEvent readRemovedResource(MapReader mapReader, String key) {
-    String id = mapReader.requiredText(key);
-    names.checkResource(id, mapReader.valuePosition(key));
-    return new ConfigurationChange.ResourceRemoved(id);
-  }
-
   /** Reads changed option values. An empty value removes the option. */
-  private static final class OptionChangeReader {
-    private final ProblemCollector problemCollector;
-    private final SettingReader settings;
-
-    OptionChangeReader(ProblemCollector problemCollector) {
-      this.problemCollector = problemCollector;
-      this.settings = new SettingReader(problemCollector);
+  private Map<String, String> readChanges(
+      YamlNode node, boolean mustBeKnown, OptionScope... scopes) {
+    MapReader mapReader = MapReader.openWithAnyKeys(node, "values", problemCollector);
+    Map<String, String> values = mapReader.textsOrEmpty();
+    Map<String, YamlNode.Entry> remaining = new LinkedHashMap<>(mapReader.entries());
+    values.forEach(
+        (name, value) -> remaining.compute(name, (key, field) -> value.isEmpty() ? null : field));
+    YamlNode checked = new YamlNode.Mapping(remaining, node.position());
+    SettingReader settings = new SettingReader(problemCollector);
+    if (mustBeKnown) {
+      settings.readOptions(checked, "changed", scopes);
+    } else {
+      settings.readValues(checked, "changed", scopes);
     }
-
-    Map<String, String> readClusterOptions(YamlNode node) {
-      return read(node, true, OptionScope.CLUSTER);
-    }
-
-    Map<String, String> readResourceOptions(YamlNode node) {
-      return read(node, true, OptionScope.RESOURCE, OptionScope.CLONE, OptionScope.GROUP);
-    }
-
-    Map<String, String> readNodeAttributes(YamlNode node) {
-      return read(node, false, OptionScope.NODE);
-    }
-
-    private Map<String, String> read(YamlNode node, boolean mustBeKnown, OptionScope... scopes) {
-      MapReader mapReader = MapReader.openWithAnyKeys(node, "values", problemCollector);
-      Map<String, String> values = mapReader.textsOrEmpty();
-      Map<String, YamlNode.Entry> remaining = new LinkedHashMap<>(mapReader.entries());
-      values.forEach(
-          (name, value) -> remaining.compute(name, (key, field) -> value.isEmpty() ? null : field));
-      YamlNode checked = new YamlNode.Mapping(remaining, node.position());
-      if (mustBeKnown) {
-        settings.readOptions(checked, "changed", scopes);
-      } else {
-        settings.readValues(checked, "changed", scopes);
-      }
-      return values;
-    }
+    return values;
   }
 }

@@ -294,8 +294,7 @@ public final class ScenarioReader {
     try {
       return OffsetDateTime.parse(text.replace(' ', 'T')).toInstant();
     } catch (DateTimeException e) {
-      problemCollector.add(
-          mapReader.valuePosition("clock"), text, "a time such as 2026-01-31T12:00:00Z", null);
+      mapReader.reject("clock", text, "a time such as 2026-01-31T12:00:00Z");
       return DEFAULT_START_TIME;
     }
   }

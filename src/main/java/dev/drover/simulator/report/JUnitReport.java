@@ -1,7 +1,6 @@
 package dev.drover.simulator.report;
 
-import static dev.drover.format.xml.XmlElement.attributesOf;
-
+import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlWriter;
 import dev.drover.simulator.report.TestResult.Failure;
 import java.io.Writer;
@@ -29,7 +28,7 @@ public final class JUnitReport {
     XmlWriter xml = new XmlWriter(out);
     JUnitReport report = new JUnitReport(xml);
     xml.writeDeclaration();
-    xml.startElement("testsuites", Map.of());
+    xml.startElement(XmlElement.of("testsuites"));
     results.stream()
         .collect(Collectors.groupingBy(TestResult::file, LinkedHashMap::new, Collectors.toList()))
         .forEach(report::writeSuite);
@@ -49,39 +48,38 @@ public final class JUnitReport {
 
   private void writeUnreadable(String file, String problem) {
     startSuite(file, 1, 0, 1, Duration.ZERO);
-    xml.startElement("testcase", attributesOf("name", "can be read", "classname", file));
-    xml.writeTextElement("error", Map.of("message", problem), problem);
+    xml.startElement(XmlElement.of("testcase").with("name", "can be read").with("classname", file));
+    xml.writeTextElement(XmlElement.of("error").with("message", problem), problem);
     xml.endElement();
     xml.endElement();
   }
 
   private void startSuite(String file, int tests, long failures, int errors, Duration duration) {
     xml.startElement(
-        "testsuite",
-        attributesOf(
-            "name", file,
-            "tests", tests,
-            "failures", failures,
-            "errors", errors,
-            "time", seconds(duration)));
+        XmlElement.of("testsuite")
+            .with("name", file)
+            .with("tests", tests)
+            .with("failures", failures)
+            .with("errors", errors)
+            .with("time", seconds(duration)));
   }
 
   private void writeCase(TestResult result) {
-    Map<String, String> attributes =
-        attributesOf(
-            "name", result.scenario().name(),
-            "classname", result.file(),
-            "time", seconds(result.duration()));
+    XmlElement testCase =
+        XmlElement.of("testcase")
+            .with("name", result.scenario().name())
+            .with("classname", result.file())
+            .with("time", seconds(result.duration()));
     List<Failure> failures = result.failures();
     if (failures.isEmpty()) {
-      xml.writeEmptyElement("testcase", attributes);
+      xml.writeTree(testCase);
       return;
     }
     Failure first = failures.get(0);
-    xml.startElement("testcase", attributes);
+    xml.startElement(testCase);
     xml.writeTextElement(
-        "failure",
-        Map.of("message", "expected: " + first.expected() + ", found: " + first.found()),
+        XmlElement.of("failure")
+            .with("message", "expected: " + first.expected() + ", found: " + first.found()),
         TestReport.failure(result));
     xml.endElement();
   }

@@ -47,11 +47,7 @@ public final class ScenarioReport {
     long otherProblems =
         steps.stream().mapToLong(step -> step.violations().size() + step.errors().size()).sum();
     report.writeLine(
-        heldCount
-            + " of "
-            + expectationCount
-            + " expectations passed in "
-            + name
+        "%s of %s expectations passed in %s".formatted(heldCount, expectationCount, name)
             + (otherProblems == 0 ? "" : ", but there are safety violations or errors"));
     return report.text.toString();
   }

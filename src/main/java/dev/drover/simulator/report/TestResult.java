@@ -48,16 +48,12 @@ public record TestResult(
         }
       }
       int line = step.lines().first();
-      report
-          .violations()
-          .forEach(
-              violation ->
-                  failures.add(new Failure(line, happened, "no safety violation", violation)));
-      report
-          .errors()
-          .forEach(
-              error ->
-                  failures.add(new Failure(line, happened, "a transition that completes", error)));
+      for (String violation : report.violations()) {
+        failures.add(new Failure(line, happened, "no safety violation", violation));
+      }
+      for (String error : report.errors()) {
+        failures.add(new Failure(line, happened, "a transition that completes", error));
+      }
     }
     return List.copyOf(failures);
   }

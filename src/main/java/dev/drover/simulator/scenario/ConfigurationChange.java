@@ -80,7 +80,13 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
   record ConstraintsAdded(ConstraintsByType constraints) implements ConfigurationChange {
     @Override
     public Configuration applyTo(Configuration before) {
-      return withConstraints(before, constraints);
+      return before.withConstraints(
+          new ConstraintsByType(
+              Stream.concat(before.locations().stream(), constraints.locations().stream()).toList(),
+              Stream.concat(before.colocations().stream(), constraints.colocations().stream())
+                  .toList(),
+              Stream.concat(before.orders().stream(), constraints.orders().stream()).toList(),
+              Stream.concat(before.tickets().stream(), constraints.tickets().stream()).toList()));
     }
 
     @Override
@@ -93,7 +99,12 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
   record ConstraintRemoved(String id) implements ConfigurationChange {
     @Override
     public Configuration applyTo(Configuration before) {
-      return withoutConstraint(before, id);
+      return before.withConstraints(
+          new ConstraintsByType(
+              before.locations().stream().filter(each -> !each.id().equals(id)).toList(),
+              before.colocations().stream().filter(each -> !each.id().equals(id)).toList(),
+              before.orders().stream().filter(each -> !each.id().equals(id)).toList(),
+              before.tickets().stream().filter(each -> !each.id().equals(id)).toList()));
     }
 
     @Override
@@ -146,13 +157,7 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
     SettingSet old = result.get(index);
     Map<String, String> merged = new LinkedHashMap<>(old.values());
     values.forEach(
-        (name, value) -> {
-          if (value.isEmpty()) {
-            merged.remove(name);
-          } else {
-            merged.put(name, value);
-          }
-        });
+        (name, value) -> merged.compute(name, (key, former) -> value.isEmpty() ? null : value));
     result.set(index, old.withValues(merged));
     return List.copyOf(result);
   }
@@ -168,25 +173,5 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
                     || each.container() != null
                     || !each.members().isEmpty())
         .toList();
-  }
-
-  private static Configuration withConstraints(Configuration old, ConstraintsByType added) {
-    ConstraintsByType all =
-        new ConstraintsByType(
-            Stream.concat(old.locations().stream(), added.locations().stream()).toList(),
-            Stream.concat(old.colocations().stream(), added.colocations().stream()).toList(),
-            Stream.concat(old.orders().stream(), added.orders().stream()).toList(),
-            Stream.concat(old.tickets().stream(), added.tickets().stream()).toList());
-    return old.withConstraints(all);
-  }
-
-  private static Configuration withoutConstraint(Configuration old, String id) {
-    ConstraintsByType remaining =
-        new ConstraintsByType(
-            old.locations().stream().filter(each -> !each.id().equals(id)).toList(),
-            old.colocations().stream().filter(each -> !each.id().equals(id)).toList(),
-            old.orders().stream().filter(each -> !each.id().equals(id)).toList(),
-            old.tickets().stream().filter(each -> !each.id().equals(id)).toList());
-    return old.withConstraints(remaining);
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a condition that must hold during or after a scenario step. */
@@ -151,11 +152,8 @@ public sealed interface Expectation {
       implements Expectation {
     @Override
     public String description() {
-      return "the cluster does not "
-          + action.description()
-          + " within "
-          + describe(within)
-          + describeOrigin(after);
+      return "the cluster does not %s within %s%s"
+          .formatted(action.description(), describe(within), describeOrigin(after));
     }
   }
 
@@ -334,12 +332,7 @@ public sealed interface Expectation {
 
       /** Finds a type by its word in scenario files. */
       public static Optional<ActionType> parse(String label) {
-        for (ActionType type : values()) {
-          if (type.label().equals(label)) {
-            return Optional.of(type);
-          }
-        }
-        return Optional.empty();
+        return Stream.of(values()).filter(type -> type.label().equals(label)).findFirst();
       }
     }
 

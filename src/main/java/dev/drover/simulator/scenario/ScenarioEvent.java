@@ -263,14 +263,8 @@ public sealed interface ScenarioEvent
         implements AgentEvent {
       @Override
       public String description() {
-        return operation
-            + " of "
-            + resource
-            + " fails"
-            + describeNode(node)
-            + " with code "
-            + exitCode
-            + describeTimes(times);
+        return "%s of %s fails%s with code %s%s"
+            .formatted(operation, resource, describeNode(node), exitCode, describeTimes(times));
       }
     }
 

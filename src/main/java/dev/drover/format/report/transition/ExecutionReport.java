@@ -40,16 +40,8 @@ public final class ExecutionReport {
       }
       case RESOURCE -> {
         String interval = action.intervalMs() == 0 ? "" : "=" + action.intervalMs();
-        String name = String.valueOf(names.executedName(action));
-        String padding = " ".repeat(Math.max(0, 15 - name.length()));
-        yield "Resource action: "
-            + name
-            + padding
-            + " "
-            + action.task()
-            + interval
-            + " on "
-            + action.node();
+        yield "Resource action: %-15s %s%s on %s"
+            .formatted(names.executedName(action), action.task(), interval, action.node());
       }
     };
   }

@@ -6,7 +6,6 @@ import dev.drover.model.plan.Decision.Derivation;
 import dev.drover.model.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -27,11 +26,9 @@ public final class ExplanationReport {
   /** Writes the explanation of a decision, which must contain derivations. */
   public static String of(Decision decision) {
     ExplanationReport explanation = new ExplanationReport(decision.derivations());
-    Map<String, List<PlannedChange>> changes = new LinkedHashMap<>();
-    for (PlannedChange change : ChangeSummary.of(decision)) {
-      changes.computeIfAbsent(subject(change), subject -> new ArrayList<>()).add(change);
-    }
-    for (String subject : changes.keySet()) {
+    List<String> subjects =
+        ChangeSummary.of(decision).stream().map(ExplanationReport::subject).distinct().toList();
+    for (String subject : subjects) {
       explanation.writeLine(1, subject);
       decision.derivations().stream()
           .filter(derivation -> containsWord(derivation.fact(), subject))

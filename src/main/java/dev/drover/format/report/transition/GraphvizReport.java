@@ -38,12 +38,8 @@ public final class GraphvizReport {
               && drawnActions.containsKey(dependency.after()))) {
         String style = dependency.isInGraph() ? "bold" : "dashed";
         lines.add(
-            names.get(dependency.before())
-                + " -> "
-                + names.get(dependency.after())
-                + " [ style = "
-                + style
-                + "]");
+            "%s -> %s [ style = %s]"
+                .formatted(names.get(dependency.before()), names.get(dependency.after()), style));
       }
     }
     StringBuilder text = new StringBuilder(" digraph \"g\" {\n");

@@ -16,13 +16,8 @@ public final class ScoreReport {
 
   private static String line(AllocationScore score) {
     if (!score.step().equals(AllocationScore.PROMOTION)) {
-      return score.step()
-          + ": "
-          + score.resource()
-          + " allocation score on "
-          + score.node()
-          + ": "
-          + score.score();
+      return "%s: %s allocation score on %s: %s"
+          .formatted(score.step(), score.resource(), score.node(), score.score());
     }
     String place = score.node().isEmpty() ? "(inactive)" : "on " + score.node();
     return score.resource() + " promotion score " + place + ": " + score.score();

@@ -1,5 +1,6 @@
 package dev.drover.format.report.transition;
 
+import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlWriter;
 import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
@@ -13,11 +14,9 @@ import dev.drover.model.task.Task;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a transition graph in the XML format of Pacemaker. Each executed action has a synapse,
@@ -51,17 +50,17 @@ public final class TransitionGraphXml {
   }
 
   private String write() {
-    xml.startElement("transition_graph", Map.of("transition_id", "0"));
+    xml.startElement(XmlElement.of("transition_graph").with("transition_id", "0"));
     int synapse = 0;
     for (Action action : decision.transition().executedActions()) {
-      xml.startElement("synapse", Map.of("id", Integer.toString(synapse++)));
-      xml.startElement("action_set", Map.of());
+      xml.startElement(XmlElement.of("synapse").with("id", Integer.toString(synapse++)));
+      xml.startElement(XmlElement.of("action_set"));
       writeAction(action);
       xml.endElement();
-      xml.startElement("inputs", Map.of());
+      xml.startElement(XmlElement.of("inputs"));
       for (Action input : inputs.getOrDefault(action.id(), List.of())) {
-        xml.startElement("trigger", Map.of());
-        xml.writeEmptyElement(elementName(input), actionAttributes(input));
+        xml.startElement(XmlElement.of("trigger"));
+        xml.writeTree(actionElement(input));
         xml.endElement();
       }
       xml.endElement();
@@ -73,13 +72,13 @@ public final class TransitionGraphXml {
   }
 
   private void writeAction(Action action) {
-    xml.startElement(elementName(action), actionAttributes(action));
+    xml.startElement(actionElement(action));
     ResourceAssessment resource = names.resource(action);
     if (resource != null && resource.agent() != null && action.kind() != ExecutorKind.PSEUDO) {
-      xml.writeEmptyElement("primitive", primitiveAttributes(action, resource.agent()));
+      xml.writeTree(primitiveElement(action, resource.agent()));
     }
     if (action.task() == Task.UPDATE_MAINTENANCE) {
-      xml.writeEmptyElement("attributes", Map.of());
+      xml.writeTree(XmlElement.of("attributes"));
       writeMaintenanceNodes(action.parameters());
       xml.endElement();
       return;
@@ -91,24 +90,22 @@ public final class TransitionGraphXml {
     if (action.intervalMs() > 0) {
       options.put("CRM_meta_interval", Long.toString(action.intervalMs()));
     }
-    xml.writeEmptyElement("attributes", options);
+    xml.writeTree(XmlElement.of("attributes").withAll(options));
     List<String> nodes = nodesTakenDown(action);
     if (!nodes.isEmpty()) {
-      xml.startElement("downed", Map.of());
-      nodes.forEach(id -> xml.writeEmptyElement("node", Map.of("id", id)));
+      xml.startElement(XmlElement.of("downed"));
+      nodes.forEach(id -> xml.writeTree(XmlElement.of("node").with("id", id)));
       xml.endElement();
     }
     xml.endElement();
   }
 
   private void writeMaintenanceNodes(Map<String, String> maintenanceByNode) {
-    xml.startElement("maintenance", Map.of());
+    xml.startElement(XmlElement.of("maintenance"));
     maintenanceByNode.forEach(
         (node, value) -> {
-          Map<String, String> attributes = new LinkedHashMap<>();
-          attributes.put("id", nodeId(node));
-          attributes.put("node_in_maintenance", value.equals("true") ? "1" : "0");
-          xml.writeEmptyElement("node", attributes);
+          XmlElement element = XmlElement.of("node").with("id", nodeId(node));
+          xml.writeTree(element.with("node_in_maintenance", value.equals("true") ? "1" : "0"));
         });
     xml.endElement();
   }
@@ -121,38 +118,26 @@ public final class TransitionGraphXml {
     };
   }
 
-  private Map<String, String> actionAttributes(Action action) {
-    Map<String, String> attributes = new LinkedHashMap<>();
-    attributes.put("id", Integer.toString(action.id()));
-    attributes.put("operation", action.task().text());
+  private XmlElement actionElement(Action action) {
     String key = names.executorKey(action);
-    attributes.put("operation_key", key);
-    if (!key.equals(action.key())) {
-      attributes.put("internal_operation_key", action.key());
-    }
-    if (action.node() != null
-        && (action.kind() != ExecutorKind.PSEUDO || action.task() == Task.FENCE)) {
-      attributes.put("on_node", action.node());
-      attributes.put("on_node_uuid", nodeId(action.node()));
-    }
-    return attributes;
+    String node =
+        action.kind() != ExecutorKind.PSEUDO || action.task() == Task.FENCE ? action.node() : null;
+    return XmlElement.of(elementName(action))
+        .with("id", action.id())
+        .with("operation", action.task().text())
+        .with("operation_key", key)
+        .with("internal_operation_key", key.equals(action.key()) ? null : action.key())
+        .with("on_node", node)
+        .with("on_node_uuid", node == null ? null : nodeId(node));
   }
 
-  private Map<String, String> primitiveAttributes(Action action, AgentId agent) {
-    Map<String, String> attributes = new LinkedHashMap<>();
-    attributes.put("id", String.valueOf(names.configuredName(action)));
-    putIfKnown(attributes, "long-id", names.alternativeName(action));
-    attributes.put("class", agent.standard());
-    putIfKnown(attributes, "provider", agent.provider());
-    attributes.put("type", agent.type());
-    return attributes;
-  }
-
-  private static void putIfKnown(
-      Map<String, String> attributes, String name, @Nullable String value) {
-    if (value != null) {
-      attributes.put(name, value);
-    }
+  private XmlElement primitiveElement(Action action, AgentId agent) {
+    return XmlElement.of("primitive")
+        .with("id", String.valueOf(names.configuredName(action)))
+        .with("long-id", names.alternativeName(action))
+        .with("class", agent.standard())
+        .with("provider", agent.provider())
+        .with("type", agent.type());
   }
 
   private String nodeId(String name) {
