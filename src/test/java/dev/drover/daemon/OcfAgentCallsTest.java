@@ -39,7 +39,7 @@ class OcfAgentCallsTest {
       case "$1" in
         start|migrate_from) begin ;;
         stop) end ;;
-        migrate_to) end; sleep 1.5 ;;
+        migrate_to) sleep 0.5; echo left >>"%1$s/calls"; end; sleep 1.5 ;;
         monitor) runs || exit 7 ;;
         *) exit 3 ;;
       esac
@@ -128,10 +128,11 @@ class OcfAgentCallsTest {
       List<String> changingCalls =
           cluster.agentCalls().stream().filter(call -> !call.startsWith("monitor")).toList();
       assertEquals(
-          List.of("start a  ", "migrate_to a a b", "migrate_from b a b", "stop a  "),
+          List.of("start a  ", "migrate_to a a b", "left", "migrate_from b a b", "stop a  "),
           changingCalls);
       List<String> calls = cluster.agentCalls();
-      int leaves = calls.indexOf("migrate_to a a b");
+      // A monitor that is being killed may still write its line as the migration begins.
+      int leaves = calls.indexOf("left");
       assertTrue(
           calls.subList(leaves, calls.size()).stream().noneMatch("monitor a  "::equals),
           calls::toString);
