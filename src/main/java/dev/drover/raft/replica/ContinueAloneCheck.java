@@ -28,8 +28,8 @@ final class ContinueAloneCheck {
 
   /**
    * Returns why this member may not continue alone. The result is empty if it may do so after the
-   * other machine has certainly been powered off. That is also true while one of the two is being
-   * added or removed, because the remaining one has every committed entry.
+   * other machine has certainly been powered off. That is also true while the other one is being
+   * added or removed, because this one has every committed entry.
    *
    * @param hadContact whether there was contact with the other member since this machine was booted
    */
@@ -39,6 +39,12 @@ final class ContinueAloneCheck {
     }
     if (!group.voters().contains(self)) {
       return Optional.of("`%s` was removed from the members".formatted(self.name()));
+    }
+    if (!group.previousVoters().isEmpty() && !group.previousVoters().contains(self)) {
+      // A leader sends an entry before its own disk has it, and may lose it in a crash.
+      return Optional.of(
+          "`%s` was still being added, so `%s` may have continued alone"
+              .formatted(self.name(), otherMember(group, self).name()));
     }
     if (!hadContact) {
       return Optional.of(
