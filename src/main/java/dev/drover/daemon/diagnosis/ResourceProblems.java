@@ -74,6 +74,7 @@ final class ResourceProblems extends ProblemSearch {
           && !isGuest(root.id())
           && !waitsForItsNode(root.id())) {
         addStopped(root);
+        addWaitingStart(root);
       }
     }
     return problems;
@@ -123,6 +124,25 @@ final class ResourceProblems extends ProblemSearch {
               .formatted(name, operation.node()),
           ShellCommand.onNode(operation.node(), "journalctl -u drover"));
     }
+  }
+
+  /** Adds a service that is down, and whose start comes after other actions. */
+  private void addWaitingStart(ResourceAssessment root) {
+    root.primitives()
+        .filter(each -> shouldRun(each) && !each.role().isActive() && !isStoppedAgainstWill(each))
+        .map(ResourceAssessment::baseName)
+        .filter(
+            name ->
+                root.primitives()
+                    .noneMatch(each -> each.baseName().equals(name) && each.role().isActive()))
+        .findFirst()
+        .filter(name -> problems.stream().noneMatch(problem -> problem.subject().equals(name)))
+        .ifPresent(
+            name ->
+                warning(
+                    name,
+                    name + " is not known to run yet: it waits for other actions.",
+                    "drover why " + ShellCommand.quote(name)));
   }
 
   private void addOverdue(OperationAssignment assignment) {
