@@ -2,11 +2,13 @@ package dev.drover.controller;
 
 import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.gate.ClaimRecorder;
+import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.gate.SafetyGate;
 import dev.drover.controller.gate.SafetyGate.Holder;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.controller.transition.PlannedOperation;
@@ -87,6 +89,42 @@ public final class ClaimEnforcer {
     current.edit(
         status ->
             ClaimRecorder.nodeReported(status.node(report.node()), report, isFirst, limits, now));
+    if (isFirst && LostChanges.hasAny(current.state()) && !limits.primitives().isEmpty()) {
+      recordLostResources(report, now);
+    }
+  }
+
+  /** Treats the services of a configuration that was lost like those of removed resources. */
+  private void recordLostResources(NodeReport report, Instant now) {
+    List<Claim> started = Objects.requireNonNullElse(report.started(), List.of());
+    NodeState before =
+        Objects.requireNonNull(NodeStateUpdates.findNode(current.state(), report.node()));
+    for (Claim claim : started) {
+      if (!limits.isConfigured(claim.primitive())) {
+        current.edit(
+            status -> {
+              NodeDraft node = status.node(report.node());
+              recordUnknown(node, before, claim, started, now);
+              // Any configured resource may be the same service under its former name.
+              node.flags().put(NodeState.CONFIGURED_AT_REMOVAL, "");
+            });
+        current.addEvent(
+            EventLine.problem(
+                "%s on %s: counts as removed, because its configuration was lost"
+                    .formatted(claim.resource(), report.node())));
+      }
+    }
+  }
+
+  /** Shows the rules a service that they cannot probe, and that others may depend on. */
+  public static void recordUnknown(
+      NodeDraft node, NodeState before, Claim claim, List<Claim> started, Instant now) {
+    if (before.findHistory(claim.resource()).filter(ResourceHistory::mayBeActive).isEmpty()) {
+      writeHistory(node, before, claim.with(false, Evidence.RUNNING), now);
+      claim.addTo(node.flags());
+    }
+    FormerStopOrder.reverseStarts(
+        node, claim.resource(), started.stream().map(Claim::resource).toList());
   }
 
   void quorumLost(List<Claim> started) {

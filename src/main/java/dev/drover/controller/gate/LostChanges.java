@@ -57,6 +57,11 @@ public final class LostChanges {
     return status.toState();
   }
 
+  /** Whether an operator has ever accepted a loss of changes. */
+  public static boolean hasAny(ClusterState state) {
+    return state.status().nodes().stream().anyMatch(node -> notedLoss(node) > 0);
+  }
+
   private static long notedLoss(NodeState node) {
     String loss = node.flags().getOrDefault(LOSSES, "");
     return loss.matches("\\d{1,18}") ? Long.parseLong(loss) : 0;

@@ -37,7 +37,7 @@ final class UnrecordedStarts {
       if (!limits.isConfigured(started.primitive())
           && own.findHistory(resource).filter(FormerStopOrder::isStoredIn).isEmpty()) {
         controller.changeStatus(
-            status -> recordUnknown(status.node(node), own, started, all, now),
+            status -> ClaimEnforcer.recordUnknown(status.node(node), own, started, all, now),
             "%s on %s: is not in this member's configuration".formatted(resource, node),
             now);
       } else if (recorded == null
@@ -63,17 +63,6 @@ final class UnrecordedStarts {
             now);
       }
     }
-  }
-
-  /** Shows the rules a service that they cannot probe, and that others may depend on. */
-  private static void recordUnknown(
-      NodeDraft node, NodeState before, Claim claim, List<Claim> started, Instant now) {
-    if (before.findHistory(claim.resource()).filter(ResourceHistory::mayBeActive).isEmpty()) {
-      ClaimEnforcer.writeHistory(node, before, claim.with(false, Claim.Evidence.RUNNING), now);
-      claim.addTo(node.flags());
-    }
-    FormerStopOrder.reverseStarts(
-        node, claim.resource(), started.stream().map(Claim::resource).toList());
   }
 
   private static void moveClaim(
