@@ -12,8 +12,8 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.ReportedClusterStatus;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.simulator.preview.DecisionFunction;
 import dev.drover.simulator.preview.TransitionPreview;
 import java.time.Instant;
@@ -150,8 +150,8 @@ public record DisturbanceCheck(Set<String> subjects) {
             .toList();
     return id ->
         subjects.isEmpty()
-            || linked.contains(ResourceHistory.withoutInstanceNumber(id))
-            || (after.findResource(ResourceHistory.withoutInstanceNumber(id)).isEmpty()
+            || linked.contains(InstanceName.primitiveOf(id))
+            || (after.findResource(InstanceName.primitiveOf(id)).isEmpty()
                 && bundles.stream().anyMatch(bundle -> id.startsWith(bundle + "-")));
   }
 
@@ -192,7 +192,7 @@ public record DisturbanceCheck(Set<String> subjects) {
 
   private List<String> others(List<String> names) {
     return names.stream()
-        .filter(name -> !subjects.contains(ResourceHistory.withoutInstanceNumber(name)))
+        .filter(name -> !subjects.contains(InstanceName.primitiveOf(name)))
         .distinct()
         .toList();
   }

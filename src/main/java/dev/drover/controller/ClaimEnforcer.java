@@ -21,7 +21,10 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.Claim.Evidence;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.Interruption;
+import dev.drover.model.status.NameList;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
@@ -106,7 +109,7 @@ public final class ClaimEnforcer {
               NodeDraft node = status.node(report.node());
               recordUnknown(node, before, claim, started, now);
               // Any configured resource may be the same service under its former name.
-              node.flags().put(NodeState.CONFIGURED_AT_REMOVAL, "");
+              node.set(NodeFlag.CONFIGURED_AT_REMOVAL, NameList.NONE);
             });
         current.addEvent(
             EventLine.problem(
@@ -121,7 +124,7 @@ public final class ClaimEnforcer {
       NodeDraft node, NodeState before, Claim claim, List<Claim> started, Instant now) {
     if (before.findHistory(claim.resource()).filter(ResourceHistory::mayBeActive).isEmpty()) {
       writeHistory(node, before, claim.with(false, Evidence.RUNNING), now);
-      claim.addTo(node.flags());
+      node.addClaim(claim);
     }
     FormerStopOrder.reverseStarts(
         node, claim.resource(), started.stream().map(Claim::resource).toList());
@@ -165,7 +168,7 @@ public final class ClaimEnforcer {
             .filter(NodeState::wasLost)
             .anyMatch(
                 node -> {
-                  Claim claim = Claim.find(node.flags(), machine);
+                  Claim claim = node.findClaim(machine);
                   return claim != null
                       && !SafetyGate.isWaived(node, claim, decision.assessment(), limits, now);
                 });
@@ -193,7 +196,7 @@ public final class ClaimEnforcer {
 
   /** Whether a history belongs to a resource that is not configured. */
   boolean isRemoved(String historyName) {
-    return !limits.isConfigured(ResourceHistory.withoutInstanceNumber(historyName));
+    return !limits.isConfigured(InstanceName.primitiveOf(historyName));
   }
 
   /**
@@ -226,7 +229,7 @@ public final class ClaimEnforcer {
   boolean restoreKnownClaims(Decision decision, Instant now) {
     Map<Instance, Claim> known = new LinkedHashMap<>();
     for (NodeState node : current.state().status().nodes()) {
-      for (Claim claim : Claim.of(node.flags(), limits::isConfigured)) {
+      for (Claim claim : node.claims(limits::isConfigured)) {
         if (claim.evidence().isObserved()) {
           known.put(new Instance(claim.resource(), node.name()), claim);
         }
@@ -240,7 +243,7 @@ public final class ClaimEnforcer {
       ClusterState state, Predicate<String> primitives, Instant now) {
     StatusDraft status = new StatusDraft(state);
     for (NodeState node : state.status().nodes()) {
-      for (Claim claim : Claim.of(node.flags(), primitives)) {
+      for (Claim claim : node.claims(primitives)) {
         if (claim.evidence() == Evidence.RUNNING
             && node.findHistory(claim.resource()).stream()
                 .flatMap(history -> history.operations().stream())
@@ -347,15 +350,14 @@ public final class ClaimEnforcer {
         claim.digest().isEmpty() ? Map.of() : Map.of("op-digest", claim.digest()),
         now);
     if (claim.evidence().isManual()) {
-      claim.with(false, Evidence.UNVERIFIED).addTo(node.flags());
+      node.addClaim(claim.with(false, Evidence.UNVERIFIED));
     }
     if (before.wentOffline()) {
-      node.flags().put(NodeState.LEFT_RUNNING, "1");
+      node.set(NodeFlag.LEFT_RUNNING, true);
       // The service may have a new name by now.
-      node.flags()
-          .computeIfAbsent(
-              NodeState.CONFIGURED_AT_SHUTDOWN,
-              flag -> node.flags().get(NodeState.CONFIGURED_AT_REMOVAL));
+      if (!node.has(NodeFlag.CONFIGURED_AT_SHUTDOWN)) {
+        node.set(NodeFlag.CONFIGURED_AT_SHUTDOWN, node.get(NodeFlag.CONFIGURED_AT_REMOVAL));
+      }
     }
   }
 
@@ -384,13 +386,9 @@ public final class ClaimEnforcer {
       added.forEach(refusal -> current.addEvent(EventLine.operationRefused(node.name(), refusal)));
       current.edit(
           status -> {
-            Map<String, String> flags = status.node(node.name()).flags();
-            flags.compute(
-                NodeState.REFUSALS,
-                (flag, old) -> present.isEmpty() ? null : Refusal.toFlag(present));
-            flags.put(
-                NodeState.REFUSAL_COUNT,
-                Integer.toString(node.failureCount(NodeState.REFUSAL_COUNT) + added.size()));
+            NodeDraft draft = status.node(node.name());
+            draft.set(NodeFlag.REFUSALS, present.isEmpty() ? null : present);
+            draft.set(NodeFlag.REFUSAL_COUNT, node.get(NodeFlag.REFUSAL_COUNT, 0) + added.size());
           });
     }
   }

@@ -26,6 +26,7 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
@@ -287,9 +288,7 @@ public final class ClusterController {
     recordFencing(node, null, reason.text(), isByOperator, now);
     operationTracker.removeOperationsOf(node);
     needsPlan = true;
-    current.edit(
-        status ->
-            status.node(node).flags().put(PacemakerState.FLAG, PacemakerState.STOPPED.text()));
+    current.edit(status -> status.node(node).set(NodeFlag.PACEMAKER, PacemakerState.STOPPED));
     changeStatus(edit, reason, now);
   }
 
@@ -365,8 +364,7 @@ public final class ClusterController {
       return;
     }
     boolean isNewStart =
-        recorded == null
-            || !report.daemonStartId().equals(recorded.flags().get(NodeReport.DAEMON_START_ID));
+        recorded == null || !report.daemonStartId().equals(recorded.get(NodeFlag.DAEMON_START_ID));
     boolean wasOnline =
         recorded != null && recorded.hadDaemonOnline() && recorded.belongsToCluster();
     if (isNewStart) {
@@ -390,8 +388,7 @@ public final class ClusterController {
         status ->
             NodeStateUpdates.markOnline(
                 status, recorded, report, isNewStart, claims::isRemoved, now));
-    claims.nodeReported(
-        report, recorded == null || !recorded.flags().containsKey(NodeReport.DAEMON_START_ID), now);
+    claims.nodeReported(report, recorded == null || !recorded.has(NodeFlag.DAEMON_START_ID), now);
     stateChangedSince(before);
     ClusterState beforeResults = state();
     for (OperationReport operationReport : report.unconfirmedResults()) {

@@ -7,6 +7,7 @@ import dev.drover.executor.NonReloadableParameters;
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
 import dev.drover.model.config.RemoteNodes;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
@@ -54,7 +55,7 @@ record ConnectionAgent(
   private void startTimedOut(OperationAssignment start, String reason, Instant now) {
     if (operationTracker.assignmentsOfLeader().contains(start)) {
       String name = start.operation().entry().resource();
-      current.edit(status -> status.node(name).flags().put(NodeState.CONNECTION_TIMED_OUT, "1"));
+      current.edit(status -> status.node(name).set(NodeFlag.CONNECTION_TIMED_OUT, true));
       timeoutListener.timedOut(start, reason, now);
     }
   }

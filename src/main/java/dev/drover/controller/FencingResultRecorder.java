@@ -2,7 +2,7 @@ package dev.drover.controller;
 
 import dev.drover.controller.OperationTracker.PendingOperation;
 import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.NodeReport;
+import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.FencingRetry;
@@ -10,8 +10,8 @@ import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import java.time.Instant;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** Records the result of fencing in the cluster state. */
@@ -70,11 +70,11 @@ final class FencingResultRecorder {
     boolean remote = names.isRemote(node);
     FencingEffects.record(status, action, remote, now);
     if (!startId.isEmpty() && !FencingEffects.isUnfencing(action)) {
-      Map<String, String> flags = status.node(node, remote).flags();
-      flags.put(NodeReport.FENCED_START_ID, startId);
-      String latestStartId = flags.getOrDefault(NodeReport.DAEMON_START_ID, startId);
+      NodeDraft draft = status.node(node, remote);
+      draft.set(NodeFlag.FENCED_START_ID, startId);
+      String latestStartId = draft.get(NodeFlag.DAEMON_START_ID, startId);
       if (!latestStartId.equals(startId)) {
-        flags.put(NodeReport.START_ID_DURING_FENCING, latestStartId);
+        draft.set(NodeFlag.START_ID_DURING_FENCING, latestStartId);
       }
     }
   }

@@ -15,7 +15,6 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.status.TrackedCondition;
 import dev.drover.model.task.Task;
 import java.time.Instant;
@@ -113,8 +112,7 @@ final class MemoryRecorder {
             .map(ResourceAssessment::baseName)
             .collect(Collectors.toSet());
     return report.history().stream()
-        .filter(
-            history -> failed.contains(ResourceHistory.withoutInstanceNumber(history.resource())))
+        .filter(history -> failed.contains(history.primitive()))
         .flatMap(
             history ->
                 history.operations().stream()

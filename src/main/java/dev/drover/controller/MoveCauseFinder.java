@@ -12,7 +12,6 @@ import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -101,9 +100,7 @@ final class MoveCauseFinder {
         state.status().nodes().stream()
             .filter(each -> each.name().equals(node))
             .flatMap(each -> each.history().stream())
-            .filter(
-                history ->
-                    names.contains(ResourceHistory.withoutInstanceNumber(history.resource())))
+            .filter(history -> names.contains(history.primitive()))
             .flatMap(history -> history.operations().stream())
             .toList();
     return operations.stream().anyMatch(each -> each.operation() == Task.STOP)

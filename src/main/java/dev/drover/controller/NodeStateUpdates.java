@@ -7,10 +7,10 @@ import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.model.PacemakerState;
 import dev.drover.model.SessionState;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.Interruption;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
@@ -61,29 +61,19 @@ final class NodeStateUpdates {
     }
     if (isNewStart && recorded != null && !isSameMachineStart(recorded, report)) {
       boolean hasRebooted =
-          report.machineStartId() != null
-              && recorded.flags().containsKey(NodeReport.MACHINE_START_ID);
+          report.machineStartId() != null && recorded.has(NodeFlag.MACHINE_START_ID);
       ClaimRecorder.daemonReplaced(node, hasRebooted);
     }
     if (isNewStart) {
-      node.flags().put(NodeReport.DAEMON_START_ID, report.daemonStartId());
-      node.flags().remove(NodeReport.LAST_RECORDED_SERIAL);
-      node.flags().remove(NodeReport.FENCED_START_ID);
-      node.flags().remove(NodeReport.START_ID_DURING_FENCING);
-      if (report.machineStartId() == null) {
-        node.flags().remove(NodeReport.MACHINE_START_ID);
-      } else {
-        node.flags().put(NodeReport.MACHINE_START_ID, report.machineStartId());
-      }
+      node.set(NodeFlag.DAEMON_START_ID, report.daemonStartId());
+      node.remove(NodeFlag.LAST_RECORDED_SERIAL);
+      node.remove(NodeFlag.FENCED_START_ID);
+      node.remove(NodeFlag.START_ID_DURING_FENCING);
+      node.set(NodeFlag.MACHINE_START_ID, report.machineStartId());
       // the new daemon has to report its watchdog again
-      node.flags().remove(NodeState.SELF_FENCING_TIME);
+      node.remove(NodeFlag.SELF_FENCING_TIME);
     }
-    PacemakerState pacemaker = report.pacemaker();
-    if (pacemaker == null) {
-      node.flags().remove(PacemakerState.FLAG);
-    } else {
-      node.flags().put(PacemakerState.FLAG, pacemaker.text());
-    }
+    node.set(NodeFlag.PACEMAKER, report.pacemaker());
     node.markOnline();
   }
 
@@ -131,7 +121,7 @@ final class NodeStateUpdates {
                         .map(
                             history ->
                                 history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))
-                        .orElse(old.flags().containsKey(NodeState.PROBES_REQUESTED)))
+                        .orElse(old.has(NodeFlag.PROBES_REQUESTED)))
             .toList();
     replaced.forEach(resource -> status.node(name).requestProbe(resource));
     return replaced.isEmpty() ? after : status.toState();
@@ -177,14 +167,14 @@ final class NodeStateUpdates {
    */
   static boolean hasRebootedUnexpectedly(@Nullable NodeState recorded, NodeReport report) {
     return recorded != null
-        && recorded.flags().containsKey(NodeReport.DAEMON_START_ID)
+        && recorded.has(NodeFlag.DAEMON_START_ID)
         && recorded.shouldBeUp()
         && !isSameMachineStart(recorded, report);
   }
 
   private static boolean isSameMachineStart(NodeState recorded, NodeReport report) {
     return report.machineStartId() != null
-        && report.machineStartId().equals(recorded.flags().get(NodeReport.MACHINE_START_ID));
+        && report.machineStartId().equals(recorded.get(NodeFlag.MACHINE_START_ID));
   }
 
   /**
@@ -192,7 +182,7 @@ final class NodeStateUpdates {
    */
   public static String daemonStartId(ClusterState state, @Nullable String name) {
     NodeState node = name == null ? null : findNode(state, name);
-    return node == null ? "" : node.flags().getOrDefault(NodeReport.DAEMON_START_ID, "");
+    return node == null ? "" : node.get(NodeFlag.DAEMON_START_ID, "");
   }
 
   /** Explains why the report of a node is rejected; empty if it is accepted. */
@@ -200,14 +190,14 @@ final class NodeStateUpdates {
     if (recorded == null || recorded.belongsToCluster()) {
       return Optional.empty();
     }
-    if (report.daemonStartId().equals(recorded.flags().get(NodeReport.FENCED_START_ID))) {
+    if (report.daemonStartId().equals(recorded.get(NodeFlag.FENCED_START_ID))) {
       return Optional.of(
           report.node()
               + ": still running after it was fenced (its fencing device reported success, but did not stop it)");
     }
     // The daemon started before fencing ended, so fencing may have ended what it started since
     // then.
-    return report.daemonStartId().equals(recorded.flags().get(NodeReport.START_ID_DURING_FENCING))
+    return report.daemonStartId().equals(recorded.get(NodeFlag.START_ID_DURING_FENCING))
         ? Optional.of(
             report.node() + ": started while it was being fenced (its resources are probed again)")
         : Optional.empty();
@@ -227,7 +217,7 @@ final class NodeStateUpdates {
     Long lastSerial = report.lastSerial();
     return reporter != null
         && lastSerial != null
-        && report.daemonStartId().equals(reporter.flags().get(NodeReport.DAEMON_START_ID))
+        && report.daemonStartId().equals(reporter.get(NodeFlag.DAEMON_START_ID))
         && lastSerial < lastRecordedSerial(reporter);
   }
 
@@ -252,13 +242,13 @@ final class NodeStateUpdates {
       return null;
     }
     StatusDraft draft = new StatusDraft(state);
-    String serial = Long.toString(operationReport.serial());
-    draft.node(reporter.name()).flags().put(NodeReport.LAST_RECORDED_SERIAL, serial);
+
+    draft.node(reporter.name()).set(NodeFlag.LAST_RECORDED_SERIAL, operationReport.serial());
     return draft.toState();
   }
 
   /** Returns the serial number of the latest recorded result of a node. */
   private static long lastRecordedSerial(NodeState node) {
-    return Long.parseLong(node.flags().getOrDefault(NodeReport.LAST_RECORDED_SERIAL, "0"));
+    return node.get(NodeFlag.LAST_RECORDED_SERIAL, 0L);
   }
 }

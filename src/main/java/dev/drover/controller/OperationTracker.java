@@ -15,10 +15,10 @@ import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -245,7 +245,7 @@ final class OperationTracker {
   }
 
   private static String stopKey(@Nullable String resource, String node) {
-    return ResourceHistory.withoutInstanceNumber(String.valueOf(resource)) + " " + node;
+    return InstanceName.primitiveOf(String.valueOf(resource)) + " " + node;
   }
 
   /**

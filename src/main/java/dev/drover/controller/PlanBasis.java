@@ -1,6 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
@@ -61,9 +60,7 @@ final class PlanBasis {
       if (!hasSameMembershipAndHistory(oldNode, newNode)) {
         return false;
       }
-      NodeDraft node = draft.node(newNode.name(), newNode.remote());
-      copyChanges(oldNode.attributes(), newNode.attributes(), node.attributes());
-      copyChanges(oldNode.flags(), newNode.flags(), node.flags());
+      draft.node(newNode.name(), newNode.remote()).copyChanges(oldNode, newNode);
     }
     state = draft.toState();
     return true;
@@ -76,17 +73,6 @@ final class PlanBasis {
         && Objects.equals(one.expected(), other.expected())
         && one.utilization().equals(other.utilization())
         && one.history().equals(other.history());
-  }
-
-  private static void copyChanges(
-      Map<String, String> before, Map<String, String> after, Map<String, String> target) {
-    before.keySet().stream().filter(name -> !after.containsKey(name)).forEach(target::remove);
-    after.forEach(
-        (name, value) -> {
-          if (!value.equals(before.get(name))) {
-            target.put(name, value);
-          }
-        });
   }
 
   /**

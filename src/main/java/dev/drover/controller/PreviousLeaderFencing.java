@@ -2,12 +2,12 @@ package dev.drover.controller;
 
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +30,8 @@ public final class PreviousLeaderFencing {
     return result.succeeded()
         && startId != null
         && recorded != null
-        && startId.equals(recorded.flags().get(NodeReport.DAEMON_START_ID))
-        && !startId.equals(recorded.flags().get(NodeReport.FENCED_START_ID));
+        && startId.equals(recorded.get(NodeFlag.DAEMON_START_ID))
+        && !startId.equals(recorded.get(NodeFlag.FENCED_START_ID));
   }
 
   /** Returns the id of the latest recorded start of a node's daemon; null if none is recorded. */
@@ -44,7 +44,7 @@ public final class PreviousLeaderFencing {
   public static void markFenced(StatusDraft status, ClusterMessage.FencingResultMessage result) {
     NodeDraft node = status.node(result.assignment().target());
     FencingEffects.markDown(node);
-    node.flags().put(NodeReport.FENCED_START_ID, String.valueOf(result.targetStartId()));
+    node.set(NodeFlag.FENCED_START_ID, String.valueOf(result.targetStartId()));
   }
 
   /** Creates the entry for the fencing history. */

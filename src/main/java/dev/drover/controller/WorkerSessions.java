@@ -1,6 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.AgentId;
@@ -9,8 +8,8 @@ import dev.drover.model.SessionState;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
-import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
@@ -101,7 +100,7 @@ final class WorkerSessions {
   void guestFenced(String guest, Instant now) {
     NodeState node = NodeStateUpdates.findNode(current.state(), guest);
     if (node != null) {
-      current.edit(status -> Claim.releaseAll(status.node(guest).flags()));
+      current.edit(status -> status.node(guest).releaseClaims());
     }
     if (node == null
         || node.session() == null
@@ -117,11 +116,7 @@ final class WorkerSessions {
           NodeDraft draft = status.node(guest);
           FencingEffects.markDown(draft);
           draft.setSession(SessionState.ABSENT);
-          draft
-              .flags()
-              .compute(
-                  NodeReport.FENCED_START_ID,
-                  (flag, old) -> node.flags().get(NodeReport.DAEMON_START_ID));
+          draft.set(NodeFlag.FENCED_START_ID, node.get(NodeFlag.DAEMON_START_ID));
           if (wasInUse) {
             records(guest).recordStop(status, now);
           }
@@ -175,7 +170,7 @@ final class WorkerSessions {
         .filter(node -> wasFoundMissing && !former.contains(node.name()))
         .filter(
             node ->
-                Claim.find(node.flags(), machine) != null
+                node.findClaim(machine) != null
                     || (node.belongsToCluster() && awaitsProbe(node, machine)))
         .findFirst();
   }
@@ -190,20 +185,18 @@ final class WorkerSessions {
   private boolean hasEndedOn(NodeState formerHost, String resource) {
     NodeState host =
         Objects.requireNonNull(NodeStateUpdates.findNode(current.state(), formerHost.name()));
-    String boot = host.flags().get(NodeReport.MACHINE_START_ID);
-    String formerBoot = formerHost.flags().get(NodeReport.MACHINE_START_ID);
+    String boot = host.get(NodeFlag.MACHINE_START_ID);
+    String formerBoot = formerHost.get(NodeFlag.MACHINE_START_ID);
     return host.findHistory(resource).isPresent()
-        || (host.wentOffline() && Claim.find(host.flags(), resource) == null)
+        || (host.wentOffline() && host.findClaim(resource) == null)
         || (boot != null && formerBoot != null && !boot.equals(formerBoot));
   }
 
   private void updateSession(String name, Instant now) {
     NodeState node = NodeStateUpdates.findNode(current.state(), name);
     SessionState recorded = node == null ? null : node.session();
-    if (node != null
-        && node.belongsToCluster()
-        && node.flags().containsKey(NodeState.CONNECTION_TIMED_OUT)) {
-      current.edit(status -> status.node(name).flags().remove(NodeState.CONNECTION_TIMED_OUT));
+    if (node != null && node.belongsToCluster() && node.has(NodeFlag.CONNECTION_TIMED_OUT)) {
+      current.edit(status -> status.node(name).remove(NodeFlag.CONNECTION_TIMED_OUT));
     }
     if (node == null || node.membershipStatus() == null) {
       setSession(name, recorded, isGuest(name) ? SessionState.ABSENT : SessionState.UNSEEN);
@@ -290,9 +283,7 @@ final class WorkerSessions {
   private boolean isConnectionUnmanaged(String name) {
     String machine = remoteNodes.machines().get(name);
     return (machine == null || !records(machine).hosts().isEmpty())
-        && current.state().status().nodes().stream()
-            .allMatch(
-                node -> NodeState.lists(node.flags().get(NodeState.UNMANAGED_RESOURCES), name));
+        && current.state().status().nodes().stream().allMatch(node -> node.isUnmanaged(name));
   }
 
   /** An earlier leader may have begun the operation. */
@@ -333,7 +324,7 @@ final class WorkerSessions {
                   if (!earlier.recordStart(status, host.name(), now)) {
                     connection.recordStart(status, host.name(), now);
                   }
-                  status.node(name).flags().remove(NodeState.FENCED);
+                  status.node(name).remove(NodeFlag.FENCED);
                 }));
     return nextHost.isPresent() || machine != null;
   }
@@ -361,11 +352,11 @@ final class WorkerSessions {
       current.edit(status -> records(name).recordStop(status, now));
     }
     if (recorded == SessionState.LOST && !isGuest(name)) {
-      current.edit(status -> status.node(name).flags().put(NodeState.FENCED, "1"));
+      current.edit(status -> status.node(name).set(NodeFlag.FENCED, true));
     }
     boolean wasShutDown =
         recorded == SessionState.SHUT_DOWN
-            || (recorded == SessionState.CONNECTED && !node.flags().containsKey(NodeState.FENCED));
+            || (recorded == SessionState.CONNECTED && !node.has(NodeFlag.FENCED));
     setSession(name, recorded, wasShutDown ? SessionState.SHUT_DOWN : SessionState.ABSENT);
   }
 

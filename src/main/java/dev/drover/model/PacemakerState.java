@@ -14,9 +14,6 @@ public enum PacemakerState {
   /** None runs, and their units are masked or not installed. */
   STOPPED;
 
-  /** The flag of a node that holds its last known state. */
-  public static final String FLAG = "pacemaker";
-
   /** Returns the value of the flag. */
   public String text() {
     return name().toLowerCase(Locale.ROOT);

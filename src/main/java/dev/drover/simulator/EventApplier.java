@@ -8,6 +8,8 @@ import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FailCount;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
@@ -245,12 +247,11 @@ final class EventApplier {
     return state.status().nodes().stream()
         .filter(node -> onlyNode == null || node.name().equals(onlyNode))
         .flatMap(node -> node.history().stream().filter(history -> hasFailed(node, history)))
-        .map(history -> ResourceHistory.withoutInstanceNumber(history.resource()));
+        .map(history -> history.primitive());
   }
 
   private static boolean hasFailed(NodeState node, ResourceHistory history) {
-    String failCount =
-        "fail-count-" + ResourceHistory.withoutInstanceNumber(history.resource()) + "#";
+    String failCount = FailCount.PREFIX + history.primitive() + "#";
     return node.attributes().keySet().stream().anyMatch(name -> name.startsWith(failCount))
         || history.operations().stream()
             .anyMatch(each -> each.recordsLastFailure() || each.recordsFailedMigration());
@@ -266,8 +267,7 @@ final class EventApplier {
         machines.machines().stream().anyMatch(machine -> machine.role(resource).isActive());
     return (isRunningName
             ? Stream.concat(configured, Stream.of(resource))
-            : configured.flatMap(
-                name -> Stream.of(name, ResourceHistory.withoutInstanceNumber(name))))
+            : configured.flatMap(name -> Stream.of(name, InstanceName.primitiveOf(name))))
         .collect(Collectors.toUnmodifiableSet());
   }
 }

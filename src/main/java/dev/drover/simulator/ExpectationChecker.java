@@ -6,6 +6,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.FailCount;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
@@ -280,7 +281,7 @@ final class ExpectationChecker {
       StepReport.PartitionView view, Expectation.FailureCount expected) {
     Set<String> prefixes =
         services(expected.resource()).stream()
-            .map(service -> "fail-count-" + service + "#")
+            .map(service -> FailCount.PREFIX + service + "#")
             .collect(Collectors.toSet());
     int count =
         view.state().status().nodes().stream()

@@ -5,7 +5,7 @@ import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.NodeAssessment;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.simulator.StepReport.DecisionRound;
@@ -71,10 +71,7 @@ final class SafetyChecks {
       if (limit != null
           && service != null
           && performed.executed().action().task() == Task.PROMOTE) {
-        limits.merge(
-            ResourceHistory.withoutInstanceNumber(service),
-            ValueParser.parseLong(limit, 1),
-            Math::max);
+        limits.merge(InstanceName.primitiveOf(service), ValueParser.parseLong(limit, 1), Math::max);
       }
     }
     return limits;
@@ -109,7 +106,7 @@ final class SafetyChecks {
             services.forEach(
                 (service, role) -> {
                   if (role == Role.PROMOTED
-                      && ResourceHistory.withoutInstanceNumber(service).equals(primitive)) {
+                      && InstanceName.primitiveOf(service).equals(primitive)) {
                     machines.add(machine);
                   }
                 }));

@@ -1,7 +1,7 @@
 package dev.drover.simulator;
 
 import dev.drover.model.status.Instability;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionPattern.ActionType;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ public record Violation(Kind kind, String subject, List<String> resources, Strin
   }
 
   static Violation ofResource(Kind kind, @Nullable String resource, String text) {
-    String name = ResourceHistory.withoutInstanceNumber(Objects.requireNonNullElse(resource, ""));
+    String name = InstanceName.primitiveOf(Objects.requireNonNullElse(resource, ""));
     return new Violation(kind, name, List.of(name), text);
   }
 

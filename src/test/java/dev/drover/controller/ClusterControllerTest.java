@@ -10,6 +10,7 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
 import java.util.List;
@@ -125,7 +126,7 @@ class ClusterControllerTest {
     assertTrue(fixture.controller.mayRenewLease("pcmk1"));
     assertFalse(fixture.controller.mayRenewLease("unknown"));
     fixture.controller.changeStatus(
-        status -> status.node("pcmk1").flags().put(NodeState.SELF_FENCING_TIME, "25000"),
+        status -> status.node("pcmk1").flags().put(NodeFlag.SELF_FENCING_TIME.name(), "25000"),
         "it has promised",
         ControllerFixture.NOW);
     fixture.controller.nodeLost("pcmk1", ControllerFixture.NOW);

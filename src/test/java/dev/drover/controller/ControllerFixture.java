@@ -10,6 +10,7 @@ import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.executor.NonReloadableParameters;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OperationResult;
 import dev.drover.scheduler.Scheduler;
 import java.nio.file.Path;
@@ -144,7 +145,7 @@ public class ControllerFixture implements ActionDispatcher {
     long lastSerial =
         controller.state().status().nodes().stream()
             .filter(node -> node.name().equals(assignment.operation().node()))
-            .map(node -> node.flags().getOrDefault(NodeReport.LAST_RECORDED_SERIAL, "0"))
+            .map(node -> node.flags().getOrDefault(NodeFlag.LAST_RECORDED_SERIAL.name(), "0"))
             .mapToLong(Long::parseLong)
             .findFirst()
             .orElse(0);

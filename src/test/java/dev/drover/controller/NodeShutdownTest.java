@@ -9,6 +9,7 @@ import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.transition.FencingEffects;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
 import java.util.List;
@@ -44,7 +45,7 @@ class NodeShutdownTest {
     fixture.finishOperations();
     setMaintenance(fixture, true);
     fixture.controller.changeStatus(
-        status -> status.node("pcmk1").flags().put(NodeState.SELF_FENCING_TIME, "5000"),
+        status -> status.node("pcmk1").flags().put(NodeFlag.SELF_FENCING_TIME.name(), "5000"),
         "it has a watchdog",
         ControllerFixture.NOW);
     fixture.finishOperations();
@@ -120,7 +121,7 @@ class NodeShutdownTest {
     fixture.finishOperations();
     assertFalse(hasStartedOnOtherNode(fixture), fixture.events::toString);
     NodeState node = NodeStateUpdates.findNode(fixture.replicatedState, "pcmk1");
-    assertFalse(node.flags().containsKey(NodeState.LEFT_RUNNING));
+    assertFalse(node.flags().containsKey(NodeFlag.LEFT_RUNNING.name()));
   }
 
   @Test

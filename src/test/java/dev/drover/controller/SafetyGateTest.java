@@ -16,6 +16,7 @@ import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
@@ -128,7 +129,7 @@ class SafetyGateTest {
   void recordsOfAnOlderLeaderAreDiscardedOnlyByTheLeaderThatAcceptsTheLoss() throws Exception {
     start("", WEB);
     StatusDraft older = new StatusDraft(fixture.controller.state());
-    older.node("a").flags().remove(NodeState.CLAIMS_CURRENT_AT);
+    older.node("a").flags().remove(NodeFlag.CLAIMS_CURRENT_AT.name());
 
     assertThat(
             LostChanges.discardOutdatedNodes(older.toState(), 1, false, Set.of()).status().nodes())
@@ -257,7 +258,7 @@ class SafetyGateTest {
 
     fixture.controller.changeStatus(status -> status.node("b").markShutDown(Set.of()), "", NOW);
 
-    assertThat(Claim.find(node("b").flags(), "web") != null).isEqualTo(isClaimed);
+    assertThat(node("b").findClaim("web") != null).isEqualTo(isClaimed);
   }
 
   @Test
@@ -289,7 +290,7 @@ class SafetyGateTest {
     String digest = fixture.lastAssignment("reload-agent web a").call().digest();
     fixture.finishOperations();
 
-    assertThat(Claim.find(node("a").flags(), "web").digest()).isEqualTo(digest);
+    assertThat(node("a").findClaim("web").digest()).isEqualTo(digest);
   }
 
   @ParameterizedTest

@@ -9,7 +9,7 @@ import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.task.Task;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +36,7 @@ class MaintenanceOfRemoteNodesTest {
             "small.yaml");
     StatusDraft draft = new StatusDraft(state);
     draft.node("quay").markOnline();
-    draft.node("far", true).flags().put(NodeState.IN_MAINTENANCE, recordedMaintenance);
+    draft.node("far", true).flags().put(NodeFlag.IN_MAINTENANCE.name(), recordedMaintenance);
     return draft.toState();
   }
 

@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.drover.model.status.NodeFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -271,6 +272,23 @@ class ArchitectureTest {
                 describe(
                     "the system's clock, threads or randomness is used",
                     call -> call.getTarget().getFullName().matches(SYSTEM_CALL))));
+  }
+
+  @Test
+  void onlyTheStateKnowsHowFlagsAreStored() {
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackages(
+                HERE + "model..", HERE + "controller.state", HERE + "format.cib")
+            .should()
+            .accessTargetWhere(
+                describe(
+                    "the stored flags of a node are used",
+                    access ->
+                        access.getName().equals("flags")
+                            && access.getTargetOwner().isAssignableTo(NodeFlags.class)))
+            .because("a NodeFlag has the name and the type of each"));
   }
 
   @Test

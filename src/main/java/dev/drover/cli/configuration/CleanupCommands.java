@@ -12,7 +12,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.ResourceKind;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -99,7 +99,7 @@ public final class CleanupCommands {
 
   /** Finds the resource to which a clone instance or an implicit resource of a bundle belongs. */
   private static Optional<String> configuredResource(ClusterDocument document, String name) {
-    String baseName = ResourceHistory.withoutInstanceNumber(name);
+    String baseName = InstanceName.primitiveOf(name);
     return document.resourceNames().stream()
         .filter(
             each ->

@@ -8,7 +8,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.Role;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ record ClusterWait(ClusterStore store) {
     boolean isAsConfigured = true;
     for (YamlNode.Mapping resource : primitives(readStatus())) {
       String name = String.valueOf(YamlNodes.getText(resource, "name"));
-      if (!names.contains(ResourceHistory.withoutInstanceNumber(name))) {
+      if (!names.contains(InstanceName.primitiveOf(name))) {
         continue;
       }
       if (YamlNodes.get(resource, "activeOn") instanceof YamlNode.Mapping nodes) {

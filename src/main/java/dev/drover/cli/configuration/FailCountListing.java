@@ -8,7 +8,7 @@ import dev.drover.format.report.ClusterStatusJson;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.Score;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +45,7 @@ final class FailCountListing {
   }
 
   private static String baseName(FailCountEntry entry) {
-    return ResourceHistory.withoutInstanceNumber(entry.resource());
+    return InstanceName.primitiveOf(entry.resource());
   }
 
   /** Reads the fail counts in the status of a running cluster. */

@@ -18,7 +18,7 @@ import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.SubjectExplanation;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.simulator.page.HistoryTimeline;
 import dev.drover.simulator.page.Placement;
 import dev.drover.transport.http.HttpServer.Response;
@@ -241,7 +241,7 @@ final class DecisionHistory implements AutoCloseable {
             .services()
             .computeIfAbsent(node, unknown -> new HashMap<>())
             .put(
-                isUnique ? name : ResourceHistory.withoutInstanceNumber(name),
+                isUnique ? name : InstanceName.primitiveOf(name),
                 Role.valueOf(text(roles, node).toUpperCase(Locale.ROOT)).label());
       }
     }

@@ -4,7 +4,6 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
-import dev.drover.controller.protocol.OperatorRequest.ExportMigrationState;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
@@ -24,8 +23,8 @@ import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.TicketConstraint;
-import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import java.io.IOException;
@@ -218,8 +217,7 @@ final class ImportCommand implements Callable<Integer> {
     long ageMs = System.currentTimeMillis() - Files.getLastModifiedTime(cibFile).toMillis();
     List<String> rebooted = new ArrayList<>();
     for (NodeState node : present.status().nodes()) {
-      long uptimeMs =
-          ValueParser.parseLong(node.flags().getOrDefault(ExportMigrationState.UPTIME, "0"), 0);
+      long uptimeMs = node.get(NodeFlag.UPTIME, 0L);
       if (uptimeMs > 0 && uptimeMs < ageMs && attributes.containsKey(node.name())) {
         rebooted.add(node.name());
       }

@@ -15,7 +15,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Action;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -120,8 +120,7 @@ final class RecordedScenario {
     Set<String> monitors = new LinkedHashSet<>();
     for (PerformedAction performed : step.performedActions()) {
       Action action = performed.executed().action();
-      String resource =
-          ResourceHistory.withoutInstanceNumber(Objects.requireNonNullElse(action.resource(), ""));
+      String resource = InstanceName.primitiveOf(Objects.requireNonNullElse(action.resource(), ""));
       if (!performed.succeeded()) {
         continue;
       }

@@ -9,6 +9,8 @@ import dev.drover.model.AgentId;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.Claim.Evidence;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NameList;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
@@ -19,7 +21,6 @@ import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sets and releases {@link Claim}s as operations begin and end. Apart from their results, only the
- * knowledge that a machine was off releases a claim: see {@link Claim#releaseAll}.
+ * knowledge that a machine was off releases a claim: see {@link NodeDraft#releaseClaims}.
  */
 public final class ClaimRecorder {
   private ClaimRecorder() {}
@@ -61,12 +62,12 @@ public final class ClaimRecorder {
     if (node == null || claim == null) {
       return;
     }
-    Map<String, String> flags = status.node(node, operation.remoteNode()).flags();
-    Claim earlier = Claim.find(flags, claim.resource());
+    NodeDraft draft = status.node(node, operation.remoteNode());
+    Claim earlier = draft.findClaim(claim.resource());
     if (earlier == null) {
-      claim.addTo(flags);
+      draft.addClaim(claim);
     } else if (claim.isPromoted()) {
-      earlier.with(true, earlier.evidence()).addTo(flags);
+      draft.addClaim(earlier.with(true, earlier.evidence()));
     }
   }
 
@@ -95,48 +96,46 @@ public final class ClaimRecorder {
         || node.migrationSource(entry.historyName()) != null) {
       return;
     }
-    Map<String, String> flags = node.flags();
+
     boolean succeeded =
         result.isAsExpected(task, OcfExitCode.OK)
             || (task.isStopOrDemote() && limits.ignoresFailure(claim.primitive(), task, now));
-    Claim earlier = Claim.find(flags, claim.resource());
+    Claim earlier = node.findClaim(claim.resource());
     Claim next = update(earlier, claim, entry, result, succeeded);
     if (isActivating && earlier != null) {
       next = next == null ? earlier : next.with(earlier.isPromoted(), next.evidence());
     }
     if (task == Task.MONITOR && entry.intervalMs() == 0) {
       // The probe of a renamed resource also settles the claim of its former name.
-      Claim.of(flags, other -> !limits.isConfigured(other)).stream()
+      node.claims(other -> !limits.isConfigured(other)).stream()
           .filter(
               other ->
-                  (!other.digest().isEmpty() && SafetyGate.isRenamed(other, claim, flags))
+                  (!other.digest().isEmpty() && SafetyGate.isRenamed(other, claim, node))
                       || (!other.evidence().isObserved() && areNewResourcesProbed(node, limits)))
           .filter(other -> !node.historyNames().contains(other.resource()))
-          .forEach(other -> Claim.release(flags, other.resource()));
+          .forEach(other -> node.releaseClaim(other.resource()));
     }
     if (task == Task.STOP && !limits.isConfigured(claim.primitive())) {
       // This may have been the service that a probe has found under a new name: probe it again.
-      Claim.of(
-              flags, name -> limits.isConfigured(name) && SafetyGate.isNewSinceRemoval(name, flags))
-          .stream()
+      node.claims(name -> limits.isConfigured(name) && node.isNewSinceRemoval(name)).stream()
           .filter(other -> other.evidence() == Evidence.RUNNING)
-          .filter(other -> flags.containsKey(NodeState.CONFIGURED_AT_REMOVAL))
+          .filter(other -> node.has(NodeFlag.CONFIGURED_AT_REMOVAL))
           .filter(other -> wasOnlyProbed(node, other))
           .forEach(other -> node.removeHistory(other.resource()));
     }
     // Older histories record an instance of an anonymous clone with a number.
-    Claim.release(flags, entry.historyName());
-    Claim.release(flags, claim.resource());
+    node.releaseClaim(entry.historyName());
+    node.releaseClaim(claim.resource());
     if (next != null) {
-      next.addTo(flags);
+      node.addClaim(next);
     }
   }
 
   /** Whether a removed resource may have a new name, and a node was probed for each such name. */
   private static boolean areNewResourcesProbed(NodeDraft node, ActivationLimits limits) {
     Set<String> names = limits.primitives();
-    names.removeIf(name -> !SafetyGate.isNewSinceRemoval(name, node.flags()));
-    return node.flags().containsKey(NodeState.CONFIGURED_AT_REMOVAL)
+    names.removeIf(name -> !node.isNewSinceRemoval(name));
+    return node.has(NodeFlag.CONFIGURED_AT_REMOVAL)
         && !names.isEmpty()
         && node.historyNames().containsAll(names);
   }
@@ -148,12 +147,12 @@ public final class ClaimRecorder {
 
   /** Updates a claim after a simulated monitor, which has no assignment. */
   public static void monitorEnded(NodeDraft node, HistoryEntry entry, OperationResult result) {
-    Claim earlier = Claim.find(node.flags(), entry.historyName());
+    Claim earlier = node.findClaim(entry.historyName());
     if (earlier != null) {
       boolean succeeded = result.isAsExpected(Task.MONITOR, OcfExitCode.OK);
-      Claim.release(node.flags(), earlier.resource());
+      node.releaseClaim(earlier.resource());
       Optional.ofNullable(update(earlier, earlier, entry, result, succeeded))
-          .ifPresent(next -> next.addTo(node.flags()));
+          .ifPresent(node::addClaim);
     }
   }
 
@@ -213,25 +212,23 @@ public final class ClaimRecorder {
    */
   public static void daemonReplaced(NodeDraft node, boolean hasRebooted) {
     if (hasRebooted) {
-      Claim.releaseAll(node.flags());
-      node.flags().remove(NodeState.PROBES_REQUESTED);
+      node.releaseClaims();
+      node.remove(NodeFlag.PROBES_REQUESTED);
     }
-    Claim.of(node.flags(), primitive -> true)
-        .forEach(claim -> claim.with(claim.isPromoted(), Evidence.UNVERIFIED).addTo(node.flags()));
+    node.claims(primitive -> true)
+        .forEach(claim -> node.addClaim(claim.with(claim.isPromoted(), Evidence.UNVERIFIED)));
   }
 
   /** Updates claims after a report. The first one names the services that its node has started. */
   public static void nodeReported(
       NodeDraft node, NodeReport report, boolean isFirst, ActivationLimits limits, Instant now) {
     // Probes now show whether a new resource is the service of a removed one.
-    Claim.of(node.flags(), name -> !limits.isConfigured(name)).stream()
+    node.claims(name -> !limits.isConfigured(name)).stream()
         .filter(claim -> claim.evidence().isManual())
-        .forEach(claim -> claim.with(false, Evidence.UNVERIFIED).addTo(node.flags()));
+        .forEach(claim -> node.addClaim(claim.with(false, Evidence.UNVERIFIED)));
     for (Claim claim :
         Objects.requireNonNullElse(isFirst ? report.started() : null, List.<Claim>of())) {
-      claim
-          .with(limits.isPromotable(claim.primitive(), now), Evidence.UNVERIFIED)
-          .addTo(node.flags());
+      node.addClaim(claim.with(limits.isPromotable(claim.primitive(), now), Evidence.UNVERIFIED));
       node.requestProbes();
     }
   }
@@ -242,10 +239,10 @@ public final class ClaimRecorder {
       if (node.name().isEmpty()) {
         continue;
       }
-      Map<String, String> flags = status.node(node.name()).flags();
+      NodeDraft draft = status.node(node.name());
       boolean isSealed = isSealed(node);
       if (!isSealed) {
-        Claim.releaseAll(flags);
+        draft.releaseClaims();
       }
       for (ResourceHistory history : node.history()) {
         // An operation that has only begun does not break the seal.
@@ -254,11 +251,11 @@ public final class ClaimRecorder {
                 || history.operations().stream().anyMatch(OperationRecord::awaitsResult);
         Claim claim = !isSealed || hasBegun ? derive(history) : null;
         if (claim != null) {
-          Claim earlier = Claim.find(flags, claim.resource());
-          (earlier == null
+          Claim earlier = draft.findClaim(claim.resource());
+          draft.addClaim(
+              earlier == null
                   ? claim
-                  : earlier.with(earlier.isPromoted() || claim.isPromoted(), earlier.evidence()))
-              .addTo(flags);
+                  : earlier.with(earlier.isPromoted() || claim.isPromoted(), earlier.evidence()));
         }
       }
     }
@@ -303,18 +300,15 @@ public final class ClaimRecorder {
   public static void configurationChanged(
       StatusDraft status, ClusterState state, ActivationLimits before, ActivationLimits after) {
     for (NodeState node : state.status().nodes()) {
-      boolean hadRemoved = !Claim.of(node.flags(), name -> !before.isConfigured(name)).isEmpty();
-      boolean hasRemoved = !Claim.of(node.flags(), name -> !after.isConfigured(name)).isEmpty();
-      String earlier = node.flags().get(NodeState.CONFIGURED_AT_REMOVAL);
-      if (hasRemoved || earlier != null) {
+      boolean hadRemoved = !node.claims(name -> !before.isConfigured(name)).isEmpty();
+      boolean hasRemoved = !node.claims(name -> !after.isConfigured(name)).isEmpty();
+
+      if (hasRemoved || node.has(NodeFlag.CONFIGURED_AT_REMOVAL)) {
         Set<String> names = before.primitives();
-        names.removeIf(name -> hadRemoved && !NodeState.lists(earlier, name));
+        names.removeIf(name -> hadRemoved && node.isNewSinceRemoval(name));
         status
             .node(node.name())
-            .flags()
-            .compute(
-                NodeState.CONFIGURED_AT_REMOVAL,
-                (flag, old) -> hasRemoved ? String.join(" ", names) : null);
+            .set(NodeFlag.CONFIGURED_AT_REMOVAL, hasRemoved ? NameList.of(names) : null);
       }
     }
   }
@@ -324,12 +318,10 @@ public final class ClaimRecorder {
       StatusDraft status, ClusterState state, ActivationLimits before, ActivationLimits after) {
     if (!before.primitives().stream().allMatch(after::isConfigured)) {
       for (NodeState node : state.status().nodes()) {
-        if (!node.name().isEmpty()
-            && Claim.of(node.flags(), name -> !before.isConfigured(name)).isEmpty()) {
+        if (!node.name().isEmpty() && node.claims(name -> !before.isConfigured(name)).isEmpty()) {
           status
               .node(node.name())
-              .flags()
-              .put(NodeState.CONFIGURED_AT_REMOVAL, String.join(" ", before.primitives()));
+              .set(NodeFlag.CONFIGURED_AT_REMOVAL, NameList.of(before.primitives()));
         }
       }
     }
@@ -340,14 +332,13 @@ public final class ClaimRecorder {
     StatusDraft status = null;
     for (NodeState node : state.status().nodes()) {
       boolean lacksNames =
-          node.hasLeftWithRunningResources()
-              && !node.flags().containsKey(NodeState.CONFIGURED_AT_SHUTDOWN);
+          node.hasLeftWithRunningResources() && !node.has(NodeFlag.CONFIGURED_AT_SHUTDOWN);
       if (!node.name().isEmpty() && (lacksNames || !isSealed(node))) {
         status = status == null ? new StatusDraft(state) : status;
-        Map<String, String> flags = status.node(node.name()).flags();
-        flags.put(NodeState.CLAIMS_CURRENT_AT, progressOf(node));
+        NodeDraft draft = status.node(node.name());
+        draft.set(NodeFlag.CLAIMS_CURRENT_AT, progressOf(node));
         if (lacksNames) {
-          flags.put(NodeState.CONFIGURED_AT_SHUTDOWN, String.join(" ", limits.primitives()));
+          draft.set(NodeFlag.CONFIGURED_AT_SHUTDOWN, NameList.of(limits.primitives()));
         }
       }
     }
@@ -355,15 +346,15 @@ public final class ClaimRecorder {
   }
 
   static boolean isSealed(NodeState node) {
-    return progressOf(node).equals(node.flags().get(NodeState.CLAIMS_CURRENT_AT));
+    return progressOf(node).equals(node.get(NodeFlag.CLAIMS_CURRENT_AT));
   }
 
   /** Returns a text that a leader of any release changes with each result, boot and fencing. */
   private static String progressOf(NodeState node) {
     return String.join(
         "/",
-        node.flags().get(NodeReport.DAEMON_START_ID),
-        node.flags().get(NodeReport.LAST_RECORDED_SERIAL),
+        node.get(NodeFlag.DAEMON_START_ID),
+        Objects.toString(node.get(NodeFlag.LAST_RECORDED_SERIAL)),
         node.expected(),
         Boolean.toString(node.hasLeftWithRunningResources()));
   }

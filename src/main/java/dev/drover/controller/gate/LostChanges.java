@@ -1,11 +1,12 @@
 package dev.drover.controller.gate;
 
+import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
-import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NameList;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -14,8 +15,6 @@ import java.util.Set;
  * node must report and be probed, or be fenced, as at the first start of a cluster.
  */
 public final class LostChanges {
-  /** The flag with the latest accepted loss that the record of a node takes into account. */
-  private static final String LOSSES = Claim.FLAG_PREFIX + "losses";
 
   private LostChanges() {}
 
@@ -35,7 +34,7 @@ public final class LostChanges {
     List<NodeState> nodes = state.status().nodes();
     // A leader of an older release has not noted its losses, and has decided since.
     boolean areAllOutdated =
-        nodes.stream().allMatch(node -> notedLoss(node) < loss)
+        nodes.stream().allMatch(node -> node.get(NodeFlag.LOSSES, 0L) < loss)
             && (isJustAccepted || nodes.stream().allMatch(ClaimRecorder::isSealed));
     StatusDraft status = new StatusDraft(state);
     for (NodeState node : nodes) {
@@ -44,14 +43,14 @@ public final class LostChanges {
       if (isOutdated && !node.hasLeftWithRunningResources()) {
         status.removeNode(node.name());
       }
-      Map<String, String> flags = status.node(node.name(), node.remote()).flags();
-      flags.put(LOSSES, Long.toString(loss));
+      NodeDraft draft = status.node(node.name(), node.remote());
+      draft.set(NodeFlag.LOSSES, loss);
       if (isOutdated) {
-        status.node(node.name()).requestProbes();
+        draft.requestProbes();
       }
       if (isOutdated && node.hasLeftWithRunningResources()) {
         // It may have returned, and left again with any other service.
-        flags.put(NodeState.CONFIGURED_AT_SHUTDOWN, "");
+        draft.set(NodeFlag.CONFIGURED_AT_SHUTDOWN, NameList.NONE);
       }
     }
     return status.toState();
@@ -59,11 +58,6 @@ public final class LostChanges {
 
   /** Whether an operator has ever accepted a loss of changes. */
   public static boolean hasAny(ClusterState state) {
-    return state.status().nodes().stream().anyMatch(node -> notedLoss(node) > 0);
-  }
-
-  private static long notedLoss(NodeState node) {
-    String loss = node.flags().getOrDefault(LOSSES, "");
-    return loss.matches("\\d{1,18}") ? Long.parseLong(loss) : 0;
+    return state.status().nodes().stream().anyMatch(node -> node.get(NodeFlag.LOSSES, 0L) > 0);
   }
 }

@@ -5,12 +5,14 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NameList;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeFlags;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -57,12 +59,11 @@ public final class SafetyGate {
         limits.maximum(wanted.primitive(), false, now) == 1
             && state.status().nodes().stream()
                 .anyMatch(
-                    node -> node.name().equals(target) && isUnmanagedOn(node, wanted.primitive()));
+                    node -> node.name().equals(target) && node.isUnmanaged(wanted.primitive()));
     for (NodeState node : state.status().nodes()) {
       boolean isInvolved = node.name().equals(target) || node.name().equals(operation.node());
       boolean isUnknown =
-          (isOutdated && node.wasLost())
-              || (isUnmanaged && isUnmanagedOn(node, wanted.primitive()));
+          (isOutdated && node.wasLost()) || (isUnmanaged && node.isUnmanaged(wanted.primitive()));
       for (Holder holder :
           holdersOn(node, wanted, operation.entry().task().isMigration(), isUnknown, limits)) {
         Claim claim = holder.claim();
@@ -92,20 +93,19 @@ public final class SafetyGate {
     List<Holder> holders = new ArrayList<>();
     String primitive = wanted.primitive();
     boolean isKeptByMaintenance =
-        isUnmanagedOn(node, primitive) && node.flags().containsKey(NodeState.CONFIGURED_AT_REMOVAL);
-    for (Claim claim :
-        Claim.of(node.flags(), name -> name.equals(primitive) || !limits.isConfigured(name))) {
+        node.isUnmanaged(primitive) && node.has(NodeFlag.CONFIGURED_AT_REMOVAL);
+    for (Claim claim : node.claims(name -> name.equals(primitive) || !limits.isConfigured(name))) {
       boolean isSameService =
           claim.primitive().equals(primitive)
-              || isRenamed(claim, wanted, node.flags())
+              || isRenamed(claim, wanted, node)
               // No probe can show there whether a new resource with other settings is that service.
               || ((node.wasLost()
                       || isKeptByMaintenance
                       || (claim.evidence().isManual() && !node.belongsToCluster()))
-                  && isNewSinceRemoval(primitive, node.flags()));
+                  && node.isNewSinceRemoval(primitive));
       // A node that is still in maintenance is left to people, and a migration adds no copy.
       boolean isLeftToPeople =
-          claim.evidence() == Claim.Evidence.UNATTENDED && isUnmanagedOn(node, primitive);
+          claim.evidence() == Claim.Evidence.UNATTENDED && node.isUnmanaged(primitive);
       boolean counts =
           claim.evidence().isManual()
               ? !isMigration && !isLeftToPeople
@@ -114,27 +114,18 @@ public final class SafetyGate {
         holders.add(new Holder(node.name(), claim));
       }
     }
-    String configured = node.flags().get(NodeState.CONFIGURED_AT_SHUTDOWN);
+
     boolean isNew =
-        configured != null
-            && !NodeState.lists(configured, primitive)
+        !node.get(NodeFlag.CONFIGURED_AT_SHUTDOWN, NameList.ALL).contains(primitive)
             && !limits.isBundlePart(primitive);
     return holders.isEmpty() && (isUnknown || (isNew && node.hasLeftWithRunningResources()))
         ? List.of(new Holder(node.name(), null))
         : holders;
   }
 
-  private static boolean isUnmanagedOn(NodeState node, String primitive) {
-    return NodeState.lists(node.flags().get(NodeState.UNMANAGED_RESOURCES), primitive);
-  }
-
   /** Whether the claim of a removed resource may be for the same service as another one. */
-  static boolean isRenamed(Claim removed, Claim other, Map<String, String> flags) {
-    return removed.isSameService(other) && isNewSinceRemoval(other.primitive(), flags);
-  }
-
-  static boolean isNewSinceRemoval(String primitive, Map<String, String> flags) {
-    return !NodeState.lists(flags.get(NodeState.CONFIGURED_AT_REMOVAL), primitive);
+  static boolean isRenamed(Claim removed, Claim other, NodeFlags node) {
+    return removed.isSameService(other) && node.isNewSinceRemoval(other.primitive());
   }
 
   /** Whether a claim on a node does not count, because nothing will ever release it. */

@@ -31,23 +31,6 @@ public record NodeReport(
     @Nullable Long lastSerial,
     @Nullable PacemakerState pacemaker,
     @Nullable List<Claim> started) {
-  /** The flag of a node that holds the latest {@link #daemonStartId}. */
-  public static final String DAEMON_START_ID = "boot";
-
-  /** The flag of a node that holds the latest {@link #machineStartId}. */
-  public static final String MACHINE_START_ID = "machine-start";
-
-  /** The flag of a node that holds the id of the daemon start that fencing has completed. */
-  public static final String FENCED_START_ID = "fenced-boot";
-
-  /**
-   * The flag of a node that holds the id of a daemon start during fencing: it is unknown whether
-   * fencing ended that start.
-   */
-  public static final String START_ID_DURING_FENCING = "fencing-boot";
-
-  /** The flag of a node that holds the serial number of its latest recorded result. */
-  public static final String LAST_RECORDED_SERIAL = "taken-up";
 
   /** Creates a report that says nothing of Pacemaker. */
   public NodeReport(

@@ -396,11 +396,7 @@ public sealed interface OperatorRequest {
 
   /** Exports the replicated state with all nodes, for a migration from or to Pacemaker. */
   @Verb("migration-state")
-  record ExportMigrationState() implements OperatorRequest {
-
-    /** The flag of an exported node with the milliseconds since its boot, if they are known. */
-    public static final String UPTIME = "uptime";
-  }
+  record ExportMigrationState() implements OperatorRequest {}
 
   /**
    * Ends the maintenance of a migration from Pacemaker.

@@ -4,6 +4,8 @@ import dev.drover.model.AgentId;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.SessionState;
 import dev.drover.model.status.Claim;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeFlags;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
@@ -13,14 +15,13 @@ import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A node's reported state while it is being changed; part of a {@link StatusDraft}. */
-public final class NodeDraft {
+public final class NodeDraft implements NodeFlags {
   private static final class History {
     final @Nullable AgentId agent;
     final Map<String, String> attributes;
@@ -90,12 +91,12 @@ public final class NodeDraft {
   /** Marks the node as online and part of the cluster. */
   public void markOnline() {
     node = node.withMembership(ReportedMembership.ONLINE);
-    flags.remove(NodeState.CONFIGURED_AT_SHUTDOWN);
+    remove(NodeFlag.CONFIGURED_AT_SHUTDOWN);
   }
 
   /** Records that the connection of a remote or guest node has started, if it has a session. */
   public void markConnected() {
-    if (flags.containsKey(NodeState.SESSION)) {
+    if (has(NodeFlag.SESSION)) {
       markOnline();
       setSession(SessionState.CONNECTED);
     }
@@ -120,15 +121,15 @@ public final class NodeDraft {
 
   /** Pacemaker may be started unnoticed on a machine that no longer reports. */
   private void forgetThatPacemakerIsStopped() {
-    flags.remove(PacemakerState.FLAG, PacemakerState.STOPPED.text());
+    if (get(NodeFlag.PACEMAKER) == PacemakerState.STOPPED) {
+      remove(NodeFlag.PACEMAKER);
+    }
   }
 
   /** Sets the session of a remote or guest node; null makes it an ordinary node. */
   public void setSession(@Nullable SessionState session) {
     isRemote = session != null;
-    flags.compute(
-        NodeState.SESSION,
-        (name, old) -> session == null ? null : session.name().toLowerCase(Locale.ROOT));
+    set(NodeFlag.SESSION, session);
   }
 
   /** Returns the transient node attributes, which the caller may change. */
@@ -141,9 +142,49 @@ public final class NodeDraft {
     return privateAttributes;
   }
 
-  /** Returns the other properties reported for the node, which the caller may change. */
+  @Override
   public Map<String, String> flags() {
     return flags;
+  }
+
+  /** Sets a flag; null removes it. */
+  public <T> void set(NodeFlag<T> flag, @Nullable T value) {
+    flags.compute(flag.name(), (name, old) -> value == null ? null : flag.formatter().apply(value));
+  }
+
+  public void remove(NodeFlag<?> flag) {
+    flags.remove(flag.name());
+  }
+
+  /** Adds a claim, or replaces the one of the same resource. */
+  public void addClaim(Claim claim) {
+    claim.addTo(flags);
+  }
+
+  public void releaseClaim(String resource) {
+    Claim.release(flags, resource);
+  }
+
+  /** Releases all claims, because the machine was off. */
+  public void releaseClaims() {
+    Claim.releaseAll(flags);
+  }
+
+  /** Repeats the changes of attributes and flags between two states of this node. */
+  public void copyChanges(NodeState before, NodeState after) {
+    copyChanges(before.attributes(), after.attributes(), attributes);
+    copyChanges(before.flags(), after.flags(), flags);
+  }
+
+  private static void copyChanges(
+      Map<String, String> before, Map<String, String> after, Map<String, String> target) {
+    before.keySet().stream().filter(name -> !after.containsKey(name)).forEach(target::remove);
+    after.forEach(
+        (name, value) -> {
+          if (!value.equals(before.get(name))) {
+            target.put(name, value);
+          }
+        });
   }
 
   /** Returns the names under which the node's history records resources. */
@@ -181,7 +222,7 @@ public final class NodeDraft {
   /** Removes a history. If its service may be active, a probe must replace it. */
   public void removeHistory(String resource) {
     History history = histories.remove(resource);
-    if (Claim.find(flags, resource) != null
+    if (findClaim(resource) != null
         || (history != null && history.attributes.containsKey(ResourceHistory.PROBE_AGAIN))) {
       requestProbes();
     }
@@ -241,7 +282,7 @@ public final class NodeDraft {
    * Has resources without a history probed until the machine boots, even without startup probes.
    */
   public void requestProbes() {
-    flags.put(NodeState.PROBES_REQUESTED, "1");
+    set(NodeFlag.PROBES_REQUESTED, true);
   }
 
   /** Removes the mark to probe a resource again; returns false if there was none. */
@@ -260,12 +301,12 @@ public final class NodeDraft {
     histories
         .entrySet()
         .removeIf(each -> !isLocked(each.getValue()) && !isKept.test(each.getKey()));
-    if (!Claim.of(flags, any -> true).isEmpty()) {
+    if (!claims(any -> true).isEmpty()) {
       requestProbes();
     }
     attributes.clear();
     privateAttributes.clear();
-    flags.remove(NodeState.LEFT_RUNNING);
+    remove(NodeFlag.LEFT_RUNNING);
   }
 
   /**
@@ -298,7 +339,7 @@ public final class NodeDraft {
       history.attributes.put(ResourceHistory.PROBE_AGAIN, "1");
     }
     attributes.remove("shutdown");
-    flags.remove(NodeState.LEFT_RUNNING);
+    remove(NodeFlag.LEFT_RUNNING);
   }
 
   /**
@@ -311,7 +352,7 @@ public final class NodeDraft {
     markOffline();
     forgetThatPacemakerIsStopped();
     // a daemon that shuts down stops its watchdog
-    flags.remove(NodeState.SELF_FENCING_TIME);
+    remove(NodeFlag.SELF_FENCING_TIME);
     toState().history().forEach(history -> claimIfUnattended(history, false));
     if (running.isEmpty()) {
       clearExceptLocked();
@@ -321,7 +362,7 @@ public final class NodeDraft {
         .entrySet()
         .removeIf(each -> !running.contains(each.getKey()) && !isLocked(each.getValue()));
     attributes.remove("shutdown");
-    flags.put(NodeState.LEFT_RUNNING, "1");
+    set(NodeFlag.LEFT_RUNNING, true);
   }
 
   /**
@@ -330,14 +371,14 @@ public final class NodeDraft {
    */
   private void claimIfUnattended(ResourceHistory history, boolean isLost) {
     AgentId agent = history.agent();
-    String primitive = ResourceHistory.withoutInstanceNumber(history.resource());
+
     if (agent != null
         && Claim.appliesTo(agent)
-        && (NodeState.lists(flags.get(NodeState.UNMANAGED_RESOURCES), primitive)
+        && (isUnmanaged(history.primitive())
             || (isLost
                 && (history.mayBeActive()
                     || history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))))
-        && Claim.find(flags, history.resource()) == null
+        && findClaim(history.resource()) == null
         && history
             .latestOperation()
             .filter(latest -> !OcfExitCode.showsUnfitNode(latest.exitCode()))
@@ -353,11 +394,11 @@ public final class NodeDraft {
 
   /** Removes all histories, claims and transient attributes, because the machine was off. */
   public void clear() {
-    Claim.releaseAll(flags);
-    flags.remove(NodeState.PROBES_REQUESTED);
+    releaseClaims();
+    remove(NodeFlag.PROBES_REQUESTED);
     histories.clear();
     attributes.clear();
     privateAttributes.clear();
-    flags.remove(NodeState.LEFT_RUNNING);
+    remove(NodeFlag.LEFT_RUNNING);
   }
 }

@@ -3,8 +3,9 @@ package dev.drover.controller.transition;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.Action;
+import dev.drover.model.status.FailCount;
 import dev.drover.model.status.FailureTimes;
-import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OperationRecord;
 import java.util.stream.Collectors;
 
@@ -68,10 +69,7 @@ public final class ClusterActionEffects {
             (node, isInMaintenance) ->
                 status
                     .node(node, true)
-                    .flags()
-                    .put(
-                        NodeState.IN_MAINTENANCE,
-                        Boolean.parseBoolean(isInMaintenance) ? "1" : "0"));
+                    .set(NodeFlag.IN_MAINTENANCE, Boolean.parseBoolean(isInMaintenance)));
   }
 
   /** Removes the fail counts of a resource. */
@@ -80,8 +78,8 @@ public final class ClusterActionEffects {
         .keySet()
         .removeIf(
             name ->
-                name.startsWith("fail-count-" + resource + "#")
+                name.startsWith(FailCount.PREFIX + resource + "#")
                     || name.startsWith(FailureTimes.PREFIX + resource + "#")
-                    || name.startsWith("last-failure-" + resource + "#"));
+                    || name.startsWith(FailCount.LAST_FAILURE_PREFIX + resource + "#"));
   }
 }

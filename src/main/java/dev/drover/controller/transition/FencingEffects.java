@@ -3,7 +3,7 @@ package dev.drover.controller.transition;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.Action;
-import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NodeFlag;
 import java.time.Instant;
 import java.util.Map;
 
@@ -39,7 +39,7 @@ public final class FencingEffects {
     }
     markDown(node);
     if (remote) {
-      node.flags().put(NodeState.FENCED, "1");
+      node.set(NodeFlag.FENCED, true);
     }
   }
 

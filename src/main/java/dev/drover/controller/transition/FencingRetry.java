@@ -4,6 +4,7 @@ import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.fact.ExecutionLimitKind;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +23,8 @@ public record FencingRetry(String node, String action, int failures, int maxAtte
   private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
   private static final Duration MAX_DELAY = Duration.ofSeconds(10);
   private static final Duration GIVEN_UP_DELAY = Duration.ofMinutes(1);
-  private static final Set<String> FLAGS =
-      Set.of(NodeState.FENCING_FAILURES, NodeState.UNFENCING_FAILURES);
+  private static final Set<NodeFlag<Integer>> FLAGS =
+      Set.of(NodeFlag.FENCING_FAILURES, NodeFlag.UNFENCING_FAILURES);
 
   /** Creates the retry after that many failures in a row. */
   public static FencingRetry afterFailures(
@@ -36,7 +37,7 @@ public record FencingRetry(String node, String action, int failures, int maxAtte
   public static int failures(ClusterState state, String node, String verb) {
     return state.status().nodes().stream()
         .filter(recorded -> recorded.name().equals(node))
-        .mapToInt(recorded -> recorded.failureCount(flag(verb)))
+        .mapToInt(recorded -> recorded.get(flag(verb), 0))
         .findFirst()
         .orElse(0);
   }
@@ -45,7 +46,7 @@ public record FencingRetry(String node, String action, int failures, int maxAtte
   public static ClusterState forgetFailures(ClusterState state, Predicate<String> isWanted) {
     List<NodeState> recovered =
         state.status().nodes().stream()
-            .filter(recorded -> FLAGS.stream().anyMatch(recorded.flags()::containsKey))
+            .filter(recorded -> FLAGS.stream().anyMatch(recorded::has))
             .filter(recorded -> !isWanted.test(recorded.name()))
             .toList();
     if (recovered.isEmpty()) {
@@ -53,13 +54,12 @@ public record FencingRetry(String node, String action, int failures, int maxAtte
     }
     StatusDraft draft = new StatusDraft(state);
     recovered.forEach(
-        recorded ->
-            draft.node(recorded.name(), recorded.remote()).flags().keySet().removeAll(FLAGS));
+        recorded -> FLAGS.forEach(draft.node(recorded.name(), recorded.remote())::remove));
     return draft.toState();
   }
 
-  private static String flag(String verb) {
-    return verb.equals("on") ? NodeState.UNFENCING_FAILURES : NodeState.FENCING_FAILURES;
+  private static NodeFlag<Integer> flag(String verb) {
+    return verb.equals("on") ? NodeFlag.UNFENCING_FAILURES : NodeFlag.FENCING_FAILURES;
   }
 
   /**
@@ -86,7 +86,7 @@ public record FencingRetry(String node, String action, int failures, int maxAtte
       return state;
     }
     StatusDraft status = new StatusDraft(state);
-    status.node(node).flags().put(flag(action), Integer.toString(failures));
+    status.node(node).set(flag(action), failures);
     return status.toState();
   }
 

@@ -7,6 +7,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
@@ -52,7 +53,7 @@ public record FormerStopOrder(InstanceTask first, InstanceTask next) {
       return state;
     }
     Predicate<InstanceTask> isRemoved =
-        each -> removed.contains(ResourceHistory.withoutInstanceNumber(each.instance().resource()));
+        each -> removed.contains(InstanceName.primitiveOf(each.instance().resource()));
     ExecutableDecision decision = planner.get();
     RecordedResourceNames names = new RecordedResourceNames(decision.decision().assessment());
     Map<Instance, List<String>> texts = new HashMap<>();
@@ -69,7 +70,7 @@ public record FormerStopOrder(InstanceTask first, InstanceTask next) {
         .activeInstances()
         .forEach(
             (instance, id) -> {
-              if (removed.contains(ResourceHistory.withoutInstanceNumber(id))) {
+              if (removed.contains(InstanceName.primitiveOf(id))) {
                 NodeDraft node = status.node(instance.node(), names.isRemote(instance.node()));
                 node.setHistoryAttribute(
                     names.historyName(node, id),

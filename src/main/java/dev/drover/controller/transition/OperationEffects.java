@@ -2,8 +2,9 @@ package dev.drover.controller.transition;
 
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.status.FailCount;
 import dev.drover.model.status.FailureTimes;
-import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
@@ -71,7 +72,7 @@ public final class OperationEffects {
     boolean started = entry.task() == Task.START && asExpected;
     if (started && plannedOperation.isRemoteConnection()) {
       NodeDraft connected = status.node(entry.resource(), true);
-      connected.flags().remove(NodeState.FENCED);
+      connected.remove(NodeFlag.FENCED);
       connected.markConnected();
     }
     updateShutdownLock(node, plannedOperation, result, asExpected);
@@ -197,9 +198,10 @@ public final class OperationEffects {
         boolean fatal,
         Instant now) {
       String operation = resource + "#" + task + "_" + intervalMs;
-      String name = "fail-count-" + operation;
+      String name = FailCount.PREFIX + operation;
       node.attributes().put(name, fatal ? "INFINITY" : plusOne(node.attributes().get(name)));
-      node.attributes().put("last-failure-" + operation, Long.toString(now.getEpochSecond()));
+      node.attributes()
+          .put(FailCount.LAST_FAILURE_PREFIX + operation, Long.toString(now.getEpochSecond()));
       node.attributes()
           .compute(
               FailureTimes.PREFIX + operation,

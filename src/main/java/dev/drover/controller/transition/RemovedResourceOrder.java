@@ -7,6 +7,9 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NameList;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.ResourceHistory;
@@ -110,16 +113,18 @@ public final class RemovedResourceOrder {
    */
   private static List<Action> startsThatWait(
       ClusterState state, String node, List<Action> executed) {
-    String known = new StatusDraft(state).node(node).flags().get(NodeState.CONFIGURED_AT_REMOVAL);
-    List<Action> starts = new ArrayList<>(known == null ? List.of() : executed);
+    NameList known = new StatusDraft(state).node(node).get(NodeFlag.CONFIGURED_AT_REMOVAL);
+    if (known == null) {
+      return List.of();
+    }
+    List<Action> starts = new ArrayList<>(executed);
     starts.removeIf(
         action ->
             action.task() != Task.START
                 || action.kind() != ExecutorKind.RESOURCE
                 || (!node.equals(action.node())
-                    && NodeState.lists(
-                        known,
-                        ResourceHistory.withoutInstanceNumber(String.valueOf(action.resource())))));
+                    && known.contains(
+                        InstanceName.primitiveOf(String.valueOf(action.resource())))));
     return starts;
   }
 
@@ -130,7 +135,7 @@ public final class RemovedResourceOrder {
     history.operations().forEach(record -> digests.add(record.attributes().get("op-digest")));
     state.status().nodes().stream()
         .filter(node -> node.name().equals(instance.node()))
-        .flatMap(node -> Stream.ofNullable(Claim.find(node.flags(), instance.resource())))
+        .flatMap(node -> Stream.ofNullable(node.findClaim(instance.resource())))
         .forEach(claim -> digests.add(claim.digest()));
     return digests;
   }

@@ -51,14 +51,14 @@ public final class ResourceCleanup {
     Set<Instance> kept = new HashSet<>();
     for (NodeState node : state.status().nodes()) {
       boolean isGuest = guests.contains(node.name()) && node.session() == SessionState.CONNECTED;
-      String unmanaged = node.flags().get(NodeState.UNMANAGED_RESOURCES);
+
       node.history().stream()
           .filter(ResourceCleanup::isWorking)
           .filter(
               history ->
                   isGuest
                       || ((FormerStopOrder.isStoredIn(history) || wasRemoved(history, node, state))
-                          && !NodeState.lists(unmanaged, history.resource())))
+                          && !node.isUnmanaged(history.resource())))
           .forEach(history -> kept.add(new Instance(history.resource(), node.name())));
     }
     Set<String> migrating = MigrationTargets.migrating(state);
@@ -67,9 +67,8 @@ public final class ResourceCleanup {
   }
 
   private static boolean wasRemoved(ResourceHistory history, NodeState node, ClusterState state) {
-    String name = ResourceHistory.withoutInstanceNumber(history.resource());
-    return NodeState.lists(node.flags().get(NodeState.CONFIGURED_AT_REMOVAL), name)
-        && state.configuration().findResource(name).isEmpty();
+    String name = history.primitive();
+    return !node.isNewSinceRemoval(name) && state.configuration().findResource(name).isEmpty();
   }
 
   /** Whether services stay on a remote node whose connection is stopped, so that none is probed. */

@@ -11,6 +11,7 @@ import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
@@ -138,7 +139,7 @@ public final class RunningProbes {
   private static Set<Instance> knownToRun(ClusterState state) {
     Set<Instance> running = new HashSet<>();
     for (NodeState node : state.status().nodes()) {
-      Claim.of(node.flags(), any -> true).stream()
+      node.claims(any -> true).stream()
           .filter(claim -> claim.evidence() == Claim.Evidence.RUNNING)
           .forEach(claim -> running.add(new Instance(claim.resource(), node.name())));
     }
@@ -230,7 +231,7 @@ public final class RunningProbes {
   }
 
   private static String baseName(@Nullable String resource) {
-    return ResourceHistory.withoutInstanceNumber(String.valueOf(resource));
+    return InstanceName.primitiveOf(String.valueOf(resource));
   }
 
   /** Holds the actions whose resources are related to one of the probes. */

@@ -6,9 +6,10 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NameList;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
-import dev.drover.model.status.ResourceHistory;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -17,7 +18,6 @@ import java.util.function.Predicate;
  * manages a resource again, the resource is marked to be probed.
  */
 public final class UnmanagedResourceRecorder {
-  private static final String ALL_RESOURCES = "*";
 
   private UnmanagedResourceRecorder() {}
 
@@ -26,26 +26,21 @@ public final class UnmanagedResourceRecorder {
     StatusDraft status = new StatusDraft(state);
     boolean changed = false;
     for (NodeState node : state.status().nodes()) {
-      String before = node.flags().getOrDefault(NodeState.UNMANAGED_RESOURCES, "");
-      Set<String> resources =
-          unmanaged.nodes().contains(node.name()) ? Set.of(ALL_RESOURCES) : unmanaged.resources();
-      String after = String.join(" ", new TreeSet<>(resources));
+      NameList before = node.get(NodeFlag.UNMANAGED_RESOURCES, NameList.NONE);
+      NameList after =
+          unmanaged.nodes().contains(node.name())
+              ? NameList.ALL
+              : NameList.of(new TreeSet<>(unmanaged.resources()));
       if (!before.equals(after) && !node.name().isEmpty()) {
         NodeDraft draft = status.node(node.name());
-        if (after.isEmpty()) {
-          draft.flags().remove(NodeState.UNMANAGED_RESOURCES);
-        } else {
-          draft.flags().put(NodeState.UNMANAGED_RESOURCES, after);
-        }
+        draft.set(NodeFlag.UNMANAGED_RESOURCES, after.equals(NameList.NONE) ? null : after);
         if (node.wasLost()) {
           draft.claimUnattendedAfterLoss();
         }
         Predicate<String> isManagedAgain =
-            name ->
-                wasUnmanaged(node, name)
-                    && !NodeState.lists(after, ResourceHistory.withoutInstanceNumber(name));
+            name -> wasUnmanaged(node, name) && !after.contains(InstanceName.primitiveOf(name));
         check(draft, state.configuration(), isManagedAgain);
-        if (!before.isEmpty()) {
+        if (!before.equals(NameList.NONE)) {
           draft.requestProbes();
         }
         // People may have moved a service to a node that stays in maintenance.
@@ -64,23 +59,21 @@ public final class UnmanagedResourceRecorder {
   /** Has the resources that are managed again probed on a node, or claimed if it has left. */
   private static void check(
       NodeDraft node, Configuration configuration, Predicate<String> isManagedAgain) {
-    String known = node.flags().getOrDefault(NodeState.CONFIGURED_AT_REMOVAL, ALL_RESOURCES);
+    NameList known = node.get(NodeFlag.CONFIGURED_AT_REMOVAL, NameList.ALL);
     for (String name : node.historyNames().stream().filter(isManagedAgain).toList()) {
       node.requestProbe(name);
-      String primitive = ResourceHistory.withoutInstanceNumber(name);
-      if (!NodeState.lists(known, primitive) && configuration.findResource(primitive).isPresent()) {
+      String primitive = InstanceName.primitiveOf(name);
+      if (!known.contains(primitive) && configuration.findResource(primitive).isPresent()) {
         // A probe may have found the service of a removed resource, which is now stopped first.
         node.removeHistory(name);
       }
     }
-    Claim.of(node.flags(), isManagedAgain).stream()
+    node.claims(isManagedAgain).stream()
         .filter(claim -> claim.evidence().isManual())
-        .forEach(claim -> claim.with(false, Claim.Evidence.UNCHECKED).addTo(node.flags()));
+        .forEach(claim -> node.addClaim(claim.with(false, Claim.Evidence.UNCHECKED)));
   }
 
   private static boolean wasUnmanaged(NodeState node, String resource) {
-    return NodeState.lists(
-        node.flags().get(NodeState.UNMANAGED_RESOURCES),
-        ResourceHistory.withoutInstanceNumber(resource));
+    return node.isUnmanaged(InstanceName.primitiveOf(resource));
   }
 }

@@ -23,8 +23,8 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import java.util.List;
@@ -247,7 +247,7 @@ record AgentAttributeHandler(
    */
   private static ResourceConfig findResource(Configuration configuration, String name) {
     Optional<ResourceConfig> found = configuration.findResource(name);
-    String resource = found.isPresent() ? name : ResourceHistory.withoutInstanceNumber(name);
+    String resource = found.isPresent() ? name : InstanceName.primitiveOf(name);
     NameCheck.checkResource(configuration, resource);
     return configuration.findResource(resource).orElseThrow();
   }
@@ -282,9 +282,7 @@ record AgentAttributeHandler(
             .filter(node -> node.name().equals(attribute.node()))
             .map(NodeState::history)
             .flatMap(List::stream)
-            .anyMatch(
-                history ->
-                    ResourceHistory.withoutInstanceNumber(history.resource()).equals(resource));
+            .anyMatch(history -> history.primitive().equals(resource));
     if (!isLocal) {
       throw new IllegalArgumentException(
           "`%s` never ran on %s: expected a resource of that node"

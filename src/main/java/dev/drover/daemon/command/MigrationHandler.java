@@ -18,6 +18,7 @@ import dev.drover.format.report.ChangeSummary;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
@@ -28,8 +29,9 @@ import dev.drover.model.plan.PlannedChange.NodeChange;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -96,7 +98,9 @@ record MigrationHandler(
     StatusDraft status = new StatusDraft(request.state());
     uptimes.forEach(
         (question, uptime) ->
-            status.node(question.node()).flags().put(ExportMigrationState.UPTIME, uptime.text()));
+            status
+                .node(question.node())
+                .set(NodeFlag.UPTIME, ValueParser.parseLong(uptime.text(), 0)));
     ClusterStateSnapshot snapshot = stored.snapshot();
     ClusterStateSnapshot exported =
         SnapshotCopies.withoutHistory(snapshot, snapshot.rules(), status.toState().status());
@@ -234,7 +238,7 @@ record MigrationHandler(
     }
     boolean isInternal =
         configuration
-                .findResource(ResourceHistory.withoutInstanceNumber(resource.resource()))
+                .findResource(InstanceName.primitiveOf(resource.resource()))
                 .map(ResourceConfig::agent)
                 .filter(agent -> agent.isFenceDevice() || agent.isRemoteConnection())
                 .isPresent()

@@ -6,7 +6,8 @@ import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.MigrationPhase;
-import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NameList;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.NodeList.NewNode;
@@ -143,7 +144,7 @@ final class NodeChangeCheck {
           .anyMatch(
               status ->
                   status.name().equals(node)
-                      && "*".equals(status.flags().get(NodeState.UNMANAGED_RESOURCES)))) {
+                      && NameList.ALL.equals(status.get(NodeFlag.UNMANAGED_RESOURCES)))) {
         return Optional.of(
             "`%s` is in maintenance, so its services cannot be moved%nhint: end the maintenance first"
                 .formatted(node));

@@ -1,10 +1,10 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
@@ -234,9 +234,7 @@ final class TransientAttributeUpdates {
     return findNode(leader.state(), node)
         .filter(state -> state.membershipStatus() != null)
         .map(
-            state ->
-                new Membership(
-                    state.membershipStatus(), state.flags().get(NodeReport.DAEMON_START_ID)));
+            state -> new Membership(state.membershipStatus(), state.get(NodeFlag.DAEMON_START_ID)));
   }
 
   private static long bytes(String text) {

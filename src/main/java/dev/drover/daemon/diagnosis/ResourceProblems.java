@@ -16,10 +16,10 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.FailCount;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.Comparator;
@@ -102,7 +102,7 @@ final class ResourceProblems extends ProblemSearch {
     for (Action action : decision.transition().executedActions()) {
       String node = action.node();
       if (action.task() == Task.START && node != null && observation.isGuestThatIsDown(node)) {
-        String name = ResourceHistory.withoutInstanceNumber(String.valueOf(action.resource()));
+        String name = InstanceName.primitiveOf(String.valueOf(action.resource()));
         if (primitivesNamed(name).noneMatch(each -> each.role().isActive())) {
           String text = "%s does not run yet: it starts on %s when that guest node has booted.";
           warning(name, text.formatted(name, node), null);
@@ -113,7 +113,7 @@ final class ResourceProblems extends ProblemSearch {
 
   /** Adds a service that is down until a probe has ended. */
   private void addWaitForProbe(PlannedOperation operation) {
-    String name = ResourceHistory.withoutInstanceNumber(operation.entry().resource());
+    String name = InstanceName.primitiveOf(operation.entry().resource());
     if (operation.entry().task() == Task.MONITOR
         && operation.entry().intervalMs() == 0
         && primitivesNamed(name).noneMatch(primitive -> primitive.role().isActive())
@@ -148,7 +148,7 @@ final class ResourceProblems extends ProblemSearch {
   private void addOverdue(OperationAssignment assignment) {
     PlannedOperation operation = assignment.operation();
     error(
-        ResourceHistory.withoutInstanceNumber(operation.entry().resource()),
+        InstanceName.primitiveOf(operation.entry().resource()),
         "%s is overdue: there is no result after its timeout of %d s, and the actions that follow it wait."
             .formatted(
                 EventLine.subject(operation),
@@ -159,7 +159,7 @@ final class ResourceProblems extends ProblemSearch {
   /** Adds a failure that a resource had on one or more nodes. */
   private void addFailure(List<FailedOperation> sameFailure) {
     FailedOperation failed = sameFailure.get(0);
-    String name = ResourceHistory.withoutInstanceNumber(failed.resource());
+    String name = InstanceName.primitiveOf(failed.resource());
     boolean isRemoved = primitivesNamed(name).allMatch(ResourceAssessment::removed);
     if (isRemoved && failed.operation() != Task.STOP) {
       return; // nobody needs it
@@ -204,7 +204,7 @@ final class ResourceProblems extends ProblemSearch {
 
   private boolean hasFailedOnNodeBeingFenced(String name) {
     return FailedOperation.of(observation.state().status()).stream()
-        .filter(failed -> ResourceHistory.withoutInstanceNumber(failed.resource()).equals(name))
+        .filter(failed -> InstanceName.primitiveOf(failed.resource()).equals(name))
         .anyMatch(failed -> observation.isBeingFenced(failed.node()));
   }
 
@@ -212,7 +212,7 @@ final class ResourceProblems extends ProblemSearch {
   private static String failureKey(FailedOperation failed) {
     return String.join(
         " ",
-        ResourceHistory.withoutInstanceNumber(failed.resource()),
+        InstanceName.primitiveOf(failed.resource()),
         whatFailed(failed),
         reason(failed.result()));
   }
@@ -344,8 +344,7 @@ final class ResourceProblems extends ProblemSearch {
 
   private static boolean hasFailed(NodeState node, ResourceAssessment primitive) {
     FailCount failCount =
-        FailCount.read(node.attributes(), ResourceHistory::withoutInstanceNumber)
-            .get(primitive.baseName());
+        FailCount.read(node.attributes(), InstanceName::primitiveOf).get(primitive.baseName());
     return failCount != null && failCount.count().isPositive();
   }
 

@@ -2,11 +2,10 @@ package dev.drover.daemon.diagnosis;
 
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.Refusal;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,12 +25,9 @@ final class SafetyGateProblems {
     for (NodeState node : nodes) {
       Refusal.of(node).forEach(refusal -> problems.add(describe(node.name(), refusal)));
       if (node.wentOffline()
-          && Claim.of(
-                  node.flags(),
-                  name ->
-                      configuration.findResource(name).isPresent()
-                          && !NodeState.lists(
-                              node.flags().get(NodeState.UNMANAGED_RESOURCES), name))
+          && node
+              .claims(
+                  name -> configuration.findResource(name).isPresent() && !node.isUnmanaged(name))
               .stream()
               .anyMatch(claim -> claim.evidence().isManual())
           && !node.hasLeftWithRunningResources()) {
@@ -47,7 +43,7 @@ final class SafetyGateProblems {
   }
 
   private ClusterProblem describe(String node, Refusal refusal) {
-    String resource = ResourceHistory.withoutInstanceNumber(refusal.resource());
+    String resource = InstanceName.primitiveOf(refusal.resource());
     boolean isPromotion = refusal.task() == Task.PROMOTE;
     String text =
         "%s is not %s on %s: the safety gate refuses that, because it may be %s on %s."

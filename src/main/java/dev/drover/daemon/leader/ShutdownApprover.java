@@ -3,6 +3,7 @@ package dev.drover.daemon.leader;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.replica.RaftReplica;
 import java.time.Duration;
@@ -60,7 +61,7 @@ final class ShutdownApprover {
     return currentState.get().status().nodes().stream()
         .filter(recorded -> recorded.name().equals(node))
         .findFirst()
-        .map(recorded -> recorded.flags().get(NodeReport.DAEMON_START_ID));
+        .map(recorded -> recorded.get(NodeFlag.DAEMON_START_ID));
   }
 
   /** Whether another daemon has joined since the approval, which may run resources again. */

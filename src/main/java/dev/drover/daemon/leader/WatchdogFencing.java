@@ -9,6 +9,7 @@ import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.daemon.watchdog.WatchdogLeaseGranter;
 import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.raft.EpochAndTerm;
@@ -114,12 +115,7 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
   }
 
   private static void setResetTime(StatusDraft status, String node, long resetMillis) {
-    Map<String, String> flags = status.node(node).flags();
-    if (resetMillis == 0) {
-      flags.remove(NodeState.SELF_FENCING_TIME);
-    } else {
-      flags.put(NodeState.SELF_FENCING_TIME, Long.toString(resetMillis));
-    }
+    status.node(node).set(NodeFlag.SELF_FENCING_TIME, resetMillis == 0 ? null : resetMillis);
   }
 
   private static String describe(Map.Entry<String, Long> change) {
@@ -226,7 +222,7 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
         .warn(
             "no fencing device for %s: its lease is not renewed for %d ms, until its watchdog has reset it"
                 .formatted(assignment.target(), timeout.duration().toMillis()));
-    awaitedResets.put(assignment, target.flags().getOrDefault(NodeReport.DAEMON_START_ID, ""));
+    awaitedResets.put(assignment, target.get(NodeFlag.DAEMON_START_ID, ""));
     dependencies
         .loop()
         .schedule(timeout.duration(), () -> resetTimeElapsed(assignment, timeout.duration()));

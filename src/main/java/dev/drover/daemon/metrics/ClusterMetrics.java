@@ -22,6 +22,8 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
+import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.conditions.ConditionContext;
@@ -56,7 +58,8 @@ final class ClusterMetrics {
 
   /** The prefixes of the attributes that Pacemaker's status, and so its exporter, leaves out. */
   private static final List<String> HIDDEN_ATTRIBUTES =
-      List.of("#", "fail-count-", "last-failure-", "shutdown", "standby", "terminate");
+      List.of(
+          "#", FailCount.PREFIX, FailCount.LAST_FAILURE_PREFIX, "shutdown", "standby", "terminate");
 
   /** A decision, and what it was based on. */
   private record KnownDecision(
@@ -86,9 +89,7 @@ final class ClusterMetrics {
     Decision decision = decide(state, undecided.get().planner());
     ClusterObservation observation = undecided.get().observe().apply(decision);
     refusalCount =
-        state.status().nodes().stream()
-            .mapToInt(node -> node.failureCount(NodeState.REFUSAL_COUNT))
-            .sum();
+        state.status().nodes().stream().mapToInt(node -> node.get(NodeFlag.REFUSAL_COUNT, 0)).sum();
     setNodes(observation);
     setNodeAttributes(state, decision);
     setResources(decision);
@@ -288,8 +289,7 @@ final class ClusterMetrics {
         failCountValues.put(tags, failCount == null ? 0 : toNumber(failCount.count()));
         thresholdValues.put(
             tags,
-            thresholds.getOrDefault(
-                ResourceHistory.withoutInstanceNumber(resource), Double.POSITIVE_INFINITY));
+            thresholds.getOrDefault(InstanceName.primitiveOf(resource), Double.POSITIVE_INFINITY));
       }
     }
     set(

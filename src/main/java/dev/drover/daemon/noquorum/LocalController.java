@@ -17,8 +17,8 @@ import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.model.config.RemoteNodes;
-import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OperationResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +88,7 @@ public final class LocalController implements ActionDispatcher {
     boolean isOnline =
         state.status().nodes().stream()
             .filter(own -> own.name().equals(node) && own.belongsToCluster())
-            .anyMatch(own -> daemonStartId.equals(own.flags().get(NodeReport.DAEMON_START_ID)));
+            .anyMatch(own -> daemonStartId.equals(own.get(NodeFlag.DAEMON_START_ID)));
     StatusDraft draft = new StatusDraft(state);
     draft.setQuorum(false);
     // A guest node is lost with its host. One that runs here ends only if the rules stop it.
@@ -116,7 +116,7 @@ public final class LocalController implements ActionDispatcher {
     for (String resource : target.historyNames()) {
       if (source.name().equals(target.migrationSource(resource))) {
         source.removeHistory(resource);
-        Claim.release(source.flags(), resource);
+        source.releaseClaim(resource);
         machines.keySet().stream()
             .filter(guest -> resource.equals(machines.get(guest)))
             .forEach(source::removeHistory);
@@ -291,8 +291,7 @@ public final class LocalController implements ActionDispatcher {
     if (purpose == Purpose.SHUTDOWN && !isEnded && node.equals(context.node())) {
       boolean hasClaims =
           state().status().nodes().stream()
-              .anyMatch(
-                  own -> own.name().equals(node) && !Claim.of(own.flags(), any -> true).isEmpty());
+              .anyMatch(own -> own.name().equals(node) && !own.claims(any -> true).isEmpty());
       context.loop().execute(() -> nodeWorker.allowShutdownAlone(hasClaims));
     }
   }

@@ -33,7 +33,7 @@ final class UnrecordedStarts {
     List<Claim> all = Objects.requireNonNullElse(report.started(), List.of());
     for (Claim started : all) {
       String resource = started.resource();
-      Claim recorded = Claim.find(own.flags(), resource);
+      Claim recorded = own.findClaim(resource);
       if (!limits.isConfigured(started.primitive())
           && own.findHistory(resource).filter(FormerStopOrder::isStoredIn).isEmpty()) {
         controller.changeStatus(
@@ -46,9 +46,7 @@ final class UnrecordedStarts {
         List<NodeState> formerHosts =
             limits.maximum(started.primitive(), false, now) > 1
                 ? List.of()
-                : nodes.stream()
-                    .filter(each -> Claim.find(each.flags(), resource) != null)
-                    .toList();
+                : nodes.stream().filter(each -> each.findClaim(resource) != null).toList();
         controller.changeStatus(
             status -> moveClaim(status, started, formerHosts, status.node(node)),
             "%s on %s: may be active (this member's log lacks its start)".formatted(resource, node),
@@ -69,10 +67,10 @@ final class UnrecordedStarts {
       StatusDraft status, Claim claim, List<NodeState> formerHosts, NodeDraft own) {
     for (NodeState host : formerHosts) {
       NodeDraft former = status.node(host.name());
-      Claim.release(former.flags(), claim.resource());
+      former.releaseClaim(claim.resource());
       former.removeHistory(claim.resource());
     }
-    claim.with(claim.isPromoted(), Claim.Evidence.UNVERIFIED).addTo(own.flags());
+    own.addClaim(claim.with(claim.isPromoted(), Claim.Evidence.UNVERIFIED));
     own.removeHistory(claim.resource());
   }
 }

@@ -8,6 +8,7 @@ import dev.drover.model.config.ConfigurationSettings.Setting;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -125,7 +126,7 @@ public final class RecordingMask {
 
   /** A name such as {@code master-token-store} does not make a score a secret. */
   private boolean isNeededNumber(String name, String value) {
-    return numericAttributes.contains(ResourceHistory.withoutInstanceNumber(name))
+    return numericAttributes.contains(InstanceName.primitiveOf(name))
         && NUMBER.matcher(value).matches();
   }
 

@@ -10,7 +10,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.TimedWaits.Wait;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.time.Instant;
@@ -148,7 +148,7 @@ public final class RulesComparison {
               proposed.placements().get(resource),
               newlyStopped.contains(resource));
       if (change != null) {
-        changed.add(ResourceHistory.withoutInstanceNumber(resource));
+        changed.add(InstanceName.primitiveOf(resource));
         add(situation, resource + " " + change);
       }
     }

@@ -2,8 +2,8 @@ package dev.drover.daemon.watchdog;
 
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import java.time.Duration;
 import java.util.HashMap;
@@ -181,8 +181,7 @@ public final class WatchdogLeaseGranter {
   private long resetTimeMs(NodeState state) {
     ClusterMessage.LeaseRequest request = latestRequests.get(state.name());
     boolean isCurrentStart =
-        request != null
-            && request.daemonStartId().equals(state.flags().get(NodeReport.DAEMON_START_ID));
+        request != null && request.daemonStartId().equals(state.get(NodeFlag.DAEMON_START_ID));
     if (request == null || !isCurrentStart || !state.belongsToCluster()) {
       return state.selfFencingTimeMs();
     }

@@ -1,6 +1,6 @@
 package dev.drover.executor.compose;
 
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -33,8 +33,7 @@ final class ServiceClaim {
     projectFolder = stateFolder.resolve("compose-" + project.runtime() + "-" + project.name());
     file =
         projectFolder.resolve(
-            URLEncoder.encode(
-                ResourceHistory.withoutInstanceNumber(resource), StandardCharsets.UTF_8));
+            URLEncoder.encode(InstanceName.primitiveOf(resource), StandardCharsets.UTF_8));
   }
 
   /** Records the claim if the resource runs only some services. */

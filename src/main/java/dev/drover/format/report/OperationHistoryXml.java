@@ -9,6 +9,7 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
@@ -116,7 +117,7 @@ final class OperationHistoryXml {
 
   /** Returns a name without its number if it belongs to an instance of an anonymous clone. */
   private String shownName(String resource) {
-    String baseName = ResourceHistory.withoutInstanceNumber(resource);
+    String baseName = InstanceName.primitiveOf(resource);
     return uniqueResources.contains(baseName) || !thresholds.containsKey(baseName)
         ? resource
         : baseName;
@@ -142,7 +143,7 @@ final class OperationHistoryXml {
   }
 
   private XmlElement resourceHistory(String resource, @Nullable FailCount failCount) {
-    Score threshold = thresholds.get(ResourceHistory.withoutInstanceNumber(resource));
+    Score threshold = thresholds.get(InstanceName.primitiveOf(resource));
     int count = failCount == null ? 0 : failCount.count().value();
     Long lastFailure = failCount == null ? null : failCount.lastFailure();
     // Exporters read both numbers as integers, so INFINITY is 1000000.

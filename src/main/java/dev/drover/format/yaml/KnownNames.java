@@ -6,7 +6,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -167,9 +167,7 @@ public final class KnownNames {
 
   /** Checks the name of a resource, or of a clone instance with its number. */
   public void checkResource(String name, TextPosition position) {
-    if (!name.isEmpty()
-        && !hasResource(name)
-        && !hasResource(ResourceHistory.withoutInstanceNumber(name))) {
+    if (!name.isEmpty() && !hasResource(name) && !hasResource(InstanceName.primitiveOf(name))) {
       problems.addUnknownWord(position, name, "the name of a resource", resources.keySet());
     }
   }

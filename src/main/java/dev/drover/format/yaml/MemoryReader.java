@@ -10,8 +10,8 @@ import dev.drover.model.fact.MoveCause;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Location;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.RememberedAttributes;
-import dev.drover.model.status.ResourceHistory;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -130,8 +130,7 @@ final class MemoryReader {
 
   private String primitive(MapReader map) {
     String name = map.requiredText("resource");
-    if (map.hasKey("resource")
-        && !primitives.contains(ResourceHistory.withoutInstanceNumber(name))) {
+    if (map.hasKey("resource") && !primitives.contains(InstanceName.primitiveOf(name))) {
       problems.add(
           map.valuePosition("resource"),
           name,

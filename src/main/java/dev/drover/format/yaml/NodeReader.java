@@ -5,6 +5,7 @@ import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedMembership;
 import java.time.Duration;
@@ -99,7 +100,7 @@ final class NodeReader {
     Duration resetsWithin = mapReader.duration("watchdog");
     return resetsWithin == null
         ? Map.of()
-        : Map.of(NodeState.SELF_FENCING_TIME, Long.toString(resetsWithin.toMillis()));
+        : Map.of(NodeFlag.SELF_FENCING_TIME.name(), Long.toString(resetsWithin.toMillis()));
   }
 
   private static NodeState nodeState(

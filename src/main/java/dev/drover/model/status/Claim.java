@@ -49,22 +49,21 @@ public record Claim(
   }
 
   /** Returns the claims of the matching primitives in the flags of a node. */
-  public static List<Claim> of(Map<String, String> flags, Predicate<String> primitives) {
+  static List<Claim> of(Map<String, String> flags, Predicate<String> primitives) {
     List<Claim> claims = new ArrayList<>();
     flags.forEach(
         (flag, value) -> {
           int dash = flag.startsWith(PREFIX) ? flag.indexOf('-', PREFIX.length()) : -1;
           if (dash >= 0 && primitives.test(flag.substring(dash + 1))) {
             String number = flag.substring(PREFIX.length(), dash);
-            claims.add(
-                parse(flag.substring(dash + 1) + (number.isEmpty() ? "" : ":" + number), value));
+            claims.add(parse(new InstanceName(flag.substring(dash + 1), number).toString(), value));
           }
         });
     return claims;
   }
 
   /** Finds the claim of a resource in the flags of a node. */
-  public static @Nullable Claim find(Map<String, String> flags, String resource) {
+  static @Nullable Claim find(Map<String, String> flags, String resource) {
     String value = flags.get(flagOf(resource));
     return value == null ? null : parse(resource, value);
   }
@@ -77,8 +76,8 @@ public record Claim(
   /** Removes all claims from the flags of a node. */
   public static void releaseAll(Map<String, String> flags) {
     flags.keySet().removeIf(flag -> flag.startsWith(PREFIX));
-    flags.remove(NodeState.CONFIGURED_AT_REMOVAL);
-    flags.remove(NodeState.CONFIGURED_AT_SHUTDOWN);
+    flags.remove(NodeFlag.CONFIGURED_AT_REMOVAL.name());
+    flags.remove(NodeFlag.CONFIGURED_AT_SHUTDOWN.name());
   }
 
   /** Writes this claim to the flags of a node. */
@@ -88,7 +87,7 @@ public record Claim(
 
   /** Returns the name of the configured primitive. */
   public String primitive() {
-    return ResourceHistory.withoutInstanceNumber(resource);
+    return InstanceName.primitiveOf(resource);
   }
 
   /** Returns a copy with another role and other evidence. */
@@ -113,8 +112,7 @@ public record Claim(
 
   /** Avoids a colon, because older releases export flags as XML attributes. */
   private static String flagOf(String resource) {
-    String primitive = ResourceHistory.withoutInstanceNumber(resource);
-    String number = primitive.equals(resource) ? "" : resource.substring(primitive.length() + 1);
-    return PREFIX + number + "-" + primitive;
+    InstanceName name = InstanceName.parse(resource);
+    return PREFIX + name.number() + "-" + name.primitive();
   }
 }

@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param lastFailure the time of the last failure, in seconds since 1970; null if unknown
  */
 public record FailCount(Score count, @Nullable Long lastFailure) {
+  /** The start of the names of node attributes that count failures. */
+  public static final String PREFIX = "fail-count-";
+
+  /** The start of the names of node attributes with the time of the last failure. */
+  public static final String LAST_FAILURE_PREFIX = "last-failure-";
+
   private static final Pattern WITHOUT_OPERATION =
       Pattern.compile("^(fail-count|last-failure)-[^#]+$");
   private static final Pattern ATTRIBUTE =
@@ -31,8 +37,7 @@ public record FailCount(Score count, @Nullable Long lastFailure) {
    */
   public static boolean contains(String attribute, String resource) {
     Matcher matcher = ATTRIBUTE.matcher(attribute);
-    return matcher.matches()
-        && ResourceHistory.withoutInstanceNumber(matcher.group(2)).equals(resource);
+    return matcher.matches() && InstanceName.primitiveOf(matcher.group(2)).equals(resource);
   }
 
   /**
@@ -69,9 +74,9 @@ public record FailCount(Score count, @Nullable Long lastFailure) {
             return;
           }
           String resource = resourceName.apply(matcher.group(2));
-          if (matcher.group(1).equals("fail-count-")) {
+          if (matcher.group(1).equals(PREFIX)) {
             counts.merge(resource, Score.parse(value, Score.ZERO), Score::plus);
-          } else if (matcher.group(1).equals("last-failure-")) {
+          } else if (matcher.group(1).equals(LAST_FAILURE_PREFIX)) {
             lastFailures.merge(resource, ValueParser.parseLong(value, 0), Math::max);
           }
         });

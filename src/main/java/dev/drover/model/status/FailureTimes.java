@@ -46,7 +46,7 @@ public record FailureTimes(String resource, String operation, List<Long> seconds
         (name, value) -> {
           Matcher matcher = ATTRIBUTE.matcher(name);
           if (matcher.matches()) {
-            String count = attributes.get("fail-count-" + name.substring(PREFIX.length()));
+            String count = attributes.get(FailCount.PREFIX + name.substring(PREFIX.length()));
             List<Long> times =
                 Stream.of(value.split(" ")).map(time -> ValueParser.parseLong(time, 0)).toList();
             int counted = count == null ? 0 : countOf(count, times.size());

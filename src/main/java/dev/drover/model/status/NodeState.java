@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,63 +46,8 @@ public record NodeState(
     Map<String, String> attributes,
     Map<String, String> utilization,
     List<ResourceHistory> history,
-    @Nullable Map<String, String> privateAttributes) {
-  /**
-   * The flag with the time in milliseconds after which an unreachable node has certainly reset
-   * itself by its watchdog. The node has promised this to its leader.
-   */
-  public static final String SELF_FENCING_TIME = "resets-within-ms";
-
-  /** The flag with the number of consecutive failures to fence the node. */
-  public static final String FENCING_FAILURES = "fencing-failures";
-
-  /** The flag with the number of consecutive failures to unfence the node. */
-  public static final String UNFENCING_FAILURES = "unfencing-failures";
-
-  /**
-   * The flag that is {@code 1} on remote and guest nodes that were informed about their
-   * maintenance.
-   */
-  public static final String IN_MAINTENANCE = "node_in_maintenance";
-
-  /**
-   * The flag that is {@code 1} if the node left the cluster cleanly while services kept running,
-   * because the cluster could not or must not stop them. Their histories are kept.
-   */
-  public static final String LEFT_RUNNING = "left-running";
-
-  /**
-   * The flag with the names of the resources that the cluster leaves alone on this node, without
-   * instance number; {@code *} for all.
-   */
-  public static final String UNMANAGED_RESOURCES = "unattended";
-
-  /** The flag with the primitives that were configured when the node left with running services. */
-  public static final String CONFIGURED_AT_SHUTDOWN = Claim.FLAG_PREFIX + "configured";
-
-  /** The flag with the primitives that were configured when a claimed one was removed. */
-  public static final String CONFIGURED_AT_REMOVAL = Claim.FLAG_PREFIX + "beside-removed";
-
-  /** The flag of a node that is probed even without startup probes, until it boots. */
-  public static final String PROBES_REQUESTED = Claim.FLAG_PREFIX + "probes";
-
-  /** The flag that shows whether a leader that keeps no {@link Claim}s has changed the node. */
-  public static final String CLAIMS_CURRENT_AT = Claim.FLAG_PREFIX + "current-at";
-
-  /** The flag with the present {@link Refusal}s of operations on the node. */
-  public static final String REFUSALS = Claim.FLAG_PREFIX + "refusals";
-
-  /** The flag with the number of all {@link Refusal}s of operations on the node so far. */
-  public static final String REFUSAL_COUNT = Claim.FLAG_PREFIX + "refusal-count";
-
-  /** The flag with the {@link SessionState} of a remote or guest node in a running cluster. */
-  public static final String SESSION = "session";
-
-  /** The flag of a remote or guest node whose daemon has not connected in time, until it does. */
-  public static final String CONNECTION_TIMED_OUT = "connection-timed-out";
-
-  /** The flag that is {@code 1} if a remote node was fenced, and has not been connected since. */
-  public static final String FENCED = "node_fenced";
+    @Nullable Map<String, String> privateAttributes)
+    implements NodeFlags {
 
   /** Makes a missing map of private attributes equal to an empty one. */
   public NodeState {
@@ -176,13 +122,7 @@ public record NodeState(
 
   /** Returns the state of a remote or guest node's session; null for any other node. */
   public @Nullable SessionState session() {
-    String recorded = flags.get(SESSION);
-    return recorded == null
-        ? null
-        : Stream.of(SessionState.values())
-            .filter(state -> state.name().equalsIgnoreCase(recorded))
-            .findFirst()
-            .orElse(null);
+    return get(NodeFlag.SESSION);
   }
 
   /** Returns the names of the histories whose resources may be active. */
@@ -197,18 +137,13 @@ public record NodeState(
   public Set<String> activeOrClaimedResources(Configuration configuration) {
     Set<String> resources = new TreeSet<>(activeResources());
     // Nothing would release other claims of a removed resource that has no history.
-    Claim.of(flags, any -> true).stream()
+    claims(any -> true).stream()
         .filter(
             claim ->
                 claim.evidence().isManual()
                     || configuration.findResource(claim.primitive()).isPresent())
         .forEach(claim -> resources.add(claim.resource()));
     return resources;
-  }
-
-  /** Whether a value of {@link #UNMANAGED_RESOURCES}, or a similar list, contains a primitive. */
-  public static boolean lists(@Nullable String names, String primitive) {
-    return names != null && (names.equals("*") || List.of(names.split(" ")).contains(primitive));
   }
 
   /** Finds the history of a resource. */
@@ -220,7 +155,7 @@ public record NodeState(
   public boolean hasLeftWithRunningResources() {
     // The flag alone is not enough: members with an older release keep it when the node returns or
     // is lost later.
-    return flags.containsKey(LEFT_RUNNING)
+    return has(NodeFlag.LEFT_RUNNING)
         && wentOffline()
         && ReportedMembership.OFFLINE.membershipStatus.equals(membershipStatus)
         && !history.isEmpty();
@@ -231,18 +166,7 @@ public record NodeState(
    * did not promise this.
    */
   public long selfFencingTimeMs() {
-    String promised = flags.get(SELF_FENCING_TIME);
-    return promised != null && promised.matches("\\d{1,9}") ? Long.parseLong(promised) : 0;
-  }
-
-  /**
-   * Returns the number in a flag; 0 if there is none.
-   *
-   * @param flag {@link #FENCING_FAILURES}, {@link #UNFENCING_FAILURES} or {@link #REFUSAL_COUNT}
-   */
-  public int failureCount(String flag) {
-    String failures = flags.get(flag);
-    return failures != null && failures.matches("\\d{1,9}") ? Integer.parseInt(failures) : 0;
+    return get(NodeFlag.SELF_FENCING_TIME, 0L);
   }
 
   /**
@@ -254,7 +178,10 @@ public record NodeState(
     Map<String, String> publicFlags = new LinkedHashMap<>(flags);
     publicFlags
         .keySet()
-        .removeIf(flag -> flag.startsWith(Claim.FLAG_PREFIX) && !flag.equals(PROBES_REQUESTED));
+        .removeIf(
+            flag ->
+                flag.startsWith(Claim.FLAG_PREFIX)
+                    && !flag.equals(NodeFlag.PROBES_REQUESTED.name()));
     return new NodeState(
         id,
         name,
@@ -268,5 +195,20 @@ public record NodeState(
         utilization,
         newHistory,
         Map.of());
+  }
+
+  /** Returns the flags without counters, and with only whether each start id is the latest one. */
+  public SortedMap<String, String> comparableFlags() {
+    SortedMap<String, String> comparable = new TreeMap<>(flags);
+    comparable.remove(NodeFlag.CLAIMS_CURRENT_AT.name());
+    comparable.remove(NodeFlag.REFUSAL_COUNT.name());
+    for (NodeFlag<String> flag :
+        List.of(
+            NodeFlag.DAEMON_START_ID, NodeFlag.FENCED_START_ID, NodeFlag.START_ID_DURING_FENCING)) {
+      comparable.computeIfPresent(
+          flag.name(),
+          (key, startId) -> Boolean.toString(startId.equals(get(NodeFlag.DAEMON_START_ID))));
+    }
+    return comparable;
   }
 }

@@ -13,8 +13,11 @@ import java.util.stream.Stream;
 public record Refusal(String resource, TaskName task, List<String> holders) {
   /** Returns the operations that are refused on a node. */
   public static List<Refusal> of(NodeState node) {
-    return Stream.ofNullable(node.flags().get(NodeState.REFUSALS))
-        .flatMap(text -> Stream.of(text.split(";")))
+    return node.get(NodeFlag.REFUSALS, List.of());
+  }
+
+  static List<Refusal> parse(String flag) {
+    return Stream.of(flag.split(";"))
         .map(refusal -> List.of(refusal.split(" ")))
         .map(
             words ->
@@ -23,8 +26,8 @@ public record Refusal(String resource, TaskName task, List<String> holders) {
         .toList();
   }
 
-  /** Returns the value of the flag {@link NodeState#REFUSALS}. */
-  public static String toFlag(List<Refusal> refusals) {
+  /** Returns the value of the flag {@link NodeFlag#REFUSALS}. */
+  static String toFlag(List<Refusal> refusals) {
     return refusals.stream()
         .map(each -> each.resource + " " + each.task + " " + String.join(" ", each.holders))
         .collect(Collectors.joining(";"));

@@ -80,8 +80,8 @@ public record RememberedAttributes(Map<String, Value> values) {
   public static boolean isClusterAttribute(String name) {
     return name.equals("shutdown")
         || Stream.of(
-                "fail-count-",
-                "last-failure-",
+                FailCount.PREFIX,
+                FailCount.LAST_FAILURE_PREFIX,
                 FailureTimes.PREFIX,
                 "#digests-",
                 "#check-",

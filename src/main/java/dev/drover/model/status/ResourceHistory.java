@@ -33,15 +33,9 @@ public record ResourceHistory(
   /** The attribute with the node from which a live migration may have moved the resource here. */
   public static final String MIGRATION_SOURCE = "migration-source";
 
-  /** Returns {@code web} for {@code web:0}. A name without an instance number is not changed. */
-  public static String withoutInstanceNumber(String name) {
-    int colon = name.lastIndexOf(':');
-    if (colon < 1 || colon == name.length() - 1) {
-      return name;
-    }
-    return name.chars().skip(colon + 1L).allMatch(Character::isDigit)
-        ? name.substring(0, colon)
-        : name;
+  /** Returns the name of the configured primitive. */
+  public String primitive() {
+    return InstanceName.primitiveOf(resource);
   }
 
   /** Returns the running operation, or else the last one whose agent ran. */

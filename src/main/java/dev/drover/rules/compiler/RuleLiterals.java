@@ -2,7 +2,7 @@ package dev.drover.rules.compiler;
 
 import com.github.javaparser.ast.expr.StringLiteralExpr;
 import dev.drover.format.SpellingSuggestion;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.rules.compiler.RuleOutline.FactConclusion;
 import dev.drover.rules.compiler.RuleOutline.FactCondition;
 import dev.drover.rules.source.BuiltInRules;
@@ -172,7 +172,7 @@ public final class RuleLiterals {
       RuleOutline rule, Literal literal, String kind, Set<String> known) {
     int offset = rule.locator().findText('"' + literal.text + '"', literal.offset);
     String expected = "%s of the cluster as `%s`".formatted(kind, literal.field);
-    return known.contains(ResourceHistory.withoutInstanceNumber(literal.text))
+    return known.contains(InstanceName.primitiveOf(literal.text))
         ? Stream.empty()
         : Stream.of(
             rule.problemAt(

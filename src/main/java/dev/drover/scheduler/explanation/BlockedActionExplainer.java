@@ -15,7 +15,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
@@ -117,7 +117,7 @@ record BlockedActionExplainer(ExplanationContext context) {
   }
 
   private static String baseNameOf(Action action) {
-    return ResourceHistory.withoutInstanceNumber(String.valueOf(action.resource()));
+    return InstanceName.primitiveOf(String.valueOf(action.resource()));
   }
 
   /** Returns the actions that an action waits for, through actions without effect. */

@@ -21,7 +21,7 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.SubjectExplanation.Cause;
 import dev.drover.model.plan.SubjectExplanation.CitedRule;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.rules.Conclusion;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.scheduler.explanation.reason.Reason;
@@ -222,8 +222,7 @@ final class CitationFinder {
     } else if (source instanceof RecordedFailCount failures) {
       return Stream.of(failure(failures.baseName(), failures.node()));
     } else if (source instanceof RecordedResult result && !result.endedAsExpected()) {
-      return Stream.of(
-          failure(ResourceHistory.withoutInstanceNumber(result.resource()), result.node()));
+      return Stream.of(failure(InstanceName.primitiveOf(result.resource()), result.node()));
     } else if (source instanceof NodeMembership membership
         && !(membership.isMember() && membership.isOnline())) {
       return Stream.of(

@@ -21,10 +21,10 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.Refusal;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
 import dev.drover.scheduler.explanation.reason.Reason;
@@ -163,12 +163,11 @@ final class ExplanationContext {
 
   /** Finds the safety gate's refusal of an action. */
   Optional<Refusal> findRefusal(Action action) {
-    String resource = ResourceHistory.withoutInstanceNumber(String.valueOf(action.resource()));
+    String resource = InstanceName.primitiveOf(String.valueOf(action.resource()));
     return trace.state().status().nodes().stream()
         .filter(node -> node.name().equals(action.node()))
         .flatMap(node -> Refusal.of(node).stream())
-        .filter(
-            refusal -> resource.equals(ResourceHistory.withoutInstanceNumber(refusal.resource())))
+        .filter(refusal -> resource.equals(InstanceName.primitiveOf(refusal.resource())))
         .filter(refusal -> refusal.task().equals(action.task()))
         .findFirst();
   }
@@ -248,11 +247,11 @@ final class ExplanationContext {
   /** Returns the last operation of a resource on the node with an id that passes a test. */
   Optional<OperationRecord> findLastOperation(
       String resource, String node, Predicate<OperationRecord> test) {
-    String name = ResourceHistory.withoutInstanceNumber(resource);
+    String name = InstanceName.primitiveOf(resource);
     return trace.state().status().nodes().stream()
         .filter(state -> state.id().equals(node))
         .flatMap(state -> state.history().stream())
-        .filter(history -> ResourceHistory.withoutInstanceNumber(history.resource()).equals(name))
+        .filter(history -> history.primitive().equals(name))
         .flatMap(history -> history.operations().stream())
         .filter(test)
         .max(

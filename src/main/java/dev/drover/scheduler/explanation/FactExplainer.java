@@ -37,9 +37,9 @@ import dev.drover.model.fact.TotalFailCount;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.reason.Reason;
@@ -375,7 +375,7 @@ record FactExplainer(ExplanationContext context) {
                     .map(
                         own ->
                             new Failure(
-                                ResourceHistory.withoutInstanceNumber(history.resource()),
+                                InstanceName.primitiveOf(history.resource()),
                                 own.task(),
                                 own.node(),
                                 own.error())))

@@ -18,7 +18,7 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
-import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Between;
 import dev.drover.scheduler.explanation.reason.Reason.Cited;
@@ -50,10 +50,7 @@ record FencingExplainer(ExplanationContext context) {
    */
   Reason explain(NodeAssessment node, boolean isAwaited) {
     int failures =
-        context
-            .reportOf(node)
-            .map(report -> report.failureCount(NodeState.FENCING_FAILURES))
-            .orElse(0);
+        context.reportOf(node).map(report -> report.get(NodeFlag.FENCING_FAILURES, 0)).orElse(0);
     List<String> devices = findUsableDevices(node);
     List<Remedy> remedies = new ArrayList<>();
     @Nullable Reason obstacle = null;
@@ -239,7 +236,7 @@ record FencingExplainer(ExplanationContext context) {
         .assessment()
         .findNode(node)
         .flatMap(context::reportOf)
-        .filter(report -> report.failureCount(NodeState.UNFENCING_FAILURES) > 0)
+        .filter(report -> report.get(NodeFlag.UNFENCING_FAILURES, 0) > 0)
         .map(report -> Topic.UNFENCING_FAILED.of(node));
   }
 }

@@ -20,7 +20,7 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Cited;
@@ -80,7 +80,7 @@ record NodeObstacleFinder(ExplanationContext context) {
                     history ->
                         new StateReference(
                             Kind.FAILURES,
-                            ResourceHistory.withoutInstanceNumber(history.resource()),
+                            InstanceName.primitiveOf(history.resource()),
                             node.name()))
                 .toList()
             : List.of(new StateReference(Kind.NODE, node.name(), ""));
@@ -277,7 +277,7 @@ record NodeObstacleFinder(ExplanationContext context) {
         .flatMap(id -> context.resource(id).stream())
         .filter(each -> context.capacitiesUsedBy(each).anyMatch(missing::contains))
         .map(ResourceAssessment::baseName)
-        .filter(name -> !name.equals(ResourceHistory.withoutInstanceNumber(primitive)))
+        .filter(name -> !name.equals(InstanceName.primitiveOf(primitive)))
         .distinct()
         .sorted()
         .toList();
@@ -333,7 +333,7 @@ record NodeObstacleFinder(ExplanationContext context) {
                         term ->
                             new Via(
                                 Link.DEPENDENT_BANNED,
-                                ResourceHistory.withoutInstanceNumber(term.resource()),
+                                InstanceName.primitiveOf(term.resource()),
                                 explain(term.resource(), node, term)));
     Via cause = further.filter(via -> !via.leadsTo(names)).orElse(null);
     String rule =

@@ -11,11 +11,11 @@ import dev.drover.model.config.SettingSet;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ReportedMembership;
-import dev.drover.model.status.ResourceHistory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,8 +116,7 @@ final class StateReferenceRemover {
     return node.publicCopyWith(
         without(node.attributes(), name -> FailCount.contains(name, resource)),
         node.history().stream()
-            .filter(
-                each -> !ResourceHistory.withoutInstanceNumber(each.resource()).equals(resource))
+            .filter(each -> !InstanceName.primitiveOf(each.resource()).equals(resource))
             .toList());
   }
 

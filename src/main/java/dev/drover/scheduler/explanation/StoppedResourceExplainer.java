@@ -20,7 +20,7 @@ import dev.drover.model.plan.ResourceAssessment.BundleAssessment.Replica;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.StoppedResource;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.Answer.State;
@@ -348,8 +348,7 @@ record StoppedResourceExplainer(ExplanationContext context) {
   /** Explains a resource by another one that does not run. */
   StopReason explainDependency(
       Link link, ResourceAssessment other, List<StateReference> references, Set<String> explained) {
-    if (explained.stream()
-        .anyMatch(id -> ResourceHistory.withoutInstanceNumber(id).equals(other.baseName()))) {
+    if (explained.stream().anyMatch(id -> InstanceName.primitiveOf(id).equals(other.baseName()))) {
       return StopReason.stopped(Condition.CYCLE.referringTo(references));
     }
     Optional<ResourceAssessment> next =

@@ -11,6 +11,7 @@ import dev.drover.model.fact.BundleReplica;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.ResourceAssessment.BundleAssessment;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -181,7 +182,11 @@ final class BundleExpansion {
             guestNode, containerId, ip == null ? "#uname" : ip, container.controlPort()));
     replicas.add(
         new BundleReplica(
-            bundle.id(), containerId, address, guestNode, bundledResource.id() + ":" + number));
+            bundle.id(),
+            containerId,
+            address,
+            guestNode,
+            InstanceName.of(bundledResource.id(), number)));
   }
 
   private String addAddress(String ip) {

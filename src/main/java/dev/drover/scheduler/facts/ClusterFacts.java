@@ -1,7 +1,6 @@
 package dev.drover.scheduler.facts;
 
 import dev.drover.model.NodeKind;
-import dev.drover.model.PacemakerState;
 import dev.drover.model.SessionState;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
 import dev.drover.model.fact.ClusterOption;
@@ -24,6 +23,7 @@ import dev.drover.model.fact.Ticket;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.fact.WorkerSession;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
@@ -35,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,7 @@ final class ClusterFacts {
       node.attributes()
           .forEach((name, value) -> facts.add(new NodeAttribute(node.id(), name, value)));
       NodeState report = node.report();
-      int failures = report == null ? 0 : report.failureCount(NodeState.FENCING_FAILURES);
+      int failures = report == null ? 0 : report.get(NodeFlag.FENCING_FAILURES, 0);
       if (failures > 0) {
         facts.add(new FencingFailed(node.id(), failures));
       }
@@ -67,7 +68,7 @@ final class ClusterFacts {
         facts.add(new SelfFencingNode(node.id(), report.selfFencingTimeMs()));
       }
       if (report != null) {
-        PacemakerState.parse(report.flags().get(PacemakerState.FLAG))
+        Optional.ofNullable(report.get(NodeFlag.PACEMAKER))
             .ifPresent(pacemaker -> facts.add(new PacemakerOnNode(node.id(), pacemaker)));
       }
       if (report != null && report.hasLeftWithRunningResources()) {
@@ -78,22 +79,18 @@ final class ClusterFacts {
       if (session != null) {
         facts.add(new WorkerSession(node.id(), session));
       }
-      if (report != null && report.flags().containsKey(NodeState.CONNECTION_TIMED_OUT)) {
+      if (report != null && report.has(NodeFlag.CONNECTION_TIMED_OUT)) {
         facts.add(new ConnectionTimedOut(node.id()));
       }
-      if (report != null && report.flags().containsKey(NodeState.PROBES_REQUESTED)) {
+      if (report != null && report.has(NodeFlag.PROBES_REQUESTED)) {
         facts.add(new ProbesRequested(node.id()));
       }
       if (session == SessionState.UNSEEN) {
         continue;
       }
       if (report != null && node.kind() != NodeKind.MEMBER) {
-        facts.add(
-            new RemoteNodeReported(
-                node.id(),
-                ValueParser.parseLong(report.flags().getOrDefault(NodeState.FENCED, "0"), 0) > 0));
-        String maintenanceFlag = report.flags().getOrDefault(NodeState.IN_MAINTENANCE, "0");
-        if (ValueParser.parseLong(maintenanceFlag, 0) != 0) {
+        facts.add(new RemoteNodeReported(node.id(), report.get(NodeFlag.FENCED, false)));
+        if (report.get(NodeFlag.IN_MAINTENANCE, false)) {
           facts.add(new NotifiedOfMaintenance(node.id()));
         }
       } else if (report != null) {

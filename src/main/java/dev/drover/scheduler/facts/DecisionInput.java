@@ -18,6 +18,7 @@ import dev.drover.model.fact.RoleAfterOutcome;
 import dev.drover.model.fact.RunsInside;
 import dev.drover.model.plan.ResourceAssessment.BundleAssessment;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.scheduler.constraints.LocationFacts.LocationRuleContext;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -293,7 +294,7 @@ public final class DecisionInput {
 
   private ConfiguredPrimitive configuredPrimitive(PrimitiveDefinition primitive) {
     ScheduledResource firstInstance =
-        primitive.isInClone() ? resources.find(primitive.name() + ":0") : null;
+        primitive.isInClone() ? resources.find(InstanceName.of(primitive.name(), 0)) : null;
     ScheduledResource clone = firstInstance == null ? null : firstInstance.enclosingClone();
     boolean promotable =
         clone != null && clone.cloneOptions() != null && clone.cloneOptions().promotable();

@@ -5,7 +5,7 @@ import dev.drover.model.fact.RecordedFailCount;
 import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.FailureTimes;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ final class FailCountFacts {
                   facts.add(
                       new RecordedFailCount(
                           name,
-                          ResourceHistory.withoutInstanceNumber(name),
+                          InstanceName.primitiveOf(name),
                           node.id(),
                           failCount.count().value(),
                           lag.secondsOnPresentClock(
@@ -43,7 +43,7 @@ final class FailCountFacts {
           facts.add(
               new CountedFailure(
                   name,
-                  ResourceHistory.withoutInstanceNumber(name),
+                  InstanceName.primitiveOf(name),
                   node.id(),
                   times.operation(),
                   lag.secondsOnPresentClock(seconds)));
@@ -57,7 +57,7 @@ final class FailCountFacts {
   private static String failName(String name, ResourceTable resources) {
     ScheduledResource scheduledResource = resources.find(name);
     if (scheduledResource == null) {
-      scheduledResource = resources.find(ResourceHistory.withoutInstanceNumber(name) + ":0");
+      scheduledResource = resources.find(InstanceName.of(InstanceName.primitiveOf(name), 0));
     }
     if (scheduledResource == null) {
       return name;

@@ -6,6 +6,7 @@ import dev.drover.model.fact.OperationResultCodes;
 import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.Interruption;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
@@ -160,12 +161,13 @@ final class HistoryCollector {
 
   private boolean isBundled(PrimitiveDefinition primitive) {
     ScheduledResource resource =
-        resources.find(primitive.isInClone() ? primitive.name() + ":0" : primitive.name());
+        resources.find(
+            primitive.isInClone() ? InstanceName.of(primitive.name(), 0) : primitive.name());
     return resource != null && resource.outermost().kind() == ResourceKind.BUNDLE;
   }
 
   private boolean isUnique(PrimitiveDefinition primitive) {
-    ScheduledResource firstInstance = resources.find(primitive.name() + ":0");
+    ScheduledResource firstInstance = resources.find(InstanceName.of(primitive.name(), 0));
     ScheduledResource clone = firstInstance == null ? null : firstInstance.enclosingClone();
     return clone != null && clone.cloneOptions() != null && clone.cloneOptions().globallyUnique();
   }
@@ -181,10 +183,7 @@ final class HistoryCollector {
     PrimitiveDefinition primitive =
         definitions
             .primitives()
-            .get(
-                resource == null
-                    ? ResourceHistory.withoutInstanceNumber(name)
-                    : resource.baseName());
+            .get(resource == null ? InstanceName.primitiveOf(name) : resource.baseName());
     if (primitive != null
         && (resource != null || (primitive.isInClone() && !isUnique(primitive)))) {
       return primitive;

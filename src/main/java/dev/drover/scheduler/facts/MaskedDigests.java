@@ -71,7 +71,7 @@ public final class MaskedDigests {
   }
 
   private OperationRecord replace(NodeState node, ResourceHistory history, OperationRecord record) {
-    String resource = ResourceHistory.withoutInstanceNumber(history.resource());
+    String resource = history.primitive();
     Map<String, String> before =
         currentDigests(original, originalParameters, node, resource, record);
     Map<String, String> after = currentDigests(masked, maskedParameters, node, resource, record);

@@ -40,10 +40,7 @@ public final class MissingDigests {
 
   private ResourceHistory add(NodeState node, ResourceHistory history) {
     PrimitiveDefinition primitive =
-        decisionInput
-            .definitions()
-            .primitives()
-            .get(ResourceHistory.withoutInstanceNumber(history.resource()));
+        decisionInput.definitions().primitives().get(history.primitive());
     NodeTable.NodeEntry nodeEntry = decisionInput.nodes().entryOf(node);
     if (primitive == null || nodeEntry == null) {
       return history;

@@ -8,6 +8,7 @@ import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.GroupMember;
 import dev.drover.model.fact.Resource;
+import dev.drover.model.status.InstanceName;
 import dev.drover.scheduler.resources.ScheduledResource;
 import dev.drover.scheduler.resources.ValuesByResource;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ public final class ResourceTable {
       @Nullable ScheduledResource parent,
       int instance,
       Map<String, CloneOptions> cloneOptionsById) {
-    String id = instance < 0 ? resource.id() : resource.id() + ":" + instance;
+    String id = instance < 0 ? resource.id() : InstanceName.of(resource.id(), instance);
     BundleExpansion bundleExpansion = implied.bundleExpansions().get(resource.id());
     CloneOptions cloneOptions =
         bundleExpansion == null
@@ -258,7 +259,7 @@ public final class ResourceTable {
   private ScheduledResource createSurplusInstance(
       ResourceConfig template, ScheduledResource parent, int number) {
     ScheduledResource resource =
-        add(template.id() + ":" + number, template, parent, null, number, true);
+        add(InstanceName.of(template.id(), number), template, parent, null, number, true);
     template.members().forEach(member -> createSurplusInstance(member, resource, number));
     if (template.kind() == ResourceKind.GROUP) {
       addGroupMemberFacts(resource);

@@ -1,12 +1,12 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.PreviousLeaderFencing;
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -50,8 +50,7 @@ public final class SimulatedMembership {
           member ->
               status
                   .node(member)
-                  .flags()
-                  .put(NodeReport.DAEMON_START_ID, machines.machine(member).daemonStartId()));
+                  .set(NodeFlag.DAEMON_START_ID, machines.machine(member).daemonStartId()));
       Partition partition = new Partition(world, members, status.toState());
       // A report would make a node online whatever the state says, so only these send one.
       initial.status().nodes().stream()

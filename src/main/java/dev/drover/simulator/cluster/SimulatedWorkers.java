@@ -1,12 +1,12 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.SessionState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +33,7 @@ final class SimulatedWorkers {
         NodeDraft node = status.node(name, true);
         node.markOnline();
         node.setSession(SessionState.CONNECTED);
-        node.flags().put(NodeReport.DAEMON_START_ID, machines.machine(name).daemonStartId());
+        node.set(NodeFlag.DAEMON_START_ID, machines.machine(name).daemonStartId());
       }
     }
     return booted.isEmpty() ? state : status.toState();

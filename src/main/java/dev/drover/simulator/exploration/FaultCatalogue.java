@@ -9,7 +9,7 @@ import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.cluster.InjectedFaults;
@@ -69,7 +69,7 @@ final class FaultCatalogue {
    * and a connection fails only with its node.
    */
   boolean isConfigured(String service) {
-    return servicesByPrimitive.containsKey(ResourceHistory.withoutInstanceNumber(service));
+    return servicesByPrimitive.containsKey(InstanceName.primitiveOf(service));
   }
 
   boolean isFencingDevice(String service) {
@@ -210,8 +210,7 @@ final class FaultCatalogue {
   }
 
   private String outermost(String service) {
-    return servicesByPrimitive.getOrDefault(
-        ResourceHistory.withoutInstanceNumber(service), service);
+    return servicesByPrimitive.getOrDefault(InstanceName.primitiveOf(service), service);
   }
 
   private static ScenarioEvent failure(String service, String operation, String node) {

@@ -1,6 +1,5 @@
 package dev.drover.simulator.exploration;
 
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.format.Sha256;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
@@ -13,8 +12,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -25,12 +22,6 @@ import java.util.regex.Pattern;
 final class StateFingerprint {
   /** A time in seconds or milliseconds since 1970, in any part of the status. */
   private static final Pattern TIME = Pattern.compile("\\b(\\d{10})(\\d{3})?\\b");
-
-  private static final Set<String> START_ID_FLAGS =
-      Set.of(
-          NodeReport.DAEMON_START_ID,
-          NodeReport.FENCED_START_ID,
-          NodeReport.START_ID_DURING_FENCING);
 
   private StateFingerprint() {}
 
@@ -73,13 +64,7 @@ final class StateFingerprint {
   }
 
   private static void append(StringBuilder text, NodeState node) {
-    Map<String, String> flags = new TreeMap<>(node.flags());
-    flags.remove(NodeState.CLAIMS_CURRENT_AT);
-    flags.remove(NodeState.REFUSAL_COUNT);
-    String startId = flags.get(NodeReport.DAEMON_START_ID);
-    flags.replaceAll(
-        (name, value) ->
-            START_ID_FLAGS.contains(name) ? Boolean.toString(value.equals(startId)) : value);
+
     text.append(
             String.join(
                 " ",
@@ -88,7 +73,7 @@ final class StateFingerprint {
                 node.daemonStatus(),
                 node.join(),
                 node.expected()))
-        .append(flags)
+        .append(node.comparableFlags())
         .append(new TreeMap<>(node.attributes()))
         .append(new TreeMap<>(node.privateAttributes()));
     node.history().stream()

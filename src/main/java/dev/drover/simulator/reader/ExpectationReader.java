@@ -7,7 +7,7 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.Expectation.NodeCondition;
@@ -249,7 +249,7 @@ final class ExpectationReader {
       ActionPattern actionPattern = actionReader.read(new YamlNode.Scalar(subject, textPosition));
       subject = actionPattern == null ? subject : actionPattern.description();
     } else {
-      names.checkResourceOrNode(ResourceHistory.withoutInstanceNumber(subject), textPosition);
+      names.checkResourceOrNode(InstanceName.primitiveOf(subject), textPosition);
     }
     return List.of(new Expectation.ReasonGiven(subject, mapReader.requiredText("says")));
   }

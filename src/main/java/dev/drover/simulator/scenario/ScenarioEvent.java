@@ -1,6 +1,6 @@
 package dev.drover.simulator.scenario;
 
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +75,7 @@ public sealed interface ScenarioEvent
     public boolean appliesTo(String name, String service, String onNode) {
       return check.equals(name)
           && (node == null || node.equals(onNode))
-          && (resource == null || resource.equals(ResourceHistory.withoutInstanceNumber(service)));
+          && (resource == null || resource.equals(InstanceName.primitiveOf(service)));
     }
 
     @Override

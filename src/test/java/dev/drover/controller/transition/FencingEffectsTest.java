@@ -7,6 +7,7 @@ import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
 import java.time.Duration;
@@ -56,7 +57,7 @@ class FencingEffectsTest {
 
   @Test
   void fencedRemoteNodeIsMarked() throws Exception {
-    assertEquals("1", stateAfter(fence(Map.of()), true).flags().get(NodeState.FENCED));
+    assertEquals("1", stateAfter(fence(Map.of()), true).flags().get(NodeFlag.FENCED.name()));
   }
 
   @Test

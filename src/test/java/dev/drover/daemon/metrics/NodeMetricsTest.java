@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.format.InputException;
-import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NodeFlag;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -151,8 +151,8 @@ class NodeMetricsTest {
 
   @Test
   void countsTheRefusalsOnAllNodes() {
-    sample.setFlag("a", NodeState.REFUSAL_COUNT, "2");
-    sample.setFlag("b", NodeState.REFUSAL_COUNT, "1");
+    sample.setFlag("a", NodeFlag.REFUSAL_COUNT.name(), "2");
+    sample.setFlag("b", NodeFlag.REFUSAL_COUNT.name(), "1");
     assertValues("drover_gate_refusals_total", " 3.0\n");
   }
 

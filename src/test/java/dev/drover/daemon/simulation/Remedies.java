@@ -7,8 +7,8 @@ import dev.drover.daemon.simulation.Step.Trigger;
 import dev.drover.daemon.simulation.Violation.Guarantee;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
-import dev.drover.model.status.ResourceHistory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -147,7 +147,7 @@ final class Remedies {
     Optional<ClusterState> state = cluster.activeLeader().map(ActiveLeader::state);
     Set<String> waiting = new HashSet<>();
     for (NodeState node : state.map(known -> known.status().nodes()).orElse(List.of())) {
-      FailCount.read(node.attributes(), ResourceHistory::withoutInstanceNumber)
+      FailCount.read(node.attributes(), InstanceName::primitiveOf)
           .forEach(
               (resource, failures) -> {
                 String service = ClusterFile.serviceOf(resource);

@@ -4,8 +4,8 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.tools.ToolRequestFolder;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
@@ -191,7 +191,7 @@ final class SimulatedServices {
     private Agent(DaemonProcess daemon, AgentCall call, Consumer<AgentResult> whenEnded) {
       this.daemon = daemon;
       this.call = call;
-      this.service = ClusterFile.serviceOf(ResourceHistory.withoutInstanceNumber(call.resource()));
+      this.service = ClusterFile.serviceOf(InstanceName.primitiveOf(call.resource()));
       this.whenEnded = whenEnded;
       this.before = state(service);
     }
@@ -270,7 +270,7 @@ final class SimulatedServices {
     }
 
     private String name() {
-      return ResourceHistory.withoutInstanceNumber(call.resource());
+      return InstanceName.primitiveOf(call.resource());
     }
 
     private int fail() {

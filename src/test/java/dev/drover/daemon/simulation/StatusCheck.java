@@ -3,7 +3,7 @@ package dev.drover.daemon.simulation;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.virtual.VirtualTime;
 import java.util.HashMap;
@@ -48,8 +48,7 @@ final class StatusCheck {
 
   void checkFailuresAreReal(ClusterState state) {
     for (FailedOperation failed : FailedOperation.of(state.status())) {
-      String service =
-          ClusterFile.serviceOf(ResourceHistory.withoutInstanceNumber(failed.resource()));
+      String service = ClusterFile.serviceOf(InstanceName.primitiveOf(failed.resource()));
       boolean isUnanswered =
           failed.result().reason().equals(failed.node() + " has not answered for 60 s")
               && blockedSeconds.getOrDefault(failed.node(), 0) >= 59;

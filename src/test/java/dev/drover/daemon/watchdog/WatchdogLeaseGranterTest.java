@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.fencing.ManualTimer;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import java.util.HashMap;
 import java.util.List;
@@ -112,9 +112,9 @@ class WatchdogLeaseGranterTest implements WatchdogLeaseGranter.Leader {
 
   private static NodeState state(
       String node, String startId, boolean isInCluster, long maxResetTimeMs) {
-    Map<String, String> flags = new HashMap<>(Map.of(NodeReport.DAEMON_START_ID, startId));
+    Map<String, String> flags = new HashMap<>(Map.of(NodeFlag.DAEMON_START_ID.name(), startId));
     if (maxResetTimeMs > 0) {
-      flags.put(NodeState.SELF_FENCING_TIME, Long.toString(maxResetTimeMs));
+      flags.put(NodeFlag.SELF_FENCING_TIME.name(), Long.toString(maxResetTimeMs));
     }
     return new NodeState(
         node,

@@ -9,7 +9,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.InstanceName;
 import dev.drover.policy.ScenarioRun;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.scheduler.explanation.reason.Answer.State;
@@ -75,9 +75,7 @@ class FirstSentencePropertiesTest {
                   String sentence = Sentences.first(answer);
                   Set<String> names =
                       Set.copyOf(
-                          List.of(
-                              answer.subject(),
-                              ResourceHistory.withoutInstanceNumber(answer.subject())));
+                          List.of(answer.subject(), InstanceName.primitiveOf(answer.subject())));
                   boolean isCircle = answer.state() != State.NODE && answer.reason().leadsTo(names);
                   return isCircle || isTooLong(sentence) ? Stream.of(sentence) : Stream.empty();
                 });

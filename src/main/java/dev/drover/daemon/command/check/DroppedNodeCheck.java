@@ -6,6 +6,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import java.util.HashSet;
 import java.util.Set;
@@ -36,7 +37,7 @@ public final class DroppedNodeCheck {
                 .formatted(node.name(), String.join(", ", active)));
       }
       if (dropped.contains(node.name())
-          && PacemakerState.RUNNING.text().equals(node.flags().get(PacemakerState.FLAG))
+          && node.get(NodeFlag.PACEMAKER) == PacemakerState.RUNNING
           && MigrationPhase.of(present.configuration()) != MigrationPhase.NONE) {
         throw new IllegalArgumentException(
             "the node `%s` is missing under `nodes`, but Pacemaker runs there%nhint: stop and mask it first"
