@@ -4,10 +4,15 @@ import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.ConfirmConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
+import dev.drover.controller.protocol.ResponseData.CommittedChange;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ProblemCollector;
@@ -16,18 +21,17 @@ import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the configuration of a running cluster. Uses commands that leaders of all releases know.
  */
 public final class ClusterStore implements ConfigurationStore {
   private final SiteConfiguration site;
-  private final ConfigurationClient client;
-  private final List<String> warnings = new ArrayList<>();
+  private final ClusterSession session;
+  private final boolean isForced;
+
   private ShownConfiguration shown = new ShownConfiguration(0, "");
 
   /**
@@ -38,18 +42,13 @@ public final class ClusterStore implements ConfigurationStore {
   public ClusterStore(
       SiteConfiguration site, ClusterSession session, boolean acceptsMissingAgents) {
     this.site = site;
-    client =
-        new ConfigurationClient(
-            session,
-            ConfigurationCheckpoints.of(site.cluster(), System.getenv()),
-            acceptsMissingAgents,
-            false,
-            warnings::add);
+    this.session = session;
+    isForced = acceptsMissingAgents;
   }
 
   @Override
   public ConfigurationText read() throws IOException {
-    shown = ShownConfiguration.read(client.session());
+    shown = ShownConfiguration.read(session);
     return new ConfigurationText(
         shown.fileName(), shown.text().isBlank() ? emptyConfiguration() : shown.text());
   }
@@ -63,13 +62,21 @@ public final class ClusterStore implements ConfigurationStore {
     return site.cluster();
   }
 
-  ConfigurationClient client() {
-    return client;
+  boolean isForced() {
+    return isForced;
+  }
+
+  ConfigurationCheckpoints checkpoints() {
+    return ConfigurationCheckpoints.of(site.cluster(), System.getenv());
+  }
+
+  ConfigurationFile toFile(ConfigurationText configuration) {
+    return new ConfigurationFile(configuration.name(), configuration.text(), isForced, false);
   }
 
   /** Returns whether no configuration was applied yet. */
   public boolean isEmpty() throws IOException {
-    return ShownConfiguration.read(client.session()).text().isBlank();
+    return ShownConfiguration.read(session).text().isBlank();
   }
 
   private String emptyConfiguration() {
@@ -93,13 +100,36 @@ public final class ClusterStore implements ConfigurationStore {
   }
 
   /** Sends a command that changes overrides, and describes its result. */
-  String commit(OperatorRequest request) throws IOException {
-    return ConfigurationClient.describeChange(request(request));
+  CommandResponse commit(OperatorRequest request) throws IOException {
+    return CommandResponse.ok(describeChange(request(request)));
+  }
+
+  /** Describes the response to a change: an index, and possibly why the change has no effect. */
+  public static String describeChange(CommandResponse response) throws IOException {
+    CommittedChange change = requireCommitted(response);
+    return change.explanation().isEmpty()
+        ? "done, the configuration's index is " + change.index()
+        : "%s%nThe command is stored, the configuration's index is %d"
+            .formatted(change.explanation(), change.index());
+  }
+
+  /**
+   * Returns the change that a response confirms.
+   *
+   * @throws IOException if it confirms none
+   */
+  public static CommittedChange requireCommitted(CommandResponse response) throws IOException {
+    CommittedChange change = FailedCommandException.requireSuccess(response).result().change();
+    if (change == null) {
+      throw new IOException(
+          "the leader did not confirm the change\nhint: check the result with `drover status`");
+    }
+    return change;
   }
 
   /** Sends a command, and returns the response even if it is a rejection. */
   public CommandResponse request(OperatorRequest request) throws IOException {
-    return client.session().send(request);
+    return session.send(request);
   }
 
   /** Reads the cluster's status. Its JSON is also YAML. */
@@ -115,20 +145,9 @@ public final class ClusterStore implements ConfigurationStore {
       List<ConfigurationOverride> removedOverrides,
       boolean isForAdministrators)
       throws IOException {
-    // Locations are removed only with their resource, and then have no effect.
-    List<ConfigurationOverride> removals =
-        removedOverrides.stream()
-            .filter(override -> !isLocation(override))
-            .map(ConfigurationOverride::removal)
-            .toList();
-    return client.preview(
-        configuration.name(), configuration.text(), removals, isForAdministrators);
-  }
-
-  /** Returns what some overrides would change. */
-  CommandResponse previewOverrides(
-      ConfigurationText configuration, List<ConfigurationOverride> changes) throws IOException {
-    return client.preview(configuration.name(), configuration.text(), changes, false);
+    return request(
+        new PreviewConfiguration(
+            toFile(configuration), removals(removedOverrides), isForAdministrators));
   }
 
   /** Returns the overrides as they were read last. An older leader omits their values. */
@@ -137,31 +156,59 @@ public final class ClusterStore implements ConfigurationStore {
   }
 
   @Override
-  public CommandResponse replace(ConfigurationText configuration) throws IOException {
-    return replace(configuration, null);
+  public CommandResponse replace(
+      ConfigurationText configuration, List<ConfigurationOverride> removedOverrides)
+      throws IOException {
+    CommandResponse response =
+        configuration.text().equals(shown.text())
+            ? CommandResponse.ok("removed the override of this value")
+            : apply(
+                new ApplyConfiguration(
+                    toFile(configuration), shown.index(), removals(removedOverrides)));
+    if (response.succeeded() && !removedOverrides.isEmpty()) {
+      // Overrides are left if the text is the same, or if the leader runs an older release.
+      read();
+      for (ConfigurationOverride left : findOverrides(removedOverrides)) {
+        send(
+            isLocation(left)
+                ? new ChangeLocation(LocationRequest.toClear(left.target()), false)
+                : new OverrideConfiguration(left.removal()));
+      }
+    }
+    return response;
   }
 
-  /** Replaces the configuration if it has an index, by default the one that was read. */
-  CommandResponse replace(ConfigurationText configuration, @Nullable Long expectedIndex)
-      throws IOException {
-    warnings.clear();
-    long expected = expectedIndex == null ? shown.index() : expectedIndex;
-    CommandResponse response =
-        client.apply(shown, configuration.name(), configuration.text(), expected);
-    if (response.succeeded()) {
-      long index = ConfigurationClient.requireCommitted(response).index();
-      shown = new ShownConfiguration(index, configuration.text(), shown.overrides());
+  /** Keeps the configuration that was read as a checkpoint, and replaces it. */
+  CommandResponse apply(ApplyConfiguration change) throws IOException {
+    String warning = keepCheckpoint();
+    CommandResponse response = request(change);
+    if (!response.succeeded()) {
+      return response;
     }
-    return warnings.isEmpty()
-        ? response
-        : response.withText(response.text() + "\nwarning: " + warnings.get(0));
+    long index = requireCommitted(response).index();
+    shown = new ShownConfiguration(index, change.file().text(), shown.overrides());
+    return response.withText("applied, the configuration's index is " + index + warning);
+  }
+
+  /** Returns a further line for a message if that fails, which must not prevent a change. */
+  String keepCheckpoint() {
+    try {
+      checkpoints().save(shown);
+      return "";
+    } catch (IOException e) {
+      return "\nwarning: could not save a checkpoint of the configuration: " + e;
+    }
   }
 
   @Override
   public List<ConfigurationOverride> findOverrides(List<ConfigurationOverride> overrides) {
-    return overrides.stream()
-        .filter(
-            override -> shown.overrides().stream().anyMatch(present -> covers(override, present)))
+    return overrides.stream().filter(each -> !removals(List.of(each)).isEmpty()).toList();
+  }
+
+  private List<ConfigurationOverride> removals(List<ConfigurationOverride> overrides) {
+    return shown.overrides().stream()
+        .filter(present -> overrides.stream().anyMatch(each -> covers(each, present)))
+        .map(ConfigurationOverride::removal)
         .toList();
   }
 
@@ -176,20 +223,17 @@ public final class ClusterStore implements ConfigurationStore {
     return override.kind() == ConfigurationOverride.Kind.LOCATION;
   }
 
-  @Override
-  public void removeOverrides(List<ConfigurationOverride> overrides) throws IOException {
-    for (ConfigurationOverride override : overrides) {
-      send(
-          isLocation(override)
-              ? new ChangeLocation(
-                  new LocationRequest(override.target(), null, null, null, null), false)
-              : new OverrideConfiguration(override.removal()));
-    }
-  }
-
+  /** A leader of an older release cannot tell. */
   @Override
   public void requireCurrent() throws IOException {
-    client.requireCurrent(shown);
+    CommandResponse response = session.send(new ConfirmConfigurationIndex());
+    if (!response.result().isUnknownCommand()
+        && Long.parseLong(FailedCommandException.requireSuccess(response).text())
+            != shown.index()) {
+      throw new FailedCommandException(
+          CommandResponse.rejected(
+              "the configuration was changed concurrently\nhint: run the command again"));
+    }
   }
 
   @Override
@@ -199,6 +243,6 @@ public final class ClusterStore implements ConfigurationStore {
 
   @Override
   public void close() {
-    client.session().close();
+    session.close();
   }
 }

@@ -61,7 +61,7 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
       return new Result(
           response.exitCode(),
           isApplied,
-          response.text(),
+          FailedCommandException.describe(response),
           preview.succeeded() ? preview.text().stripTrailing() : "",
           preview.result().preview(),
           notes,
@@ -131,8 +131,7 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
     Target target = new Target(after, edited.document.subjects(), edited.document.notes());
     List<ConfigurationOverride> overrides =
         store.findOverrides(edited.document.replacedOverrides());
-    boolean isTextChanged = !after.text().equals(before.text());
-    if (!isTextChanged && overrides.isEmpty()) {
+    if (after.text().equals(before.text()) && overrides.isEmpty()) {
       return unchanged(target);
     }
     Step preview =
@@ -143,18 +142,7 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
               ? store.preview(after)
               : response;
         };
-    Step commit =
-        () -> {
-          CommandResponse response =
-              isTextChanged
-                  ? store.replace(after)
-                  : CommandResponse.ok("removed the override of this value");
-          if (response.succeeded()) {
-            store.removeOverrides(overrides);
-          }
-          return response;
-        };
-    return carryOut(target, preview, commit);
+    return carryOut(target, preview, () -> store.replace(after, overrides));
   }
 
   /** Reports that nothing changes, once the store has confirmed that what was read is current. */

@@ -95,14 +95,14 @@ public interface ConfigurationStore extends AutoCloseable {
     return new DisturbanceCheck(subjects).check(preview);
   }
 
-  /** Replaces the configuration, unless it has changed since it was read. */
-  CommandResponse replace(ConfigurationText configuration) throws IOException, InputException;
+  /** Replaces the configuration and removes overrides, unless it has changed since it was read. */
+  CommandResponse replace(ConfigurationText configuration, List<ConfigurationOverride> removed)
+      throws IOException, InputException;
 
-  /** Returns those of the given overrides that are in effect. */
-  List<ConfigurationOverride> findOverrides(List<ConfigurationOverride> overrides);
-
-  /** Removes overrides of the configuration. */
-  void removeOverrides(List<ConfigurationOverride> overrides) throws IOException;
+  /** Returns those of the given overrides that are in effect. A file has none. */
+  default List<ConfigurationOverride> findOverrides(List<ConfigurationOverride> overrides) {
+    return List.of();
+  }
 
   /** Fails unless the configuration that was read is certain to be the current one. */
   default void requireCurrent() throws IOException {}

@@ -7,6 +7,8 @@ import dev.drover.change.ConfigurationCheckpoints.Checkpoint;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileMerger;
 import dev.drover.format.yaml.ClusterFileMerger.MergeResult;
@@ -41,8 +43,8 @@ public record FileApplication(
   public Outcome send(ClusterStore store, Mode mode) throws IOException, InputException {
     store.read();
     ShownConfiguration present = store.shown();
-    ConfigurationClient client = store.client();
-    ConfigurationText text = reconcile(present, client);
+
+    ConfigurationText text = reconcile(present, store);
     ShownConfiguration wanted = new ShownConfiguration(0, text.text());
     boolean isFirst = present.text().isBlank();
     Configuration before = present.configuration();
@@ -53,26 +55,29 @@ public record FileApplication(
       String problem =
           "%s is for the cluster `%s`, but this is `%s`"
               .formatted(file.name(), name, store.cluster());
-      if (!isFirst && !client.isForced()) {
+      if (!isFirst && !store.isForced()) {
         throw rejection(problem + "\nhint: check the file and `--site`, or use `--force`");
       }
       notes.add("warning: " + problem);
     }
     List<String> differences = isFirst ? List.of() : present.differences(wanted, store::request);
     boolean isStored = expectedIndex == null && text.text().equals(present.text());
+    var preview =
+        new PreviewConfiguration(store.toFile(text), List.of(), !mode.isSimulation(), true);
+    long index = expectedIndex == null ? present.index() : expectedIndex;
     Result result =
         new ConfigurationChange(store, mode)
             .carryOut(
                 new Target(text, Set.of(), notes),
-                () -> client.previewWithOwnChecks(text.name(), text.text(), !mode.isSimulation()),
-                isStored ? null : () -> store.replace(text, expectedIndex));
+                () -> store.request(preview),
+                isStored ? null : () -> store.apply(new ApplyConfiguration(preview.file(), index)));
     Set<String> changed =
         after.resources().stream()
             .filter(resource -> !before.resources().contains(resource))
             .flatMap(resource -> NameCheck.namesWithin(resource).stream())
             .collect(Collectors.toSet());
     if (result.isApplied()) {
-      client.keep(store.shown());
+      store.keepCheckpoint();
     }
     return new Outcome(result.with(changed, text), isFirst || !differences.isEmpty(), differences);
   }
@@ -82,7 +87,7 @@ public record FileApplication(
   }
 
   /** Returns the text to store, which contains the changes of others if they are merged. */
-  private ConfigurationText reconcile(ShownConfiguration present, ConfigurationClient client)
+  private ConfigurationText reconcile(ShownConfiguration present, ClusterStore store)
       throws IOException, InputException {
     String name = file.name();
     String text = ShownConfiguration.withoutMark(file.text());
@@ -92,15 +97,13 @@ public record FileApplication(
           name
               + " has no mark, so it cannot be merged\nhint: start from the output of `drover config show --mark`");
     }
-    if (mark == null || present.hasSameText(mark) || (client.isForced() && !isMerged)) {
+    if (mark == null || present.hasSameText(mark) || (store.isForced() && !isMerged)) {
       return new ConfigurationText(name, text);
     }
-    Optional<Checkpoint> base = client.checkpoints().find(mark);
+    Optional<Checkpoint> base = store.checkpoints().find(mark);
     if (!isMerged) {
       List<String> changes =
-          base.isEmpty()
-              ? List.of()
-              : base.get().read().differences(present, client.session()::send);
+          base.isEmpty() ? List.of() : base.get().read().differences(present, store::request);
       throw rejection(
           "%s was read at the state %s, but the configuration has changed since%s%nhint: use `--merge` to keep these changes and add yours, or `--force` to overwrite them"
               .formatted(

@@ -1,7 +1,5 @@
 package dev.drover.change;
 
-import static dev.drover.change.FailedCommandException.requireSuccess;
-
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationChange.Target;
@@ -70,8 +68,8 @@ public record LocationChange(LocationRequest request) {
     Result result =
         change.carryOut(
             target,
-            () -> requireSuccess(store.request(new ChangeLocation(request, true))),
-            () -> CommandResponse.ok(store.commit(new ChangeLocation(request, false))));
+            () -> store.request(new ChangeLocation(request, true)),
+            () -> store.commit(new ChangeLocation(request, false)));
     // The leader also clears constraints of the file.
     return result.isApplied() ? result.with(subjects, store.read()) : result;
   }

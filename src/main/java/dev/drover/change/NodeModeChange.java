@@ -1,7 +1,5 @@
 package dev.drover.change;
 
-import static dev.drover.change.FailedCommandException.requireSuccess;
-
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationChange.Target;
@@ -12,6 +10,7 @@ import dev.drover.change.edit.NodeChanges;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.model.config.Configuration;
@@ -19,7 +18,6 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ValueParser;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,32 +61,37 @@ public record NodeModeChange(NodeMode nodeMode, boolean isOn, List<String> nodes
                                 .getOrDefault(nodeMode.attribute(), "false")))) {
       return new ConfigurationChange(store, mode).run(this);
     }
-    List<ConfigurationOverride> changes =
-        selected.stream()
-            .distinct()
-            .map(node -> nodeMode.toOverride(node, isOn))
-            .filter(
-                change ->
-                    isOn
-                        ? !store.overrides().contains(change)
-                        : store.overrides().stream().anyMatch(change::hasSameSubject))
-            .toList();
+    List<ConfigurationOverride> changes = findMissing(store, selected);
     ConfigurationChange change = new ConfigurationChange(store, mode);
     Target target = new Target(present, Set.of(), List.of());
     return changes.isEmpty()
         ? change.unchanged(target)
         : change.carryOut(
             target,
-            () -> requireSuccess(store.previewOverrides(present, changes)),
+            () -> store.request(new PreviewConfiguration(store.toFile(present), changes, false)),
             () -> commit(store, changes));
   }
 
-  private static CommandResponse commit(ClusterStore store, List<ConfigurationOverride> changes)
+  private List<ConfigurationOverride> findMissing(ClusterStore store, List<String> selected) {
+    List<ConfigurationOverride> present = store.overrides();
+    return selected.stream()
+        .distinct()
+        .map(node -> nodeMode.toOverride(node, isOn))
+        .filter(
+            each ->
+                isOn ? !present.contains(each) : present.stream().anyMatch(each::hasSameSubject))
+        .toList();
+  }
+
+  /** Changes all nodes at once. A leader of an older release changes only the first. */
+  private CommandResponse commit(ClusterStore store, List<ConfigurationOverride> changes)
       throws IOException {
-    List<String> messages = new ArrayList<>();
-    for (ConfigurationOverride change : changes) {
-      messages.add(store.commit(new OverrideConfiguration(change)));
+    List<String> others = changes.stream().skip(1).map(ConfigurationOverride::target).toList();
+    CommandResponse response = store.commit(new OverrideConfiguration(changes.get(0), others));
+    if (!others.isEmpty()) {
+      store.read();
     }
-    return CommandResponse.ok(String.join("\n", messages));
+    List<ConfigurationOverride> missing = findMissing(store, others);
+    return missing.isEmpty() ? response : commit(store, missing);
   }
 }

@@ -56,7 +56,7 @@ final class ConsoleCommand implements Callable<Integer> {
   }
 
   /**
-   * Starts a console that runs the commands of this program.
+   * Starts a console.
    *
    * @param namesSite whether commands need {@code --site} to find the cluster
    */
@@ -64,7 +64,6 @@ final class ConsoleCommand implements Callable<Integer> {
       throws IOException, InputException {
     List<String> siteArguments =
         namesSite ? List.of("--site", site.file().toAbsolutePath().toString()) : List.of();
-    return new Console(
-        site, siteArguments, port, Drover::run, err, error -> ErrorReporter.report(error, err));
+    return new Console(site, siteArguments, port, err, error -> ErrorReporter.report(error, err));
   }
 }

@@ -2,7 +2,6 @@ package dev.drover.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.cli.Drover;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.console.Console;
 import dev.drover.cli.console.ConsolePage;
@@ -81,7 +80,6 @@ class LargeClusterConsoleTest {
               SiteOption.of(site, new CommandLine(CommandSpec.create()).getCommandSpec()),
               List.of("--site", site.toString()),
               0,
-              Drover::run,
               new PrintWriter(System.err, true),
               errors::add)) {
         measure(

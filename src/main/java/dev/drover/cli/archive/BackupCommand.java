@@ -1,6 +1,6 @@
 package dev.drover.cli.archive;
 
-import dev.drover.change.FailedCommandException;
+import dev.drover.change.ClusterBackup;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -52,7 +52,7 @@ public final class BackupCommand implements Callable<Integer> {
   public Integer call() throws IOException, InputException {
     CommandSender sender = site.createSender();
     CommandResponse exported = sender.send(new ExportState());
-    ClusterBackup backup = parse(exported);
+    ClusterBackup backup = ClusterBackup.of(exported);
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     String cluster = site.readOperatorSite().cluster();
     Map<String, String> files = backup.toFiles(cluster, now);
@@ -71,15 +71,6 @@ public final class BackupCommand implements Callable<Integer> {
                 file,
                 hasKeys ? ", with private keys" : "",
                 ShellCommand.quote(file.toString())));
-  }
-
-  /** Reads the response to {@link ExportState}. */
-  static ClusterBackup parse(CommandResponse response) throws IOException {
-    return ClusterBackup.of(
-        MessageCodec.decodeSnapshot(
-            FailedCommandException.requireSuccess(response)
-                .text()
-                .getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Reads the site files, certificates and keys in a directory, and in those below it. */

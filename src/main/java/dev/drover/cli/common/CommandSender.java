@@ -1,6 +1,6 @@
 package dev.drover.cli.common;
 
-import dev.drover.change.ConfigurationClient;
+import dev.drover.change.ClusterStore;
 import dev.drover.change.FailedCommandException;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.OperatorRequest;
@@ -50,7 +50,7 @@ public record CommandSender(CommandClient client, PrintWriter out, PrintWriter e
    * @return the exit code of the response
    */
   public int sendChange(OperatorRequest request) throws IOException {
-    return print(ConfigurationClient.describeChange(send(request)));
+    return print(ClusterStore.describeChange(send(request)));
   }
 
   /**

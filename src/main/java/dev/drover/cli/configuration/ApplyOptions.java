@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The options of the commands that apply a whole file to a running cluster. */
-final class ApplyOptions {
+public final class ApplyOptions {
   @Option(
       names = {"--dry-run", "--simulate"},
       description = "Only print what would change.")
@@ -54,6 +54,24 @@ final class ApplyOptions {
    */
   int apply(SiteOption site, FileApplication application, @Nullable Path path)
       throws IOException, InputException {
+    return apply(
+        site,
+        (store, mode) -> {
+          Outcome outcome = application.send(store, mode);
+          if (outcome.result().isApplied() && path != null && Files.isRegularFile(path)) {
+            renewMark(path, application.file(), store.shown());
+          }
+          return outcome;
+        });
+  }
+
+  /** Applies a file or a backup. */
+  public interface Application {
+    Outcome send(ClusterStore store, Mode mode) throws IOException, InputException;
+  }
+
+  /** Prints the result of an application, and returns the exit code. */
+  public int apply(SiteOption site, Application application) throws IOException, InputException {
     Duration timeout = wait.timeout();
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
@@ -69,9 +87,6 @@ final class ApplyOptions {
         outcome.result().effect().lines().forEach(err::println);
       }
       text.flush();
-      if (outcome.result().isApplied() && path != null && Files.isRegularFile(path)) {
-        renewMark(path, application.file(), store.shown());
-      }
       return new ResultPrinter(out, err, output.isJson(), outcome)
           .report(store, outcome.result(), isDryRun ? null : timeout);
     }

@@ -2,9 +2,9 @@ package dev.drover.cli.configuration;
 
 import dev.drover.change.ClusterStore;
 import dev.drover.change.FailedCommandException;
+import dev.drover.change.Polling;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.Polling;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;

@@ -1,6 +1,7 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.change.ClusterStore;
+import dev.drover.change.ClusterWait;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;

@@ -113,7 +113,8 @@ final class FileStore implements ConfigurationStore {
   }
 
   @Override
-  public CommandResponse replace(ConfigurationText configuration)
+  public CommandResponse replace(
+      ConfigurationText configuration, List<ConfigurationOverride> removed)
       throws IOException, InputException {
     if (isOutdated()) {
       return CommandResponse.rejected(
@@ -128,15 +129,6 @@ final class FileStore implements ConfigurationStore {
     check.warnings().forEach(warning -> lines.add("warning: " + warning));
     return CommandResponse.ok(String.join("\n", lines));
   }
-
-  /** Returns none, because a file contains the whole configuration. */
-  @Override
-  public List<ConfigurationOverride> findOverrides(List<ConfigurationOverride> overrides) {
-    return List.of();
-  }
-
-  @Override
-  public void removeOverrides(List<ConfigurationOverride> overrides) {}
 
   @Override
   public boolean isOutdated() throws IOException {

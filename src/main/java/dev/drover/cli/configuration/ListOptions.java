@@ -1,6 +1,7 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.change.ClusterStore;
+import dev.drover.change.ClusterWait;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.edit.ClusterDocument;
 import dev.drover.change.edit.ResourceTree;

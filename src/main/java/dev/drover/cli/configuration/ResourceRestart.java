@@ -1,6 +1,7 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.change.ClusterStore;
+import dev.drover.change.ClusterWait;
 import dev.drover.change.ConfigurationChange;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;

@@ -1,6 +1,7 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.change.ClusterStore;
+import dev.drover.change.ClusterWait;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.FileApplication;
 import dev.drover.cli.common.Diagnostics;

@@ -72,13 +72,6 @@ public final class Console implements AutoCloseable {
       Map.of(
           "html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml");
 
-  /** Port: runs a {@code drover} command in this process. */
-  @FunctionalInterface
-  public interface CommandRunner {
-    /** Returns the exit code. */
-    int run(PrintWriter out, PrintWriter err, String... arguments);
-  }
-
   private final String token = createToken();
   private final ExecutorService threads =
       new ThreadPoolExecutor(
@@ -110,7 +103,6 @@ public final class Console implements AutoCloseable {
       SiteOption site,
       List<String> siteArguments,
       int port,
-      CommandRunner runner,
       PrintWriter err,
       Consumer<Throwable> onError)
       throws IOException, InputException {
@@ -124,7 +116,7 @@ public final class Console implements AutoCloseable {
             () -> Instant.EPOCH.plusNanos(System.nanoTime()),
             task -> DaemonThreads.start("console-status", task));
     simulation = new LiveSimulation(site, err);
-    commands = new OperationCommands(runner, siteArguments, connection, simulation);
+    commands = new OperationCommands(client, siteArguments, connection, simulation);
     previews = new OperationPreviews(commands);
     history = new DecisionHistory(client.site(), watcher);
     Router router = new Router(routes(), token, role);
@@ -244,7 +236,8 @@ public final class Console implements AutoCloseable {
               if (outcome instanceof Preview preview) {
                 json.writeText("id", preview.id());
                 json.writeText("command", commands.describe(preview.operation()));
-                json.writeText("effect", preview.effect().json());
+                json.writeText("effect", preview.effect().text());
+                json.writeTextList("notes", preview.effect().notes());
               } else if (outcome instanceof Applied applied) {
                 json.writeText("output", applied.output());
               }

@@ -1,7 +1,20 @@
 package dev.drover.cli.console;
 
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationChange;
+import dev.drover.change.ConfigurationChange.Mode;
+import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.LocationChange;
+import dev.drover.change.NodeMode;
+import dev.drover.change.NodeModeChange;
+import dev.drover.change.edit.ResourceModeChanges;
 import dev.drover.cli.console.Route.Parameters;
 import dev.drover.cli.console.Route.RejectedRequestException;
+import dev.drover.controller.protocol.LocationRequest;
+import dev.drover.format.InputException;
+import dev.drover.model.Role;
+import dev.drover.model.Score;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -63,6 +76,32 @@ record Operation(Kind kind, String subject, @Nullable String target) {
           400, "found `%s`, expected the name of a node or resource".formatted(name));
     }
     return name;
+  }
+
+  /** Returns whether a finding can reject the operation, as it cannot an override. */
+  boolean editsFile() {
+    return kind == Kind.ENABLE || kind == Kind.DISABLE;
+  }
+
+  /** Previews or applies the change of the configuration. */
+  Result send(ClusterStore store, Mode mode) throws IOException, InputException {
+    List<String> names = List.of(subject);
+    ConfigurationChange file = new ConfigurationChange(store, mode);
+    Role role = kind == Kind.PROMOTE ? Role.PROMOTED : null;
+    Score score = kind == Kind.CLEAR ? null : Score.INFINITY;
+    return switch (kind) {
+      case STANDBY, UNSTANDBY ->
+          new NodeModeChange(NodeMode.STANDBY, kind == Kind.STANDBY, names).send(store, mode);
+      case MAINTENANCE, UNMAINTENANCE ->
+          new NodeModeChange(NodeMode.MAINTENANCE, kind == Kind.MAINTENANCE, names)
+              .send(store, mode);
+      case MOVE, PROMOTE, CLEAR ->
+          new LocationChange(new LocationRequest(subject, target, score, role, null))
+              .send(store, mode);
+      case ENABLE -> file.run(document -> new ResourceModeChanges(document).enable(names));
+      case DISABLE -> file.run(document -> new ResourceModeChanges(document).disable(names));
+      case CLEANUP -> throw new IllegalStateException("a cleanup changes no configuration");
+    };
   }
 
   /** Returns the arguments of {@code drover}. */

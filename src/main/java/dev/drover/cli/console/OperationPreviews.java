@@ -4,6 +4,7 @@ import dev.drover.cli.console.Route.RejectedRequestException;
 import dev.drover.format.InputException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -16,16 +17,16 @@ final class OperationPreviews {
     Effect simulate(Operation operation) throws IOException, InputException;
 
     /** Returns the output of the command. */
-    String run(Operation operation) throws IOException;
+    String run(Operation operation) throws IOException, InputException;
   }
 
   /**
    * What an operation would do.
    *
    * @param configurationIndex identifies the configuration that was simulated
-   * @param json as {@code --simulate --output-as=json} prints it
+   * @param text as {@code --simulate} prints it
    */
-  record Effect(String configurationIndex, String json) {}
+  record Effect(String configurationIndex, String text, List<String> notes) {}
 
   /** The result of a confirmation. */
   sealed interface Outcome {}

@@ -1,6 +1,6 @@
 package dev.drover.cli.demo;
 
-import dev.drover.cli.common.Polling;
+import dev.drover.change.Polling;
 import dev.drover.cli.demo.DemoMachines.DummyServiceKiller;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;

@@ -2,7 +2,7 @@ package dev.drover.cli.migration;
 
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.FailedCommandException;
-import dev.drover.cli.common.Polling;
+import dev.drover.change.Polling;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest;

@@ -1,9 +1,9 @@
 package dev.drover.cli.policy;
 
+import dev.drover.change.PolicySupport;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.PolicySupport;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.controller.state.ClusterStateSnapshot;
@@ -83,7 +83,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
     }
     CopyConversion.Result result = CopyConversion.convert(stored.ruleFiles(), BuiltInRules.read());
     StoredRules policy = StoredRules.ofFiles(result.files());
-    PolicySupport.require(policy, sender);
+    PolicySupport.require(policy, sender::send);
     save(
         result,
         Objects.requireNonNullElse(target, Path.of(PolicyInitCommand.DEFAULT_FOLDER)),

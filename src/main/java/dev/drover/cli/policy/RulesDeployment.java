@@ -1,10 +1,10 @@
 package dev.drover.cli.policy;
 
-import dev.drover.change.ConfigurationClient;
+import dev.drover.change.ClusterStore;
 import dev.drover.change.FailedCommandException;
+import dev.drover.change.PolicySupport;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.PolicySupport;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
@@ -62,7 +62,7 @@ final class RulesDeployment {
    */
   int run(CommandSender sender, StoredRules rules, long expectedIndex, Runnable printWarnings)
       throws IOException {
-    PolicySupport.require(rules, sender);
+    PolicySupport.require(rules, sender::send);
     int previewExitCode = preview(sender, rules);
     if (previewExitCode != ExitCode.OK.number() && (isDryRun || !isForced)) {
       return previewExitCode;
@@ -72,7 +72,7 @@ final class RulesDeployment {
       return ExitCode.OK.number();
     }
     ApplyRules request = new ApplyRules(rules.entries(), expectedIndex, skipsMissing);
-    long index = ConfigurationClient.requireCommitted(sender.send(request)).index();
+    long index = ClusterStore.requireCommitted(sender.send(request)).index();
     String members = skipsMissing ? "all reachable members" : "all members";
     return sender.print(members + " use these rules as of index " + index);
   }

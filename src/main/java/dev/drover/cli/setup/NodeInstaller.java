@@ -1,6 +1,6 @@
 package dev.drover.cli.setup;
 
-import dev.drover.cli.common.Polling;
+import dev.drover.change.Polling;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;

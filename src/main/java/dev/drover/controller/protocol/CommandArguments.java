@@ -1,6 +1,7 @@
 package dev.drover.controller.protocol;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,10 @@ public record CommandArguments(Map<String, String> values) {
       throw new IllegalArgumentException("missing argument `" + name + "`");
     }
     return value;
+  }
+
+  List<String> lines(String name) {
+    return values.getOrDefault(name, "").lines().toList();
   }
 
   long requireNumber(String name) {

@@ -31,6 +31,10 @@ public record LocationRequest(
     @Nullable Score score,
     @Nullable Role role,
     @Nullable Duration duration) {
+  /** Returns the request that clears all moves and bans of a resource. */
+  public static LocationRequest toClear(String resource) {
+    return new LocationRequest(resource, null, null, null, null);
+  }
 
   /**
    * Returns the override that carries out a move or ban. A move without a node bans the resource

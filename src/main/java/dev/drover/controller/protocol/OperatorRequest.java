@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -180,7 +179,7 @@ public sealed interface OperatorRequest {
     public Encoded encode() {
       CommandArguments arguments =
           ArgumentBinding.write(file)
-              .with("removed", removals().isEmpty() ? null : removals())
+              .with("removed", writeRemovals(overrideChanges))
               .withFlag(FOR_ADMINISTRATORS, isForAdministrators)
               .withFlag("own-checks", runsOwnChecks);
       List<ConfigurationOverride> added =
@@ -191,31 +190,11 @@ public sealed interface OperatorRequest {
           arguments = arguments.with(i + "." + each.getKey(), each.getValue());
         }
       }
-      return new Encoded(removals().isEmpty() ? VERB : VERB_WITH_REMOVALS, arguments);
-    }
-
-    /** Returns a line for each removed override: its kind, target and name. */
-    private String removals() {
-      return overrideChanges.stream()
-          .filter(change -> change.value() == null)
-          .map(
-              each ->
-                  String.join(
-                      "\t",
-                      OverrideConfiguration.sentName(each.kind()),
-                      each.target(),
-                      each.name()))
-          .collect(Collectors.joining("\n"));
+      return new Encoded(arguments.has("removed") ? VERB_WITH_REMOVALS : VERB, arguments);
     }
 
     public static PreviewConfiguration read(CommandArguments arguments) {
-      List<ConfigurationOverride> changes = new ArrayList<>();
-      for (String line : arguments.values().getOrDefault("removed", "").lines().toList()) {
-        String[] words = (line + "\t\t").split("\t", -1);
-        changes.add(
-            new ConfigurationOverride(
-                OverrideConfiguration.readKind(words[0]), words[1], words[2], null));
-      }
+      List<ConfigurationOverride> changes = readRemovals(arguments);
       for (int i = 0; arguments.has(i + ".kind"); i++) {
         changes.add(
             OverrideConfiguration.read(arguments, i + ".")
@@ -255,24 +234,53 @@ public sealed interface OperatorRequest {
     }
   }
 
-  /** Applies a configuration file if the configuration has the expected index. */
-  record ApplyConfiguration(ConfigurationFile file, long expectedIndex) implements OperatorRequest {
+  /**
+   * Applies a configuration file if the configuration has the expected index.
+   *
+   * @param removals of the overrides that end with it; leaders up to 0.3.0 ignore them
+   */
+  record ApplyConfiguration(
+      ConfigurationFile file, long expectedIndex, List<ConfigurationOverride> removals)
+      implements OperatorRequest {
     public static final String VERB = "config-apply";
+
+    public ApplyConfiguration(ConfigurationFile file, long expectedIndex) {
+      this(file, expectedIndex, List.of());
+    }
 
     @Override
     public Encoded encode() {
-      return new Encoded(VERB, ArgumentBinding.write(file).with("expected", expectedIndex));
+      CommandArguments arguments = ArgumentBinding.write(file).with("expected", expectedIndex);
+      return new Encoded(VERB, arguments.with("removed", writeRemovals(removals)));
     }
 
     public static ApplyConfiguration read(CommandArguments arguments) {
       return new ApplyConfiguration(
-          ArgumentBinding.read(ConfigurationFile.class, arguments), arguments.expectedIndex());
+          ArgumentBinding.read(ConfigurationFile.class, arguments),
+          arguments.expectedIndex(),
+          readRemovals(arguments));
     }
   }
 
-  /** Makes an override, or removes it if it has no value. */
-  record OverrideConfiguration(ConfigurationOverride override) implements OperatorRequest {
+  /**
+   * Makes an override, or removes it if it has no value.
+   *
+   * @param otherTargets get the same change, which needs the same role; leaders up to 0.3.0 ignore
+   *     them
+   */
+  record OverrideConfiguration(ConfigurationOverride override, List<String> otherTargets)
+      implements OperatorRequest {
     public static final String VERB = "amend";
+
+    public OverrideConfiguration(ConfigurationOverride override) {
+      this(override, List.of());
+    }
+
+    /** Returns the change of each target. */
+    public List<ConfigurationOverride> changes() {
+      return Stream.concat(Stream.of(override), otherTargets.stream().map(override::withTarget))
+          .toList();
+    }
 
     @Override
     public Encoded encode() {
@@ -280,13 +288,14 @@ public sealed interface OperatorRequest {
           VERB,
           NONE.with("kind", sentName(override.kind()))
               .with("subject", override.target())
+              .with("others", otherTargets.isEmpty() ? null : String.join("\n", otherTargets))
               .with("name", override.name())
               .with("value", override.value())
               .with("role", label(override.role())));
     }
 
     public static OverrideConfiguration read(CommandArguments arguments) {
-      return new OverrideConfiguration(read(arguments, ""));
+      return new OverrideConfiguration(read(arguments, ""), arguments.lines("others"));
     }
 
     private static ConfigurationOverride read(CommandArguments arguments, String prefix) {
@@ -381,8 +390,7 @@ public sealed interface OperatorRequest {
 
     /** Reads the command that clears all moves and bans of a resource. */
     public static ChangeLocation readClear(CommandArguments arguments) {
-      return new ChangeLocation(
-          new LocationRequest(arguments.require("resource"), null, null, null, null), false);
+      return new ChangeLocation(LocationRequest.toClear(arguments.require("resource")), false);
     }
   }
 
@@ -712,6 +720,28 @@ public sealed interface OperatorRequest {
   @Verb(TestDevice.VERB)
   record TestDevice(String device) implements OperatorRequest {
     public static final String VERB = "fence-test";
+  }
+
+  /** Returns a line for each removed override: its kind, target and name. */
+  private static @Nullable String writeRemovals(List<ConfigurationOverride> changes) {
+    List<String> lines = new ArrayList<>();
+    for (ConfigurationOverride change : changes) {
+      if (change.value() == null) {
+        String kind = OverrideConfiguration.sentName(change.kind());
+        lines.add(String.join("\t", kind, change.target(), change.name()));
+      }
+    }
+    return lines.isEmpty() ? null : String.join("\n", lines);
+  }
+
+  private static List<ConfigurationOverride> readRemovals(CommandArguments arguments) {
+    List<ConfigurationOverride> removals = new ArrayList<>();
+    for (String line : arguments.lines("removed")) {
+      String[] words = (line + "\t\t").split("\t", -1);
+      Kind kind = OverrideConfiguration.readKind(words[0]);
+      removals.add(new ConfigurationOverride(kind, words[1], words[2], null));
+    }
+    return removals;
   }
 
   private static @Nullable Role readRole(@Nullable String role) {

@@ -133,6 +133,10 @@ public final class ClusterStateMachine {
             snapshot.overrides(),
             new LastChange(change.author(), change.time()),
             appendEvents(index, change.time(), Change.CONFIGURATION, List.of(event))));
+    if (change.removals() != null) {
+      applyOverrides(
+          index, new LogEntry.OverrideChange(change.removals(), change.author(), change.time()));
+    }
     return EntryResult.applied(index);
   }
 
@@ -242,8 +246,7 @@ public final class ClusterStateMachine {
     snapshot = newSnapshot;
     state =
         new ClusterState(
-            new Overrides(snapshot.overrides())
-                .apply(ListedNodes.applyTo(fileConfiguration, snapshot.nodes())),
+            new Overrides(snapshot.overrides()).apply(fileConfiguration, snapshot.nodes()),
             snapshot.status());
   }
 }

@@ -10,6 +10,7 @@ import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
+import dev.drover.transport.peer.NodeList;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -74,6 +75,10 @@ public record ConfigurationOverride(
   /** Returns the override with the time at which it was made. */
   ConfigurationOverride withChangeTime(long time) {
     return new ConfigurationOverride(kind, target, name, value, time, endsAt, role);
+  }
+
+  public ConfigurationOverride withTarget(String other) {
+    return new ConfigurationOverride(kind, other, name, value, changedAt, endsAt, role);
   }
 
   /** Returns the override with an end. */
@@ -215,6 +220,11 @@ public record ConfigurationOverride(
         }
       }
       return List.copyOf(changed);
+    }
+
+    /** Returns the effective configuration of a cluster with this file and list of nodes. */
+    public Configuration apply(Configuration file, @Nullable NodeList nodes) {
+      return apply(ListedNodes.applyTo(file, nodes));
     }
 
     /** Returns the configuration with its remote and guest nodes, and all overrides applied. */

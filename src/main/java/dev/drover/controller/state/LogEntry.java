@@ -17,14 +17,21 @@ public sealed interface LogEntry {
    * @param name the name of the file; its extension determines the format
    * @param author the operator who changed it
    * @param time in milliseconds since 1970
+   * @param removals of the overrides that end with the file; members before protocol version 3
+   *     would ignore them
    */
   record ConfigurationChange(
       @StoredName("expected") long expectedIndex,
       String name,
       String text,
       @StoredName("by") String author,
-      @StoredName("at") long time)
-      implements LogEntry {}
+      @StoredName("at") long time,
+      @Nullable List<ConfigurationOverride> removals)
+      implements LogEntry {
+    public ConfigurationChange(long expected, String name, String text, String author, long time) {
+      this(expected, name, text, author, time, null);
+    }
+  }
 
   /**
    * Adds, replaces or removes configuration overrides.

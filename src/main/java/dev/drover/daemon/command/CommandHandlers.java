@@ -56,22 +56,21 @@ final class CommandHandlers {
     NodeSurvey survey = new NodeSurvey(dependencies);
     localNode = dependencies.localNode();
     replicatedState = dependencies.replicatedState();
-    StoredConfiguration stored = new StoredConfiguration(context, replicatedState, appender);
+    StoredConfiguration stored =
+        new StoredConfiguration(context, replicatedState, appender, versions);
     status = new StatusReporter(dependencies, observer, queryThread);
     explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
     migration = new MigrationHandler(dependencies, survey, stored);
     exporter = new StateExporter(replicatedState, rules, queryThread);
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
     recordings = new RecordingHandler(context, rules.recorder(), privateParameters);
-    locations = new LocationCommandHandler(context, stored, rules, versions);
-    verification = new VerificationHandler(context, replicatedState, rules, survey);
+    verification = new VerificationHandler(context, stored, rules, survey);
+    locations = new LocationCommandHandler(context, stored, rules, verification);
     configuration =
         new ConfigurationCommandHandler(
             context,
             stored,
-            rules,
             new ClusterFileCompatibilityCheck(() -> context.site().memberNames(), versions),
-            versions,
             privateParameters,
             verification,
             locations,

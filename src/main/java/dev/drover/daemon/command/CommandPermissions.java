@@ -68,10 +68,13 @@ final class CommandPermissions {
         : OperatorRole.OPERATE;
   }
 
-  /** Other options of resources and the cluster could, for example, switch fencing off. */
   static OperatorRole roleForOverride(Map<String, String> arguments) {
     Kind kind = OverrideConfiguration.findKind(new CommandArguments(arguments)).orElse(null);
-    String name = arguments.getOrDefault("name", "");
+    return roleFor(kind, arguments.getOrDefault("name", ""));
+  }
+
+  /** Other options of resources and the cluster could, for example, switch fencing off. */
+  static OperatorRole roleFor(@Nullable Kind kind, String name) {
     boolean isAboutPlacement =
         kind == Kind.LOCATION
             || (kind == Kind.NODE_ATTRIBUTE && !OperatingSettings.isAboutFencing(name))

@@ -14,7 +14,6 @@ import dev.drover.controller.protocol.ResponseData.ConfigurationState;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ListedNodes;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.command.check.DroppedNodeCheck;
@@ -22,16 +21,14 @@ import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.RemoteNodeCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
-import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.Secrets;
-import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
-import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.OperatorRole;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -39,9 +36,7 @@ import java.util.stream.Collectors;
 record ConfigurationCommandHandler(
     NodeContext context,
     StoredConfiguration stored,
-    ClusterRules rules,
     ClusterFileCompatibilityCheck compatibilityCheck,
-    NodeProtocolVersions versions,
     PrivateParameterSurvey privateParameters,
     VerificationHandler verification,
     LocationCommandHandler locations,
@@ -100,31 +95,17 @@ record ConfigurationCommandHandler(
 
   /** Responds with the actions that a configuration would cause, and with warnings. */
   void preview(PreviewConfiguration command, LeaderCommandContext request) {
-    Configuration configuration = read(command.file());
-    ClusterState after =
-        new ClusterState(
-            stored.effective(configuration, command.overrideChanges()), request.state().status());
-    List<ConfigurationOverride> overrides = stored.overridesWith(command.overrideChanges());
-    Decision decision = decide(after);
-    verification.preview(command, overrides, after, decision, request);
-  }
-
-  private Decision decide(ClusterState state) {
-    try {
-      return rules.plannerForReports().plan(state, context.clock().instant()).decision();
-    } catch (InvalidRulesException failure) {
-      throw new IllegalArgumentException(
-          "the cluster's rules fail with this configuration: %s%nhint: replace the rules with `drover policy apply` first"
-              .formatted(failure.getMessage()),
-          failure);
-    }
+    verification.preview(command, read(command.file()), decision -> List.of(), request);
   }
 
   /** Applies a file for an operator who may change only the {@link OperatingSettings}. */
   void applyStates(ApplyConfiguration command, LeaderCommandContext request) {
     ClusterStateSnapshot snapshot = stored.snapshot();
     Configuration present = stored.read(snapshot.configurationName(), snapshot.configurationText());
-    if (!OperatingSettings.isOnlyDifference(present, read(command.file()))) {
+    if (!OperatingSettings.isOnlyDifference(present, read(command.file()))
+        || command.removals().stream()
+            .map(each -> CommandPermissions.roleFor(each.kind(), each.name()))
+            .anyMatch(OperatorRole.ADMINISTER::equals)) {
       request.reject(
           CommandPermissions.rejection(
               request.requestedBy(), OperatorRole.OPERATE, OperatorRole.ADMINISTER));
@@ -136,36 +117,22 @@ record ConfigurationCommandHandler(
         command.expectedIndex() < 0
             ? comparedIndex
             : Math.min(command.expectedIndex(), comparedIndex);
-    apply(new ApplyConfiguration(command.file(), expectedIndex), request);
+    apply(new ApplyConfiguration(command.file(), expectedIndex, command.removals()), request);
   }
 
   void apply(ApplyConfiguration command, LeaderCommandContext request) {
     ConfigurationFile file = command.file();
     Configuration configuration = read(file);
-    LogEntry entry =
-        new LogEntry.ConfigurationChange(
-            command.expectedIndex(),
-            file.name(),
-            file.text(),
-            request.requestedBy(),
-            context.currentTimeMillis());
+    Configuration after = stored.effective(configuration, command.removals());
+    Runnable commit =
+        () -> {
+          Instant now = context.clock().instant();
+          request.leader().clusterController().prepareConfiguration(configuration, now);
+          stored.replace(command, request.requestedBy(), request.respond());
+        };
     privateParameters.forget();
-    verification.guard(
-        file,
-        new ClusterState(stored.effective(configuration, List.of()), request.state().status()),
-        request,
-        () ->
-            migration.guard(
-                () -> configuration,
-                List.of(),
-                request,
-                () -> {
-                  request
-                      .leader()
-                      .clusterController()
-                      .prepareConfiguration(configuration, context.clock().instant());
-                  stored.appender().append(entry, request.respond());
-                }));
+    ClusterState state = new ClusterState(after, request.state().status());
+    verification.guard(file, state, request, () -> migration.guard(after, request, commit));
   }
 
   private Configuration read(ConfigurationFile file) {
@@ -177,7 +144,7 @@ record ConfigurationCommandHandler(
             context.site().workerNodes().stream()
                 .filter(node -> !context.site().nodeList().isIn(NodeList.Phase.LEAVING, node))
                 .toList(),
-            versions)
+            stored.versions())
         .check(configuration, present.state(), file.isForced() || file.isRestored());
     DroppedNodeCheck.check(
         ListedNodes.applyTo(configuration, present.snapshot().nodes()), present.state());
@@ -195,36 +162,37 @@ record ConfigurationCommandHandler(
 
   void override(OverrideConfiguration command, LeaderCommandContext request) {
     ConfigurationOverride override = command.override();
-    if (isRemoval(override)) {
-      append(List.of(override), request);
-      return;
+    List<ConfigurationOverride> changes = command.changes();
+    changes.stream().filter(each -> !isRemoval(each)).forEach(each -> check(each, request));
+    Runnable commit =
+        () -> stored.changeOverrides(changes, request.requestedBy(), request.respond());
+    if (override.kind() == ConfigurationOverride.Kind.LOCATION && !isRemoval(override)) {
+      locations.set(changes, request);
+    } else if (override.name().equals(MigrationPhase.OPTION)) {
+      migration.guard(stored.effective(stored.file(), changes), request, commit);
+    } else {
+      commit.run();
     }
+  }
+
+  private static void check(ConfigurationOverride override, LeaderCommandContext request) {
     NewSettingsCheck.check(override.target(), override.name(), override.value());
     Configuration configuration = request.state().configuration();
     switch (override.kind()) {
       case NODE_ATTRIBUTE -> NameCheck.checkNode(configuration, override.target());
       case RESOURCE_OPTION -> NameCheck.checkResource(configuration, override.target());
       case LOCATION -> {
-        locations.set(override, request);
-        return;
+        NameCheck.checkResource(configuration, override.target());
+        NameCheck.checkNode(configuration, override.name());
       }
       case CLUSTER_OPTION -> {}
     }
-    append(List.of(override), request);
   }
 
   /** Returns whether an override ends, whose resource or node may be gone. */
   private boolean isRemoval(ConfigurationOverride override) {
     return override.value() == null
         && stored.snapshot().overrides().stream().anyMatch(override::hasSameSubject);
-  }
-
-  private void append(List<ConfigurationOverride> overrides, LeaderCommandContext request) {
-    migration.guard(
-        stored::file,
-        overrides,
-        request,
-        () -> stored.changeOverrides(overrides, request.requestedBy(), request.respond()));
   }
 
   /** Returns the file with the comments. The result can be applied again. */

@@ -1,17 +1,15 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.LocationRequest;
-import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
-import dev.drover.controller.protocol.ResponseData.ChangePreview;
+import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.ResponseData.CommittedChange;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.cib.PacemakerMoves;
@@ -35,7 +33,7 @@ record LocationCommandHandler(
     NodeContext context,
     StoredConfiguration stored,
     ClusterRules rules,
-    NodeProtocolVersions protocolVersions) {
+    VerificationHandler verification) {
 
   /** Members keep the role of an override since this version of the protocol. */
   private static final int VERSION_WITH_ROLE = 2;
@@ -48,7 +46,7 @@ record LocationCommandHandler(
       return;
     }
     if (location.duration() != null) {
-      protocolVersions.requireSupported(context.site().memberNames());
+      stored.versions().requireSupported(context.site().memberNames());
     }
     if (location.role() != null) {
       requireVersion(VERSION_WITH_ROLE, "--promoted");
@@ -57,18 +55,20 @@ record LocationCommandHandler(
         location.toOverride(
             request.state().configuration(), () -> assess(request), context.clock().instant());
     if (command.isSimulation()) {
-      Decision decision = decide(withChanges(List.of(override)), request);
-      List<String> warnings =
-          explain(override, decision).map(text -> "warning: " + text).stream().toList();
-      request.respond(ChangePreview.responseFor(decision, warnings));
+      verification.preview(
+          new PreviewConfiguration(
+              fileWith(stored.snapshot().configurationText()), List.of(override), false),
+          stored.file(),
+          decision -> explain(override, decision).map(text -> "warning: " + text).stream().toList(),
+          request);
     } else {
-      set(override, request);
+      set(List.of(override), request);
     }
   }
 
   private void requireVersion(int version, String option) {
     for (SiteConfiguration.Member member : context.site().members()) {
-      if (!protocolVersions.isUnderstoodBy(member.name(), version)) {
+      if (!stored.versions().isUnderstoodBy(member.name(), version)) {
         throw new IllegalArgumentException(
             "`%s` runs an older release, which does not support `%s`, or has not reported its release yet%nhint: start or upgrade that member first"
                 .formatted(member.name(), option));
@@ -76,13 +76,10 @@ record LocationCommandHandler(
     }
   }
 
-  /** Moves a resource to a node, or bans it from one. */
-  void set(ConfigurationOverride override, LeaderCommandContext request) {
-    Configuration configuration = request.state().configuration();
-    NameCheck.checkResource(configuration, override.target());
-    NameCheck.checkNode(configuration, override.name());
-    Decision decision = decide(withChanges(List.of(override)), request);
-    append(List.of(override), request, explain(override, decision).orElse(""));
+  /** Stores moves or bans whose names were checked, and explains the first. */
+  void set(List<ConfigurationOverride> overrides, LeaderCommandContext request) {
+    Decision decision = decide(stored.effective(stored.file(), overrides), request);
+    append(overrides, request, explain(overrides.get(0), decision).orElse(""));
   }
 
   /** Returns why a move or ban has no effect; empty if it has. */
@@ -97,9 +94,9 @@ record LocationCommandHandler(
         .map(StateReferenceCommands::describe);
   }
 
-  /** Returns the effective configuration after changes of its overrides. */
-  private Configuration withChanges(List<ConfigurationOverride> changes) {
-    return stored.effective(stored.file(), changes);
+  /** The file counts as forced, because no finding may prevent a move. */
+  private ConfigurationFile fileWith(String text) {
+    return new ConfigurationFile(stored.snapshot().configurationName(), text, true, false);
   }
 
   private Decision decide(Configuration configuration, LeaderCommandContext request) {
@@ -111,10 +108,6 @@ record LocationCommandHandler(
 
   private ClusterAssessment assess(LeaderCommandContext request) {
     return decide(request.state().configuration(), request).assessment();
-  }
-
-  private void simulate(Configuration configuration, LeaderCommandContext request) {
-    request.respond(ChangePreview.responseFor(decide(configuration, request), List.of()));
   }
 
   /** Ends moves and bans of a resource, also those that Pacemaker's tools left in a CIB. */
@@ -134,54 +127,30 @@ record LocationCommandHandler(
       // A resource or node that was removed from the configuration may still have overrides.
       location.checkNames(configuration, () -> assess(request));
     }
+    String name = snapshot.configurationName();
+    String present = snapshot.configurationText();
+    Optional<String> cleared =
+        constraints.isEmpty()
+            ? Optional.empty()
+            : PacemakerMoves.remove(constraints, present, text -> stored.read(name, text));
+    ConfigurationFile file = fileWith(cleared.orElse(present));
+    String remaining =
+        constraints.isEmpty() || cleared.isPresent()
+            ? ""
+            : "the constraint `%s` of the configuration file still decides where `%s` runs%nhint: remove it from the file, and run `drover config apply %s`"
+                .formatted(constraints.get(0), resource, ShellCommand.quote(name));
     if (isSimulation) {
-      Configuration next = withChanges(removals);
-      simulate(
-          next.withLocations(
-              next.locations().stream().filter(each -> !constraints.contains(each.id())).toList()),
+      verification.preview(
+          new PreviewConfiguration(file, removals, false),
+          stored.read(name, file.text()),
+          decision -> remaining.isEmpty() ? List.of() : List.of("warning: " + remaining),
           request);
-      return;
+    } else if (cleared.isPresent()) {
+      var change = new ApplyConfiguration(file, snapshot.configurationIndex(), removals);
+      stored.replace(change, request.requestedBy(), request.respond());
+    } else {
+      append(removals, request, remaining);
     }
-    if (constraints.isEmpty()) {
-      append(removals, request, "");
-      return;
-    }
-    String file = snapshot.configurationName();
-    PacemakerMoves.remove(
-            constraints, snapshot.configurationText(), text -> stored.read(file, text))
-        .ifPresentOrElse(
-            text -> replaceFile(snapshot, text, removals, request),
-            () ->
-                append(
-                    removals,
-                    request,
-                    "the constraint `%s` of the configuration file still decides where `%s` runs%nhint: remove it from the file, and run `drover config apply %s`"
-                        .formatted(constraints.get(0), resource, ShellCommand.quote(file))));
-  }
-
-  private void replaceFile(
-      ClusterStateSnapshot snapshot,
-      String text,
-      List<ConfigurationOverride> removals,
-      LeaderCommandContext request) {
-    LogEntry change =
-        new LogEntry.ConfigurationChange(
-            snapshot.configurationIndex(),
-            snapshot.configurationName(),
-            text,
-            request.requestedBy(),
-            context.currentTimeMillis());
-    stored
-        .appender()
-        .append(
-            change,
-            response -> {
-              if (response.exitCode() == CommandResponse.OK && !removals.isEmpty()) {
-                append(removals, request, "");
-              } else {
-                request.respond(response);
-              }
-            });
   }
 
   /**

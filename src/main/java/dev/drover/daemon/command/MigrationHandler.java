@@ -37,7 +37,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -143,19 +142,9 @@ record MigrationHandler(
    * Makes a change of the file or of overrides, unless it ends a migration that must not end, or
    * starts one that the rules disregard.
    *
-   * @param file the configuration file after the change
+   * @param after the effective configuration after the change
    */
-  void guard(
-      Supplier<Configuration> file,
-      List<ConfigurationOverride> overrideChanges,
-      LeaderCommandContext request,
-      Runnable change) {
-    if (!overrideChanges.isEmpty()
-        && overrideChanges.stream().noneMatch(each -> each.name().equals(MigrationPhase.OPTION))) {
-      change.run();
-      return;
-    }
-    Configuration after = stored.effective(file.get(), overrideChanges);
+  void guard(Configuration after, LeaderCommandContext request, Runnable change) {
     CommandResponse verdict = CommandResponse.ok("");
     if (isDisregarded(
         dependencies.rules().plannerForReports(),

@@ -1,13 +1,14 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
-import dev.drover.controller.state.ListedNodes;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,7 +18,13 @@ import java.util.function.Consumer;
  * change. On the event loop only.
  */
 record StoredConfiguration(
-    NodeContext context, ReplicatedState replicatedState, LogEntryAppender appender) {
+    NodeContext context,
+    ReplicatedState replicatedState,
+    LogEntryAppender appender,
+    NodeProtocolVersions versions) {
+  /** The version of the protocol since which the entry of a file can remove overrides. */
+  private static final int REMOVALS_VERSION = 3;
+
   ClusterStateSnapshot snapshot() {
     return replicatedState.current().snapshot();
   }
@@ -41,8 +48,30 @@ record StoredConfiguration(
 
   /** Returns the configuration that would be in effect with a file and changes of overrides. */
   Configuration effective(Configuration file, List<ConfigurationOverride> changes) {
-    Configuration withNodes = ListedNodes.applyTo(file, snapshot().nodes());
-    return new Overrides(overridesWith(changes)).apply(withNodes);
+    return new Overrides(overridesWith(changes)).apply(file, snapshot().nodes());
+  }
+
+  /** Replaces the file and removes overrides: in one entry, or in two if a member is older. */
+  void replace(ApplyConfiguration change, String author, Consumer<CommandResponse> respond) {
+    List<ConfigurationOverride> removals = change.removals();
+    boolean isCombined =
+        !removals.isEmpty()
+            && versions.nodesBefore(REMOVALS_VERSION, context.site().memberNames()).isEmpty();
+    appender.append(
+        new LogEntry.ConfigurationChange(
+            change.expectedIndex(),
+            change.file().name(),
+            change.file().text(),
+            author,
+            context.currentTimeMillis(),
+            isCombined ? removals : null),
+        response -> {
+          if (isCombined || removals.isEmpty() || !response.succeeded()) {
+            respond.accept(response);
+          } else {
+            changeOverrides(removals, author, respond);
+          }
+        });
   }
 
   void changeOverrides(

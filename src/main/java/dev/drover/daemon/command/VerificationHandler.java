@@ -12,7 +12,6 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.diagnosis.SingleNodeServices;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.DecisionTimeLimit;
@@ -37,9 +36,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,13 +74,20 @@ final class VerificationHandler {
       ClusterStateSnapshot snapshot,
       boolean runsOwnChecks) {}
 
+  /** What a preview shows whether or not the checks succeed. */
+  private record Effect(Decision decision, List<String> warnings) {
+    CommandResponse with(Stream<String> lines) {
+      return ChangePreview.responseFor(decision, Stream.concat(warnings.stream(), lines).toList());
+    }
+  }
+
   /** What the nodes have answered, as facts about the state before or after a change. */
   private interface Answers {
     Observations about(ClusterState state);
   }
 
   private final NodeContext context;
-  private final ReplicatedState replicatedState;
+  private final StoredConfiguration stored;
   private final ClusterRules rules;
   private final NodeSurvey survey;
   private final QueryThread thread;
@@ -93,9 +101,9 @@ final class VerificationHandler {
   private @Nullable ConfigurationFile acceptedFile;
 
   VerificationHandler(
-      NodeContext context, ReplicatedState replicatedState, ClusterRules rules, NodeSurvey survey) {
+      NodeContext context, StoredConfiguration stored, ClusterRules rules, NodeSurvey survey) {
     this.context = context;
-    this.replicatedState = replicatedState;
+    this.stored = stored;
     this.rules = rules;
     this.survey = survey;
     this.thread = new QueryThread("checks", context);
@@ -151,7 +159,7 @@ final class VerificationHandler {
   }
 
   private Input currentInput(ClusterState state, boolean runsOwnChecks) {
-    ClusterStateSnapshot current = replicatedState.current().snapshot();
+    ClusterStateSnapshot current = stored.snapshot();
     return input(
         state,
         current.configurationName(),
@@ -181,7 +189,7 @@ final class VerificationHandler {
             List.of(),
             List.of(),
             null,
-            replicatedState.current().snapshot().nodes()),
+            stored.snapshot().nodes()),
         runsOwnChecks);
   }
 
@@ -263,18 +271,22 @@ final class VerificationHandler {
    * Responds with the actions and findings that a change would add, or rejects it. If the checks
    * fail or are slow, it says so instead.
    *
-   * @param overrides the overrides after the change
-   * @param decision the decision after the change
+   * @param configuration the content of the command's file
+   * @param warnings returns further ones about the decision after the change
    */
   void preview(
       PreviewConfiguration command,
-      List<ConfigurationOverride> overrides,
-      ClusterState after,
-      Decision decision,
+      Configuration configuration,
+      Function<Decision, List<String>> warnings,
       LeaderCommandContext request) {
+    List<ConfigurationOverride> overrides = stored.overridesWith(command.overrideChanges());
+    Configuration effective = stored.effective(configuration, command.overrideChanges());
+    ClusterState after = new ClusterState(effective, request.state().status());
+    Decision decision = decide(after);
+    Effect effect = new Effect(decision, warnings.apply(decision));
     Configuration before = request.state().configuration();
     if (before.equals(after.configuration())) {
-      request.respond().accept(ChangePreview.responseFor(decision, List.of()));
+      request.respond(effect.with(Stream.empty()));
       return;
     }
     ConfigurationFile file = command.file();
@@ -288,10 +300,20 @@ final class VerificationHandler {
         answers -> {
           acceptedFile = file;
           Supplier<CommandResponse> checks =
-              () -> describe(findAdded(current, changed, answers), file, decision);
-          runWithTimeout(
-              changed, checks, result -> request.respond().accept(toPreview(result, decision)));
+              () -> describe(findAdded(current, changed, answers), file, effect);
+          runWithTimeout(changed, checks, result -> request.respond(toPreview(result, effect)));
         });
+  }
+
+  private Decision decide(ClusterState state) {
+    try {
+      return rules.plannerForReports().plan(state, context.clock().instant()).decision();
+    } catch (InvalidRulesException failure) {
+      throw new IllegalArgumentException(
+          "the cluster's rules fail with this configuration: %s%nhint: replace the rules with `drover policy apply` first"
+              .formatted(failure.getMessage()),
+          failure);
+    }
   }
 
   private void runWithTimeout(
@@ -319,32 +341,29 @@ final class VerificationHandler {
 
   /** Leaves out the warnings of the decision, which a preview shows anyway. */
   private static CommandResponse describe(
-      List<Finding> added, ConfigurationFile file, Decision decision) {
+      List<Finding> added, ConfigurationFile file, Effect effect) {
     List<String> shown =
-        decision.assessment().nodeProblems().stream().map(NodeProblem::text).toList();
+        effect.decision().assessment().nodeProblems().stream().map(NodeProblem::text).toList();
     List<Finding> findings = added.stream().filter(each -> !shown.contains(each.text())).toList();
     if (findings.isEmpty()) {
-      return ChangePreview.responseFor(decision, List.of());
+      return effect.with(Stream.empty());
     }
     StatePositionFinder positions = ConfigurationTextReader.positions(file.name(), file.text());
     List<String> texts = VerificationReport.describe(findings, positions, MAX_NEW_FINDINGS);
     return VerificationReport.rejection(file.isForced() ? List.of() : findings, positions)
         .map(CommandResponse::rejected)
-        .orElse(
-            ChangePreview.responseFor(decision, texts.stream().flatMap(String::lines).toList()));
+        .orElse(effect.with(texts.stream().flatMap(String::lines)));
   }
 
   /** A finding can reject a change, but a check that fails cannot. */
-  private static CommandResponse toPreview(CommandResponse result, Decision decision) {
+  private static CommandResponse toPreview(CommandResponse result, Effect effect) {
     if (result.exitCode() == CommandResponse.REJECTED) {
       return CommandResponse.invalid(result.text());
     }
     String warning =
         "warning: the change was not checked for dangers: %s\nhint: run `drover cluster verify` afterwards"
             .formatted(result.text());
-    return result.succeeded()
-        ? result
-        : ChangePreview.responseFor(decision, warning.lines().toList());
+    return result.succeeded() ? result : effect.with(warning.lines());
   }
 
   /** Returns the agents of the resources that a change can affect. */

@@ -43,8 +43,8 @@ function mayPromote() {
 
 function show(result, revision, isReplacement) {
   preview = {...result, revision, isReplacement};
-  const {effect, notes, message} = JSON.parse(result.effect);
-  const lines = effect.length > 0 ? effect.filter((line) => line && line !== 'Transition Summary:') : [message];
+  const {effect, notes} = result;
+  const lines = effect.split('\n').map((line) => line.trim()).filter((line) => line && line !== 'Transition Summary:');
   fill(byId('preview'),
     element('h3', {}, 'Simulated effect'),
     element('div', {class: 'effect', tabindex: 0}, ...lines.map((line) => box('p', '', prose(line.replace(/^\* /, '• '))))),

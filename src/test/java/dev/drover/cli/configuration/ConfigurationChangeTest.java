@@ -67,23 +67,20 @@ class ConfigurationChangeTest {
     }
 
     @Override
-    public CommandResponse replace(ConfigurationText configuration) {
+    public CommandResponse replace(
+        ConfigurationText configuration, List<ConfigurationOverride> removed) {
       text = changesOfOthers.isEmpty() ? text : changesOfOthers.remove();
       if (isOutdated()) {
         return CommandResponse.rejected("changed meanwhile");
       }
       text = configuration.text();
+      removedOverrides.addAll(removed);
       return CommandResponse.ok("applied");
     }
 
     @Override
     public List<ConfigurationOverride> findOverrides(List<ConfigurationOverride> overrides) {
       return overrides;
-    }
-
-    @Override
-    public void removeOverrides(List<ConfigurationOverride> overrides) {
-      removedOverrides.addAll(overrides);
     }
 
     @Override

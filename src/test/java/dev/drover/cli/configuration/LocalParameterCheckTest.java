@@ -94,7 +94,7 @@ class LocalParameterCheckTest {
     assertEquals(
         0,
         store
-            .replace(new ConfigurationStore.ConfigurationText(file.toString(), changed))
+            .replace(new ConfigurationStore.ConfigurationText(file.toString(), changed), List.of())
             .exitCode());
   }
 }

@@ -64,7 +64,7 @@ class ConsoleTest {
 
   private final Map<OperatorRole, Console> consoles = new EnumMap<>(OperatorRole.class);
 
-  /** Commands and internal errors; no request here may cause any. */
+  /** Internal errors; no request here may cause any. */
   private final List<Object> effects = new CopyOnWriteArrayList<>();
 
   private Path folder;
@@ -85,10 +85,6 @@ class ConsoleTest {
                 SiteOption.of(site, CommandSpec.create()),
                 List.of(),
                 0,
-                (out, err, arguments) -> {
-                  effects.add(List.of(arguments));
-                  return 0;
-                },
                 new PrintWriter(new StringWriter()),
                 effects::add));
       }

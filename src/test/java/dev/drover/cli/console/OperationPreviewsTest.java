@@ -15,7 +15,7 @@ class OperationPreviewsTest implements OperationPreviews.Cluster {
 
   private final List<Operation> ran = new ArrayList<>();
   private final OperationPreviews previews = new OperationPreviews(this);
-  private Effect effect = new Effect("7", "move web");
+  private Effect effect = new Effect("7", "move web", List.of());
 
   @Override
   public Effect simulate(Operation operation) {
@@ -42,7 +42,9 @@ class OperationPreviewsTest implements OperationPreviews.Cluster {
   void anotherEffectOrConfigurationNeedsAnotherConfirmation() throws Exception {
     Preview preview = previews.preview(MOVE);
     for (Effect changed :
-        List.of(new Effect("7", "move web, stop db"), new Effect("8", "move web, stop db"))) {
+        List.of(
+            new Effect("7", "move web, stop db", List.of()),
+            new Effect("8", "move web, stop db", List.of()))) {
       effect = changed;
       preview = (Preview) previews.confirm(preview.id());
       assertThat(preview.effect()).isEqualTo(changed);

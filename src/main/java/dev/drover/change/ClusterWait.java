@@ -1,8 +1,6 @@
-package dev.drover.cli.configuration;
+package dev.drover.change;
 
-import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
-import dev.drover.cli.common.Polling;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
@@ -20,7 +18,7 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /** Waits until a running cluster has carried out a change, and reports where resources run. */
-record ClusterWait(ClusterStore store) {
+public record ClusterWait(ClusterStore store) {
   /**
    * Where the resources of a change run.
    *
@@ -28,7 +26,7 @@ record ClusterWait(ClusterStore store) {
    * @param isAsConfigured whether each primitive runs that should run
    * @param roles the highest role of any of them on each node where one is active
    */
-  record Outcome(List<String> lines, boolean isAsConfigured, Map<String, Role> roles) {}
+  public record Outcome(List<String> lines, boolean isAsConfigured, Map<String, Role> roles) {}
 
   private static final String MONITORING = "Monitoring";
 
@@ -37,7 +35,7 @@ record ClusterWait(ClusterStore store) {
    *
    * @return false if the time is over before
    */
-  boolean awaitCompletion(ConfigurationText configuration, Duration timeout)
+  public boolean awaitCompletion(ConfigurationText configuration, Duration timeout)
       throws IOException, InputException {
     return Polling.await(timeout, () -> isCompleted(configuration));
   }
@@ -76,7 +74,7 @@ record ClusterWait(ClusterStore store) {
   }
 
   /** Returns where some resources run now. */
-  Outcome outcome(Set<String> names) throws IOException, InputException {
+  public Outcome outcome(Set<String> names) throws IOException, InputException {
     List<String> lines = new ArrayList<>();
     Map<String, Role> roles = new HashMap<>();
     boolean isAsConfigured = true;

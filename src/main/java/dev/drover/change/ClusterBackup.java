@@ -1,6 +1,7 @@
-package dev.drover.cli.archive;
+package dev.drover.change;
 
-import dev.drover.change.ShownConfiguration;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
@@ -12,8 +13,12 @@ import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.Role;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
+import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.StoredRules;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param rules text of each rule file by path; empty for the built-in rules
  * @param grantedTickets the tickets that the cluster had
  */
-record ClusterBackup(
+public record ClusterBackup(
     String configuration,
     List<ConfigurationOverride> overrides,
     Map<String, String> rules,
@@ -58,7 +64,22 @@ record ClusterBackup(
   private static final String TICKETS_COMMENT =
       "# The tickets that were granted. `drover cluster restore` does not grant them again, because another cluster may have them.\n";
 
-  static ClusterBackup of(ClusterStateSnapshot snapshot) {
+  /** Reads the response to a request for the state. */
+  public static ClusterBackup of(CommandResponse exported) throws IOException {
+    String text = FailedCommandException.requireSuccess(exported).text();
+    return of(MessageCodec.decodeSnapshot(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** The policy in the backup of another release may name rules that no longer exist. */
+  public ClusterBackup withAdaptedPolicy(Consumer<RuleProblem> onCorrection) {
+    return new StoredRules(rules)
+        .policy()
+        .map(policy -> StoredRules.of(policy.adaptTo(BuiltInRules.read(), onCorrection)).entries())
+        .map(adapted -> new ClusterBackup(configuration, overrides, adapted, grantedTickets))
+        .orElse(this);
+  }
+
+  public static ClusterBackup of(ClusterStateSnapshot snapshot) {
     return new ClusterBackup(
         snapshot.configurationText(),
         snapshot.overrides(),
@@ -74,7 +95,7 @@ record ClusterBackup(
    *
    * @param cluster the name of the cluster
    */
-  Map<String, String> toFiles(String cluster, Instant time) {
+  public Map<String, String> toFiles(String cluster, Instant time) {
     Map<String, String> files = new LinkedHashMap<>();
     String format =
         overrides.stream().anyMatch(override -> override.role() != null)
@@ -119,7 +140,8 @@ record ClusterBackup(
    * @param archive the name of the archive in messages
    * @throws InputException if a file is missing or invalid
    */
-  static ClusterBackup parse(Map<String, String> files, String archive) throws InputException {
+  public static ClusterBackup parse(Map<String, String> files, String archive)
+      throws InputException {
     YamlNode about = parseFile(files, ABOUT, archive);
     String format =
         about instanceof YamlNode.Mapping map

@@ -1,6 +1,6 @@
-package dev.drover.cli.common;
+package dev.drover.change;
 
-import dev.drover.change.FailedCommandException;
+import dev.drover.change.ShownConfiguration.Requester;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.rules.source.StoredRules;
@@ -15,7 +15,7 @@ public final class PolicySupport {
    *
    * @throws FailedCommandException if a member runs an older release
    */
-  public static void require(StoredRules rules, CommandSender sender) throws IOException {
+  public static void require(StoredRules rules, Requester sender) throws IOException {
     if (rules.isPolicy()) {
       CommandResponse response = sender.send(new CheckPolicySupport());
       FailedCommandException.requireSuccess(

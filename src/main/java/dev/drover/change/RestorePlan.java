@@ -1,10 +1,10 @@
-package dev.drover.cli.archive;
+package dev.drover.change;
 
-import dev.drover.change.ShownConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ListedNodes;
 import dev.drover.controller.state.OperatorRevocation;
 import dev.drover.format.InputException;
+import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.transport.peer.NodeList;
 import java.io.IOException;
@@ -18,14 +18,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param overrides those to make, and removals of others
  */
-record RestorePlan(
+public record RestorePlan(
     boolean hasNewConfiguration, boolean hasNewRules, List<ConfigurationOverride> overrides) {
   /**
    * Compares a cluster with a backup.
    *
    * @param nodes the cluster's list, which a restore keeps; null if its nodes were never changed
    */
-  static RestorePlan create(ClusterBackup present, ClusterBackup backup, @Nullable NodeList nodes)
+  public static RestorePlan create(
+      ClusterBackup present, ClusterBackup backup, @Nullable NodeList nodes)
       throws IOException, InputException {
     Configuration configuration =
         ListedNodes.applyTo(
@@ -69,7 +70,28 @@ record RestorePlan(
         && String.valueOf(one.endsAt()).equals(String.valueOf(other.endsAt()));
   }
 
-  boolean isEmpty() {
+  /** Returns lines about everything but the configuration file. */
+  List<String> describe(ClusterBackup present, ClusterBackup backup) {
+    List<String> lines = new ArrayList<>(overrides.isEmpty() ? List.of() : List.of("Overrides:"));
+    overrides.forEach(override -> lines.add("  " + override.describe()));
+    if (hasNewRules) {
+      int files = backup.rules().size();
+      lines.add(
+          "Rules:\n  " + (files == 0 ? "the built-in rules" : files + " files from the backup"));
+    }
+    if (isEmpty()) {
+      lines.add("The cluster already matches the backup.");
+    }
+    for (String ticket : backup.grantedTickets()) {
+      if (!present.grantedTickets().contains(ticket)) {
+        lines.add("The ticket %s was granted. If no other cluster has it now:".formatted(ticket));
+        lines.add("  $ drover ticket grant " + ShellCommand.quote(ticket));
+      }
+    }
+    return lines;
+  }
+
+  public boolean isEmpty() {
     return !hasNewConfiguration && !hasNewRules && overrides.isEmpty();
   }
 }

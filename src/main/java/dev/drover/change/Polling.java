@@ -1,4 +1,4 @@
-package dev.drover.cli.common;
+package dev.drover.change;
 
 import java.io.InterruptedIOException;
 import java.time.Duration;

@@ -1,32 +1,42 @@
-package dev.drover.cli.archive;
+package dev.drover.change;
 
-import dev.drover.change.ConfigurationClient;
-import dev.drover.change.FailedCommandException;
-import dev.drover.change.ShownConfiguration;
-import dev.drover.cli.common.ExitCode;
+import dev.drover.change.ConfigurationChange.Mode;
+import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.ConfigurationChange.Target;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.change.FileApplication.Outcome;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
 import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
 import dev.drover.model.Score;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.Secrets;
+import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Makes the changes that a restore needs. Meanwhile the cluster is in maintenance, because a part
  * of them could start a resource that the rest keeps stopped.
  */
-record ClusterRestoration(ConfigurationClient client, ClusterBackup backup, RestorePlan plan) {
+public record ClusterRestoration(ClusterStore store, ClusterBackup backup, Consumer<String> warn) {
   private static final ConfigurationOverride MAINTENANCE =
       new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "maintenance-mode", "true");
 
@@ -36,34 +46,66 @@ record ClusterRestoration(ConfigurationClient client, ClusterBackup backup, Rest
   /** The shortest time for which an override can be made. */
   private static final long MIN_OVERRIDE_MS = 1000;
 
-  /** Asks what the cluster would do with the configuration and the overrides of the backup. */
-  CommandResponse preview() throws IOException {
-    List<ConfigurationOverride> changes =
-        plan.overrides().stream()
-            .filter(each -> each.removalIfEnded(Instant.now()).isEmpty())
-            .toList();
-    return client.preview(fileName(), backup.configuration(), changes, true);
+  /** Previews, judges and restores the backup. The notes of the result describe what differs. */
+  public Outcome send(Mode mode) throws IOException, InputException {
+    ConfigurationText current = store.read();
+    CommandResponse exported = store.request(new ExportState());
+    ClusterBackup present = ClusterBackup.of(exported);
+    RestorePlan plan = RestorePlan.create(present, backup, exported.result().nodes());
+    ShownConfiguration saved = new ShownConfiguration(0, backup.configuration());
+    List<String> differences = List.of();
+    ConfigurationText text = current;
+    if (plan.hasNewConfiguration()) {
+      text = new ConfigurationText(saved.fileName(), saved.text());
+      differences = store.shown().differences(saved, store::request);
+      warnAboutMasks(saved.configuration());
+    }
+    if (plan.hasNewRules()) {
+      PolicySupport.require(new StoredRules(backup.rules()), store::request);
+      if (mode.isSafe()) {
+        throw new FailedCommandException(
+            CommandResponse.rejected(
+                "nothing was changed: the backup has other rules, so `--safe` cannot tell what would stop or move\nhint: omit `--safe`"));
+      }
+    }
+    var file = new ConfigurationFile(text.name(), text.text(), store.isForced(), true);
+    List<ConfigurationOverride> changes = new ArrayList<>(plan.overrides());
+    changes.removeIf(each -> each.removalIfEnded(Instant.now()).isPresent());
+    // A backup must be able to replace rules that fail, and they say nothing about its effect.
+    boolean isPreviewed =
+        plan.hasNewConfiguration() || mode.isSafe() || !(plan.hasNewRules() || plan.isEmpty());
+    Result result =
+        new ConfigurationChange(store, mode)
+            .carryOut(
+                new Target(text, Set.of(), plan.describe(present, backup)),
+                () ->
+                    isPreviewed
+                        ? store.request(new PreviewConfiguration(file, changes, true))
+                        : CommandResponse.ok(""),
+                plan.isEmpty() ? null : () -> run(present, plan, file));
+    return new Outcome(result, !plan.isEmpty(), differences);
   }
 
-  private String fileName() {
-    return new ShownConfiguration(0, backup.configuration()).fileName();
+  private void warnAboutMasks(Configuration configuration) {
+    for (var setting : ConfigurationSettings.list(configuration)) {
+      if (Secrets.isMasked(setting.name(), setting.value())) {
+        warn.accept(
+            "the backup has the mask `%s` in `%s` of `%s`%nhint: set the real value after the restore"
+                .formatted(Secrets.MASK, setting.name(), setting.owner().name()));
+      }
+    }
   }
 
-  /**
-   * Makes all changes.
-   *
-   * @param present the state that the plan was made for
-   * @return a response for people
-   */
-  CommandResponse run(ClusterBackup present) throws IOException {
+  /** Makes all changes, if the cluster still has the state that the plan was made for. */
+  private CommandResponse run(ClusterBackup present, RestorePlan plan, ConfigurationFile file)
+      throws IOException {
     ConfigurationOverride formerMaintenance = maintenanceIn(present);
     long index = commit(new OverrideConfiguration(MAINTENANCE));
     try {
       if (!isUnchanged(present)) {
         make(formerMaintenance);
         return CommandResponse.rejected(
-            "another operator changed the cluster concurrently, so nothing was restored%nhint: run the command again"
-                .formatted());
+            "another operator changed the cluster concurrently, so nothing was restored\nhint: run the command again");
       }
       if (plan.hasNewRules()) {
         commit(new ApplyRules(backup.rules(), -1, false));
@@ -75,18 +117,11 @@ record ClusterRestoration(ConfigurationClient client, ClusterBackup backup, Rest
         }
       }
       if (plan.hasNewConfiguration()) {
-        FailedCommandException.requireSuccess(
-            client.apply(
-                ShownConfiguration.read(client.session()),
-                fileName(),
-                backup.configuration(),
-                index));
+        FailedCommandException.requireSuccess(store.apply(new ApplyConfiguration(file, index)));
       }
       for (ConfigurationOverride override : plan.overrides()) {
         if (override.value() != null && Secrets.isMasked(override.name(), override.value())) {
-          client
-              .warn()
-              .accept("not restored, because the backup has only a mask: " + override.describe());
+          warn.accept("not restored, because the backup has only a mask: " + override.describe());
         } else if (!isMaintenance(override) && !isMigrationPhase(override)) {
           make(override);
         }
@@ -96,7 +131,7 @@ record ClusterRestoration(ConfigurationClient client, ClusterBackup backup, Rest
       int exitCode =
           failure instanceof FailedCommandException rejected
               ? rejected.exitCode()
-              : ExitCode.MISSING_SOFTWARE.number();
+              : CommandResponse.UNAVAILABLE;
       return CommandResponse.of(
           exitCode,
           "%s%nThe restore is incomplete. The cluster stays in maintenance mode, so that nothing starts in the wrong place%nhint: run the command again, or leave maintenance mode with `drover property unset maintenance-mode`"
@@ -106,7 +141,7 @@ record ClusterRestoration(ConfigurationClient client, ClusterBackup backup, Rest
   }
 
   private boolean isUnchanged(ClusterBackup present) throws IOException, InputException {
-    ClusterBackup now = BackupCommand.parse(client.session().send(new ExportState()));
+    ClusterBackup now = ClusterBackup.of(store.request(new ExportState()));
     return now.configuration().equals(present.configuration())
         && now.rules().equals(present.rules())
         && RestorePlan.create(now, present, null).overrides().stream()
@@ -148,6 +183,6 @@ record ClusterRestoration(ConfigurationClient client, ClusterBackup backup, Rest
 
   /** Makes a change, and returns its log index. */
   private long commit(OperatorRequest request) throws IOException {
-    return ConfigurationClient.requireCommitted(client.session().send(request)).index();
+    return ClusterStore.requireCommitted(store.request(request)).index();
   }
 }
