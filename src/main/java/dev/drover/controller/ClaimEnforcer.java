@@ -229,8 +229,14 @@ public final class ClaimEnforcer {
   boolean restoreKnownClaims(Decision decision, Instant now) {
     Map<Instance, Claim> known = new LinkedHashMap<>();
     for (NodeState node : current.state().status().nodes()) {
-      for (Claim claim : node.claims(limits::isConfigured)) {
-        if (claim.evidence().isObserved()) {
+      for (Claim claim : node.claims(primitive -> true)) {
+        // A cleanup may overtake the removal of a resource, which nothing can probe afterwards.
+        if (limits.isConfigured(claim.primitive())
+            ? claim.evidence().isObserved()
+            : claim.evidence() == Evidence.RUNNING
+                && node.belongsToCluster()
+                && !node.isUnmanaged(claim.primitive())
+                && node.findHistory(claim.resource()).isEmpty()) {
           known.put(new Instance(claim.resource(), node.name()), claim);
         }
       }
