@@ -65,22 +65,15 @@ public final class IsoDateParser {
   }
 
   private static OffsetDateTime toOffsetDateTime(Matcher whole) {
+    String date = whole.group(1);
+    Function<MatchResult, LocalDate> ofMonth =
+        m -> LocalDate.of(number(m, 1), number(m, 2), number(m, 3));
     LocalDate day =
-        match(CALENDAR, whole.group(1), m -> LocalDate.of(number(m, 1), number(m, 2), number(m, 3)))
-            .or(
-                () ->
-                    match(
-                        COMPACT,
-                        whole.group(1),
-                        m -> LocalDate.of(number(m, 1), number(m, 2), number(m, 3))))
-            .or(
-                () ->
-                    match(
-                        ORDINAL,
-                        whole.group(1),
-                        m -> LocalDate.ofYearDay(number(m, 1), number(m, 2))))
-            .or(() -> match(WEEK, whole.group(1), IsoDateParser::dayOfWeek))
-            .orElseThrow(() -> new DateTimeException(whole.group(1)));
+        match(CALENDAR, date, ofMonth)
+            .or(() -> match(COMPACT, date, ofMonth))
+            .or(() -> match(ORDINAL, date, m -> LocalDate.ofYearDay(number(m, 1), number(m, 2))))
+            .or(() -> match(WEEK, date, IsoDateParser::dayOfWeek))
+            .orElseThrow(() -> new DateTimeException(date));
     return toLocalDateTime(day, whole.group(2)).atOffset(toOffset(whole.group(3)));
   }
 

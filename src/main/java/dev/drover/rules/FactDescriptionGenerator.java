@@ -10,6 +10,7 @@ import com.github.javaparser.ast.body.RecordDeclaration;
 import com.github.javaparser.ast.expr.AnnotationExpr;
 import com.github.javaparser.ast.nodeTypes.NodeWithAnnotations;
 import com.github.javaparser.ast.nodeTypes.NodeWithJavadoc;
+import com.github.javaparser.ast.nodeTypes.NodeWithType;
 import com.github.javaparser.javadoc.Javadoc;
 import com.github.javaparser.javadoc.JavadocBlockTag;
 import com.github.javaparser.javadoc.description.JavadocDescription;
@@ -173,10 +174,7 @@ final class FactDescriptionGenerator {
         .map(
             method ->
                 new FactDescription.Method(
-                    method.getNameAsString(),
-                    parameters(method),
-                    method.getType().asString().replaceAll("@\\w+ ", ""),
-                    meaning(method)))
+                    method.getNameAsString(), parameters(method), type(method), meaning(method)))
         .toList();
   }
 
@@ -204,8 +202,8 @@ final class FactDescriptionGenerator {
     return element.getJavadoc().map(comment -> text(comment.getDescription())).orElse("");
   }
 
-  private static String type(Parameter field) {
-    return field.getType().asString().replaceAll("@\\w+ ", "");
+  private static String type(NodeWithType<?, ?> element) {
+    return element.getType().asString().replaceAll("@\\w+ ", "");
   }
 
   private static String formerName(NodeWithAnnotations<?> element) {

@@ -123,10 +123,8 @@ final class RecordMethodGenerator {
     code.visitTypeInsn(Opcodes.INSTANCEOF, className);
     code.visitJumpInsn(Opcodes.IFEQ, differs);
     for (Component component : components) {
-      loadComponent(code, 0, component);
-      boxPrimitive(code, component);
-      loadComponent(code, 1, component);
-      boxPrimitive(code, component);
+      loadBoxed(code, 0, component);
+      loadBoxed(code, 1, component);
       writeCall(
           code, INVOKESTATIC, Type.getType(Objects.class), "equals", "(" + OBJECT + OBJECT + ")Z");
       code.visitJumpInsn(Opcodes.IFEQ, differs);
@@ -146,8 +144,7 @@ final class RecordMethodGenerator {
     for (Component component : components) {
       code.visitIntInsn(Opcodes.BIPUSH, 31);
       code.visitInsn(Opcodes.IMUL);
-      loadComponent(code, 0, component);
-      boxPrimitive(code, component);
+      loadBoxed(code, 0, component);
       writeCall(code, INVOKESTATIC, Type.getType(Objects.class), "hashCode", "(" + OBJECT + ")I");
       code.visitInsn(Opcodes.IADD);
     }
@@ -161,8 +158,7 @@ final class RecordMethodGenerator {
     String before = simpleName() + "[";
     for (Component component : components) {
       appendText(code, before + component.name() + "=");
-      loadComponent(code, 0, component);
-      boxPrimitive(code, component);
+      loadBoxed(code, 0, component);
       writeCall(code, INVOKEVIRTUAL, BUILDER, "append", "(" + OBJECT + ")" + BUILDER);
       before = ", ";
     }
@@ -180,13 +176,14 @@ final class RecordMethodGenerator {
     writeCall(code, INVOKEVIRTUAL, BUILDER, "append", "(Ljava/lang/String;)" + BUILDER);
   }
 
-  private void loadComponent(MethodVisitor code, int variable, Component component) {
+  private void loadBoxed(MethodVisitor code, int variable, Component component) {
     code.visitVarInsn(ALOAD, variable);
     if (variable > 0) {
       code.visitTypeInsn(Opcodes.CHECKCAST, className);
     }
     String type = component.type().getDescriptor();
     code.visitFieldInsn(Opcodes.GETFIELD, className, component.name(), type);
+    boxPrimitive(code, component);
   }
 
   /** Boxes a primitive. Boxed values compare, hash and print like the record's own methods. */

@@ -62,13 +62,11 @@ final class RuleCache {
   static @Nullable RuleCache forCurrentUser() {
     String cache = System.getenv("XDG_CACHE_HOME");
     String home = System.getProperty("user.home", "");
+    String user = System.getProperty("user.name", "");
     if (cache != null && Path.of(cache).isAbsolute()) {
-      return new RuleCache(Path.of(cache, "drover", "rules"), System.getProperty("user.name", ""));
+      return new RuleCache(Path.of(cache, "drover", "rules"), user);
     }
-    return home.startsWith("/")
-        ? new RuleCache(
-            Path.of(home, ".cache", "drover", "rules"), System.getProperty("user.name", ""))
-        : null;
+    return home.startsWith("/") ? new RuleCache(Path.of(home, ".cache/drover/rules"), user) : null;
   }
 
   /** Finds entries that contain parts with these keys, as far as there are any. */

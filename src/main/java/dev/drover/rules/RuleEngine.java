@@ -31,14 +31,11 @@ public final class RuleEngine {
   private static final int SESSIONS_BEFORE_POOL = 4;
   private static final int WARM_UP_PARTS = 12;
 
-  private final RuleModels models;
-  private final @Nullable RuleCoverage coverage;
+  private final Loaded loaded;
   private final Network network;
   private final RuleFolder folder;
   private final List<String> stages;
   private final RuleSession.SessionSettings settings;
-  private final List<String> renamingNotices;
-  private final boolean isPackaged;
   private final AtomicInteger openedSessions = new AtomicInteger();
   private volatile @Nullable KieSessionsPool sessionPool;
   private volatile @Nullable RuleCatalogue catalogue;
@@ -46,28 +43,31 @@ public final class RuleEngine {
   private @Nullable Set<String> checkIds;
 
   /** The network of some rules, on which sessions are opened. */
-  private record Network(KieBase base, DeferredPropagation propagation) {
-    Network(KieBase base) {
-      this(base, new DeferredPropagation(base));
+  private record Network(KieBase base, DeferredPropagation propagation) {}
+
+  /** What the engines for decisions and for checks share. */
+  private record Loaded(
+      RuleModels models,
+      @Nullable RuleCoverage coverage,
+      RuleFolder folder,
+      List<String> renamingNotices,
+      boolean isPackaged) {
+    Network buildNetwork(boolean forChecks) {
+      KieBase base = models.select(forChecks).build(coverage);
+      return new Network(base, new DeferredPropagation(base));
     }
   }
 
-  private RuleEngine(
-      RuleModels models,
-      @Nullable RuleCoverage coverage,
-      Network network,
-      RuleFolder folder,
-      RuleSession.SessionSettings settings,
-      List<String> renamingNotices,
-      boolean isPackaged) {
-    this.models = models;
-    this.coverage = coverage;
+  private RuleEngine(Loaded loaded) {
+    this(loaded, loaded.buildNetwork(false), settings(loaded.coverage));
+  }
+
+  private RuleEngine(Loaded loaded, Network network, RuleSession.SessionSettings settings) {
+    this.loaded = loaded;
     this.network = network;
-    this.folder = folder;
+    this.folder = loaded.folder;
     this.stages = folder.stages();
     this.settings = settings;
-    this.renamingNotices = renamingNotices;
-    this.isPackaged = isPackaged;
   }
 
   /**
@@ -96,7 +96,8 @@ public final class RuleEngine {
     PrecompiledRules packaged = PrecompiledRules.find();
     if (packaged != null
         && packaged.rulesHash().equals(folder.hash(packaged.compatibilityHash()))) {
-      return forDecisions(RuleModels.precompiled(packaged), coverage, folder, List.of(), true);
+      return new RuleEngine(
+          new Loaded(RuleModels.precompiled(packaged), coverage, folder, List.of(), true));
     }
     return fromCompiledRules(
         IncrementalCompiler.load(folder, Strictness.NEW_RULES, packaged, cache), folder, coverage);
@@ -156,12 +157,12 @@ public final class RuleEngine {
 
   /** Returns whether these are the built-in rules, unchanged. */
   public boolean isPackaged() {
-    return isPackaged;
+    return loaded.isPackaged;
   }
 
   /** Returns a message for each name of an earlier release that the rules still use. */
   public List<String> renamingNotices() {
-    return renamingNotices;
+    return loaded.renamingNotices;
   }
 
   /** Opens a session without facts. */
@@ -222,28 +223,13 @@ public final class RuleEngine {
    * Returns the same rules with other settings, for tests of single rules and of insertion order.
    */
   RuleEngine withSettings(RuleSession.SessionSettings settings) {
-    return new RuleEngine(models, coverage, network, folder, settings, renamingNotices, isPackaged);
+    return new RuleEngine(loaded, network, settings);
   }
 
   private static RuleEngine fromCompiledRules(
       IncrementalCompiler.Result rules, RuleFolder folder, @Nullable RuleCoverage coverage) {
-    return forDecisions(rules.models(), coverage, folder, rules.renamingNotices(), false);
-  }
-
-  private static RuleEngine forDecisions(
-      RuleModels models,
-      @Nullable RuleCoverage coverage,
-      RuleFolder folder,
-      List<String> renamingNotices,
-      boolean isPackaged) {
     return new RuleEngine(
-        models,
-        coverage,
-        new Network(models.select(false).build(coverage)),
-        folder,
-        settings(coverage),
-        renamingNotices,
-        isPackaged);
+        new Loaded(rules.models(), coverage, folder, rules.renamingNotices(), false));
   }
 
   /**
@@ -258,15 +244,7 @@ public final class RuleEngine {
       checks = load(BuiltInRules.path()).checks();
     }
     if (checks == null) {
-      checks =
-          new RuleEngine(
-              models,
-              coverage,
-              new Network(models.select(true).build(coverage)),
-              folder,
-              settings,
-              renamingNotices,
-              isPackaged);
+      checks = new RuleEngine(loaded, loaded.buildNetwork(true), settings);
     }
     return checks;
   }

@@ -191,16 +191,10 @@ final class CheckFacts {
   }
 
   private static LocationConstraint withoutConditions(LocationConstraint constraint) {
+    ConditionExpression always = new ConditionExpression.All(List.of());
     List<LocationRule> rules =
         constraint.rules().stream()
-            .map(
-                rule ->
-                    new LocationRule(
-                        rule.id(),
-                        Score.ZERO,
-                        null,
-                        rule.role(),
-                        new ConditionExpression.All(List.of())))
+            .map(rule -> new LocationRule(rule.id(), Score.ZERO, null, rule.role(), always))
             .toList();
     return constraint.withRules(rules);
   }

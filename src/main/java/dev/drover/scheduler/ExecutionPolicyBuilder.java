@@ -19,6 +19,7 @@ import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.NodeTable;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /** Builds the limits and timeouts for executing a transition from the rules' conclusions. */
@@ -39,16 +41,7 @@ final class ExecutionPolicyBuilder {
     session
         .facts(ExecutionLimit.class)
         .forEach(fact -> limits.merge(fact.kind(), fact.maximum(), Math::min));
-    long fencingMs =
-        session.facts(FencingTimeout.class).stream()
-            .mapToLong(FencingTimeout::millis)
-            .max()
-            .orElse(0);
-    long watchdogMs =
-        session.facts(WatchdogTimeout.class).stream()
-            .mapToLong(WatchdogTimeout::millis)
-            .max()
-            .orElse(0);
+
     Set<TaskName> fatalTasks = new TreeSet<>(Comparator.comparing(TaskName::text));
     session.facts(FailureIsFatal.class).forEach(fact -> fatalTasks.add(TaskName.of(fact.task())));
     long recheckMs =
@@ -58,8 +51,8 @@ final class ExecutionPolicyBuilder {
             .orElse(0);
     return new ExecutionPolicy(
         limits,
-        Duration.ofMillis(fencingMs),
-        Duration.ofMillis(watchdogMs),
+        longest(session.values(FencingTimeout.class, FencingTimeout::millis)),
+        longest(session.values(WatchdogTimeout.class, WatchdogTimeout::millis)),
         Duration.ofMillis(recheckMs),
         fatalTasks,
         session.facts(WaitsForOtherActionsOnNode.class).stream()
@@ -73,26 +66,20 @@ final class ExecutionPolicyBuilder {
   }
 
   private static UnmanagedResources unmanagedResources(RuleSession session, NodeTable nodes) {
-    Set<String> nodeNames = new TreeSet<>();
-    session.facts(UnmanagedNode.class).forEach(fact -> nodeNames.add(nodes.nameOf(fact.node())));
-    Set<String> resources = new TreeSet<>();
-    session.facts(ManuallyOperatedResource.class).forEach(fact -> resources.add(fact.baseName()));
-    return new UnmanagedResources(nodeNames, resources);
+    return new UnmanagedResources(
+        new TreeSet<>(session.values(UnmanagedNode.class, fact -> nodes.nameOf(fact.node()))),
+        new TreeSet<>(session.values(ManuallyOperatedResource.class, fact -> fact.baseName())));
   }
 
   /** Returns the shortest grace period of each node, by node name. */
   private static Map<String, Duration> quorumLossGracePeriods(
       RuleSession session, NodeTable nodes) {
-    Map<String, Duration> gracePeriods = new TreeMap<>();
-    session
-        .facts(QuorumLossGracePeriod.class)
-        .forEach(
-            fact ->
-                gracePeriods.merge(
-                    nodes.nameOf(fact.node()),
-                    Duration.ofMillis(fact.millis()),
-                    (one, other) -> one.compareTo(other) < 0 ? one : other));
-    return gracePeriods;
+    return new TreeMap<>(
+        session.index(
+            QuorumLossGracePeriod.class,
+            fact -> nodes.nameOf(fact.node()),
+            fact -> Duration.ofMillis(fact.millis()),
+            BinaryOperator.minBy(Duration::compareTo)));
   }
 
   /**
@@ -115,5 +102,9 @@ final class ExecutionPolicyBuilder {
         (node, levels) ->
             devicesByNode.put(node, levels.values().stream().map(List::copyOf).toList()));
     return devicesByNode;
+  }
+
+  private static Duration longest(Set<Long> millis) {
+    return Duration.ofMillis(millis.isEmpty() ? 0 : Collections.max(millis));
   }
 }

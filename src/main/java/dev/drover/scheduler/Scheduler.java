@@ -55,13 +55,13 @@ import dev.drover.scheduler.resources.ScheduledResource;
 import dev.drover.scheduler.resources.ValuesByResource;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
@@ -286,7 +286,7 @@ public final class Scheduler {
       actionOrder = ordered.order();
       return new Decision(
           assessment,
-          resourcePlacements(placementResult.placements(), placementResult),
+          resourcePlacements(placementResult),
           ordered.transition(),
           executionPolicy,
           placementResult.scores(),
@@ -324,7 +324,10 @@ public final class Scheduler {
       session.fireStage(ASSESS);
       session.insertAll(decisionInput.resourceFacts(session.facts(RoleAfterOutcome.class)));
       session.fireStage(ASSESS);
-      decisionInput.resources().sortByPriority(priorities());
+      decisionInput
+          .resources()
+          .sortByPriority(
+              session.index(Priority.class, Priority::resource, Priority::value, Math::max));
       EvaluatedHistories evaluatedHistories = new EvaluatedHistories(decisionInput);
       while (evaluatedHistories.evaluateNext(session)) {
         session.insertAll(decisionInput.resources().newFacts());
@@ -332,12 +335,6 @@ public final class Scheduler {
         session.fireStage(ASSESS);
       }
       return evaluatedHistories;
-    }
-
-    private Map<String, Integer> priorities() {
-      Map<String, Integer> priorities =
-          session.index(Priority.class, Priority::resource, Priority::value, Math::max);
-      return priorities;
     }
 
     /** Decides which nodes to fence, and summarizes the state of the cluster. */
@@ -473,26 +470,17 @@ public final class Scheduler {
       return new ActionPlanner(input, session, () -> session.fireStage(ORDER)).plan();
     }
 
-    private Map<String, ResourcePlacement> resourcePlacements(
-        Map<String, Placement> placements, PlacementResult placementResult) {
+    private Map<String, ResourcePlacement> resourcePlacements(PlacementResult placementResult) {
       Map<String, ResourcePlacement> resourcePlacements = new LinkedHashMap<>();
-      placements.entrySet().stream()
-          .sorted(Map.Entry.comparingByKey(Comparator.naturalOrder()))
-          .forEach(
-              entry -> {
-                Placement placement = entry.getValue();
-                String node =
-                    placement.node() == null
-                        ? null
-                        : decisionInput.nodes().nameOf(placement.node());
-                resourcePlacements.put(
-                    entry.getKey(),
-                    new ResourcePlacement(
-                        entry.getKey(),
-                        placement.role(),
-                        node,
-                        placementResult.reasons().get(entry.getKey())));
-              });
+      for (var entry : new TreeMap<>(placementResult.placements()).entrySet()) {
+        String id = entry.getKey();
+        Placement placement = entry.getValue();
+        String node =
+            placement.node() == null ? null : decisionInput.nodes().nameOf(placement.node());
+        resourcePlacements.put(
+            id,
+            new ResourcePlacement(id, placement.role(), node, placementResult.reasons().get(id)));
+      }
       return resourcePlacements;
     }
   }

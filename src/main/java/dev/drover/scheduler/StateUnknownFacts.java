@@ -51,9 +51,7 @@ final class StateUnknownFacts {
 
   /** Returns the facts for nodes that will be fenced, unless they were returned before. */
   List<StateUnknown> onFencedNodes(RuleSession session) {
-    Set<String> nodes = new TreeSet<>();
-    session.facts(Fence.class).forEach(fact -> nodes.add(fact.node()));
-    return onNodes(nodes);
+    return onNodes(new TreeSet<>(session.values(Fence.class, Fence::node)));
   }
 
   private List<StateUnknown> onNodes(Set<String> nodes) {
@@ -61,36 +59,30 @@ final class StateUnknownFacts {
     for (String node : nodes) {
       if (reportedNodes.add(node)) {
         decisionInput.resources().all().stream()
-            .filter(
-                scheduledResource ->
-                    scheduledResource.isPrimitive()
-                        && !knownNodes.contains(scheduledResource, node))
-            .forEach(scheduledResource -> facts.add(stateUnknown(scheduledResource, node)));
+            .filter(resource -> resource.isPrimitive() && !knownNodes.contains(resource, node))
+            .forEach(resource -> facts.add(stateUnknown(resource, node)));
       }
     }
     return facts;
   }
 
-  private StateUnknown stateUnknown(ScheduledResource scheduledResource, String node) {
+  private StateUnknown stateUnknown(ScheduledResource resource, String node) {
     Set<String> names = new TreeSet<>();
-    for (ScheduledResource ancestor = scheduledResource;
-        ancestor != null;
-        ancestor = ancestor.parent()) {
+    for (ScheduledResource ancestor = resource; ancestor != null; ancestor = ancestor.parent()) {
       names.add(ancestor.id());
       names.add(ancestor.baseName());
     }
-    return new StateUnknown(
-        scheduledResource.id(), node, isUnknownForAllInstances(scheduledResource, node), names);
+    return new StateUnknown(resource.id(), node, isUnknownForAllInstances(resource, node), names);
   }
 
-  private boolean isUnknownForAllInstances(ScheduledResource scheduledResource, String node) {
-    ScheduledResource clone = scheduledResource.enclosingClone();
+  private boolean isUnknownForAllInstances(ScheduledResource resource, String node) {
+    ScheduledResource clone = resource.enclosingClone();
     return clone == null
         || clone.cloneOptions() == null
         || clone.cloneOptions().globallyUnique()
         || clone
             .primitives()
-            .filter(other -> other.baseName().equals(scheduledResource.baseName()))
+            .filter(other -> other.baseName().equals(resource.baseName()))
             .noneMatch(other -> knownNodes.contains(other, node));
   }
 }

@@ -156,9 +156,7 @@ final class WaitFacts {
         for (Resource each = resources.get(placed.resource());
             each != null;
             each = resources.get(each.parent())) {
-          names(each)
-              .forEach(
-                  name -> byName.computeIfAbsent(name, first -> new ArrayList<>()).add(starting));
+          addByName(byName, each, starting);
         }
       }
     }
@@ -167,20 +165,16 @@ final class WaitFacts {
 
   private Map<String, List<Resource>> resourcesByName() {
     Map<String, List<Resource>> byName = new HashMap<>();
-    sorted(Resource.class)
-        .forEach(
-            resource ->
-                names(resource)
-                    .forEach(
-                        name ->
-                            byName
-                                .computeIfAbsent(name, first -> new ArrayList<>())
-                                .add(resource)));
+    for (Resource resource : sorted(Resource.class).toList()) {
+      addByName(byName, resource, resource);
+    }
     return byName;
   }
 
-  private static Stream<String> names(Resource resource) {
-    return Stream.of(resource.id(), resource.baseName()).distinct();
+  private static <T> void addByName(Map<String, List<T>> byName, Resource resource, T value) {
+    Stream.of(resource.id(), resource.baseName())
+        .distinct()
+        .forEach(name -> byName.computeIfAbsent(name, first -> new ArrayList<>()).add(value));
   }
 
   private <T> Stream<T> sorted(Class<T> type) {

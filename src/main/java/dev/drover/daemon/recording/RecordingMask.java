@@ -174,30 +174,24 @@ public final class RecordingMask {
   }
 
   private ResourceHistory maskHistory(ResourceHistory history) {
-    return new ResourceHistory(
-        history.resource(),
-        history.agent(),
-        history.attributes(),
-        history.operations().stream()
-            .map(
-                old ->
-                    new OperationRecord(
-                        old.id(),
-                        old.key(),
-                        old.operation(),
-                        old.intervalMs(),
-                        old.callId(),
-                        old.status(),
-                        old.exitCode(),
-                        old.expectedExitCode(),
-                        old.transitionKey(),
-                        old.lastRun(),
-                        old.lastChange(),
-                        old.exitReason().isEmpty() ? "" : secrets.maskText(old.exitReason()),
-                        old.migrateSource(),
-                        old.migrateTarget(),
-                        old.attributes()))
-            .toList());
+    return history.mapOperations(
+        old ->
+            new OperationRecord(
+                old.id(),
+                old.key(),
+                old.operation(),
+                old.intervalMs(),
+                old.callId(),
+                old.status(),
+                old.exitCode(),
+                old.expectedExitCode(),
+                old.transitionKey(),
+                old.lastRun(),
+                old.lastChange(),
+                old.exitReason().isEmpty() ? "" : secrets.maskText(old.exitReason()),
+                old.migrateSource(),
+                old.migrateTarget(),
+                old.attributes()));
   }
 
   private ClusterMemory maskMemory(ClusterMemory memory) {

@@ -204,8 +204,6 @@ record StatusReader(CibDocument document, SettingReader settingReader) {
   /**
    * Reads an {@code <lrm_rsc_op>}: the last result of one operation.
    *
-   * <p>Reads one record.
-   *
    * @return empty if the record contains no result
    */
   private Optional<OperationRecord> readOperation(XmlElement element) throws InputException {

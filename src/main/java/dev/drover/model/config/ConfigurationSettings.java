@@ -217,18 +217,12 @@ public final class ConfigurationSettings {
   }
 
   private LocationConstraint location(LocationConstraint old) {
-    List<LocationRule> rules =
-        old.rules().stream()
-            .map(
-                rule ->
-                    new LocationRule(
-                        rule.id(),
-                        rule.score(),
-                        rule.scoreAttribute(),
-                        rule.role(),
-                        condition(old.id(), rule.condition())))
-            .toList();
-    return old.withRules(rules);
+    return old.withRules(old.rules().stream().map(rule -> locationRule(old.id(), rule)).toList());
+  }
+
+  private LocationRule locationRule(String owner, LocationRule old) {
+    return new LocationRule(
+        old.id(), old.score(), old.scoreAttribute(), old.role(), condition(owner, old.condition()));
   }
 
   private FencingLevel fencingLevel(FencingLevel old) {

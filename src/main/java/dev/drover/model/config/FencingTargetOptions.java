@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,13 +72,11 @@ public record FencingTargetOptions(
 
   /** Returns the nodes that the host list and the host map name, in lower case. */
   public Set<String> hosts() {
-    Set<String> hosts = new HashSet<>();
-    HostParameterParser.parseNames(hostList)
-        .forEach(name -> hosts.add(name.toLowerCase(Locale.ROOT)));
-    HostParameterParser.parseMap(hostMap, invalid -> {})
-        .keySet()
-        .forEach(name -> hosts.add(name.toLowerCase(Locale.ROOT)));
-    return hosts;
+    return Stream.concat(
+            HostParameterParser.parseNames(hostList).stream(),
+            HostParameterParser.parseMap(hostMap, invalid -> {}).keySet().stream())
+        .map(name -> name.toLowerCase(Locale.ROOT))
+        .collect(Collectors.toSet());
   }
 
   private static String parameterOrEmpty(ResourceConfig device, String name) {

@@ -32,33 +32,19 @@ public record Decision(
     ConfigurationChecks checks) {
 
   /** Returns a copy with derivations. */
-  public Decision withDerivations(List<Derivation> newDerivations) {
+  public Decision withDerivations(List<Derivation> other) {
     return new Decision(
-        assessment,
-        placements,
-        transition,
-        executionPolicy,
-        scores,
-        newDerivations,
-        explanation,
-        checks);
+        assessment, placements, transition, executionPolicy, scores, other, explanation, checks);
   }
 
   /** Returns a copy with an explanation. */
-  public Decision withExplanation(DecisionExplanation newExplanation) {
+  public Decision withExplanation(DecisionExplanation other) {
     return new Decision(
-        assessment,
-        placements,
-        transition,
-        executionPolicy,
-        scores,
-        derivations,
-        newExplanation,
-        checks);
+        assessment, placements, transition, executionPolicy, scores, derivations, other, checks);
   }
 
   /** Returns a copy with checks. */
-  public Decision withChecks(ConfigurationChecks newChecks) {
+  public Decision withChecks(ConfigurationChecks other) {
     return new Decision(
         assessment,
         placements,
@@ -67,7 +53,7 @@ public record Decision(
         scores,
         derivations,
         explanation,
-        newChecks);
+        other);
   }
 
   /**

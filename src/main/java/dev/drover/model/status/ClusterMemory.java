@@ -212,28 +212,16 @@ public record ClusterMemory(
 
   /** Returns the memory after a node was fenced. */
   public ClusterMemory withFencing(String node, Fencing fencing) {
+    Map<String, Fencing> all = put(fencings, node, fencing);
     return new ClusterMemory(
-        put(fencings, node, fencing),
-        locations,
-        attributes,
-        skippedWaits,
-        reboots,
-        clockLag,
-        conditions,
-        guarded);
+        all, locations, attributes, skippedWaits, reboots, clockLag, conditions, guarded);
   }
 
   /** Returns the memory after a node came back from an unexpected reboot. */
   public ClusterMemory withReboot(String node, long time) {
+    Map<String, Long> all = put(reboots, node, time);
     return new ClusterMemory(
-        fencings,
-        locations,
-        attributes,
-        skippedWaits,
-        put(reboots, node, time),
-        clockLag,
-        conditions,
-        guarded);
+        fencings, locations, attributes, skippedWaits, all, clockLag, conditions, guarded);
   }
 
   /** Records that a fenced node is in the cluster again; returns this object if that is no news. */
@@ -265,32 +253,21 @@ public record ClusterMemory(
                 .distinct()
                 .limit(MAX_SKIPPED_WAITS)
                 .toList());
+    Map<String, SkippedWaits> all = put(skippedWaits, resource, skipped);
     return new ClusterMemory(
-        fencings,
-        locations,
-        attributes,
-        put(skippedWaits, resource, skipped),
-        reboots,
-        clockLag,
-        conditions,
-        guarded);
+        fencings, locations, attributes, all, reboots, clockLag, conditions, guarded);
   }
 
   /** Records the current attributes of a node; returns this object if they have not changed. */
   public ClusterMemory withAttributesOf(NodeState node, long now) {
     RememberedAttributes known = attributes.getOrDefault(node.name(), RememberedAttributes.NONE);
     RememberedAttributes updated = known.update(node, now, clockLag);
-    return updated == known
-        ? this
-        : new ClusterMemory(
-            fencings,
-            locations,
-            put(attributes, node.name(), updated),
-            skippedWaits,
-            reboots,
-            clockLag,
-            conditions,
-            guarded);
+    if (updated == known) {
+      return this;
+    }
+    Map<String, RememberedAttributes> all = put(attributes, node.name(), updated);
+    return new ClusterMemory(
+        fencings, locations, all, skippedWaits, reboots, clockLag, conditions, guarded);
   }
 
   /** Forgets all other nodes and resources; returns this object if there are none. */
@@ -320,19 +297,15 @@ public record ClusterMemory(
 
   /** Does the same as {@link #at(long)}, with a lag that also covers other recorded times. */
   public ClusterMemory at(long now, LongStream otherTimes) {
+    Map<String, SkippedWaits> waits =
+        replace(
+            skippedWaits,
+            (resource, skipped) ->
+                skipped.ends.stream().anyMatch(end -> end > now) ? skipped : null);
+    ClockLag lag = clockLag.update(LongStream.concat(times(), otherTimes), now);
     return thisIfEqual(
         new ClusterMemory(
-            fencings,
-            locations,
-            attributes,
-            replace(
-                skippedWaits,
-                (resource, skipped) ->
-                    skipped.ends.stream().anyMatch(end -> end > now) ? skipped : null),
-            reboots,
-            clockLag.update(LongStream.concat(times(), otherTimes), now),
-            conditions,
-            guarded));
+            fencings, locations, attributes, waits, reboots, lag, conditions, guarded));
   }
 
   private LongStream times() {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,5 +88,11 @@ public record ResourceHistory(
           record.operation() == Task.MONITOR && isProbe;
       default -> false;
     };
+  }
+
+  /** Returns a copy in which each operation is replaced. */
+  public ResourceHistory mapOperations(UnaryOperator<OperationRecord> change) {
+    return new ResourceHistory(
+        resource, agent, attributes, operations.stream().map(change).toList());
   }
 }

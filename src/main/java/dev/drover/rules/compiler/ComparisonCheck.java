@@ -20,47 +20,33 @@ import org.jspecify.annotations.Nullable;
  * accepts them, but they are never true, or only by accident.
  */
 final class ComparisonCheck {
-  private final ProblemLocator locator;
-  private final List<RuleProblem> problems = new ArrayList<>();
-
-  private ComparisonCheck(RuleFile file) {
-    this.locator = new ProblemLocator(file);
-  }
+  private ComparisonCheck() {}
 
   /** Checks the conditions of a parsed file, and returns the problems. */
   static List<RuleProblem> check(RuleFile file, PackageDescr parsed, FactVocabulary vocabulary) {
-    ComparisonCheck check = new ComparisonCheck(file);
+    ProblemLocator locator = new ProblemLocator(file);
+    List<RuleProblem> problems = new ArrayList<>();
     for (RuleDescr rule : parsed.getRules()) {
       RuleConditionWalker.visit(
           rule,
           vocabulary,
           (condition, conditionText, start, types, fact) ->
-              check.new ConditionCheck(rule.getName(), types, fact, conditionText, start)
+              new ConditionCheck(
+                      locator, problems, rule.getName(), types, fact, conditionText, start)
                   .visit(condition));
     }
-    return check.problems;
+    return problems;
   }
 
   /** Checks one condition on one fact. */
-  private final class ConditionCheck {
-    private final String rule;
-    private final ExpressionTypes types;
-    private final @Nullable Class<?> fact;
-    private final String conditionText;
-    private final int conditionStart;
-
-    ConditionCheck(
-        String rule,
-        ExpressionTypes types,
-        @Nullable Class<?> fact,
-        String conditionText,
-        int conditionStart) {
-      this.rule = rule;
-      this.types = types;
-      this.fact = fact;
-      this.conditionText = conditionText;
-      this.conditionStart = conditionStart;
-    }
+  private record ConditionCheck(
+      ProblemLocator locator,
+      List<RuleProblem> problems,
+      String rule,
+      ExpressionTypes types,
+      @Nullable Class<?> fact,
+      String conditionText,
+      int conditionStart) {
 
     void visit(Expression condition) {
       ComparisonWalker.visit(condition, this::compareAll);

@@ -108,8 +108,7 @@ final class CompetingRulesCheck {
           && !excludeEachOther(own, other)) {
         problems.add(
             own.problemAt(
-                conclusion.offset(),
-                conclusion.fact(),
+                conclusion,
                 "only one rule that sets this value; `%s` also does, and %s"
                     .formatted(other.name(), value.choice()),
                 "add a condition that excludes the other rule"));

@@ -1,6 +1,7 @@
 package dev.drover.rules.compiler;
 
 import dev.drover.format.SpellingSuggestion;
+import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -190,5 +191,9 @@ record CompilerErrorExplanation(
       int rank, String found, String expected, Collection<String> candidates) {
     String suggestion = SpellingSuggestion.hint(found, candidates);
     return new CompilerErrorExplanation(rank, found, expected, suggestion);
+  }
+
+  RuleProblem at(String file, int line, int column, @Nullable String rule) {
+    return new RuleProblem(file, line, column, rule, found, expected, suggestion);
   }
 }

@@ -141,16 +141,7 @@ final class CompilerErrorLocator {
           CompilerErrorExplanation.explain(
               message, new CompilerErrorExplanation.Context("", "", vocabulary));
       String displayPath = folder.path().toString();
-      return new RankedProblem(
-          explanation.rank(),
-          new RuleProblem(
-              displayPath,
-              0,
-              0,
-              rule,
-              explanation.found(),
-              explanation.expected(),
-              explanation.suggestion()));
+      return new RankedProblem(explanation.rank(), explanation.at(displayPath, 0, 0, rule));
     }
     RuleSourceText source = new RuleSourceText(file.text());
     int start = description == null ? 0 : source.offset(description.line());
@@ -183,15 +174,7 @@ final class CompilerErrorLocator {
       column = offset.map(source::column).orElse(0);
     }
     return new RankedProblem(
-        explanation.rank(),
-        new RuleProblem(
-            file.displayPath(),
-            line,
-            column,
-            rule,
-            explanation.found(),
-            explanation.expected(),
-            explanation.suggestion()));
+        explanation.rank(), explanation.at(file.displayPath(), line, column, rule));
   }
 
   private static @Nullable String findRuleName(KnowledgeBuilderResult error) {
@@ -207,12 +190,9 @@ final class CompilerErrorLocator {
   private @Nullable RuleFile findRuleFile(
       KnowledgeBuilderResult error, @Nullable RuleDescription description) {
     String path = error.getResource() == null ? null : error.getResource().getSourcePath();
-    for (RuleFile file : folder.files()) {
-      if (description != null ? file.name().equals(description.file()) : file.name().equals(path)) {
-        return file;
-      }
-    }
-    return folder.files().size() == 1 ? folder.files().get(0) : null;
+    return folder
+        .findFile(description != null ? description.file() : path)
+        .orElse(folder.files().size() == 1 ? folder.files().get(0) : null);
   }
 
   /** Returns the offset of the last valid token's line in a conclusion with a syntax error. */

@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the facts that rule files declare, such as {@code declare Hot}, a line for each field, and
@@ -76,16 +75,13 @@ final class DeclaredFacts {
   }
 
   private static RuleFile removeFrom(RuleFile file) {
-    List<MatchResult> declarations = declarations(file).toList();
-    if (declarations.isEmpty()) {
-      return file;
-    }
+
     StringBuilder text = new StringBuilder(file.text());
-    for (MatchResult found : declarations) {
+    for (MatchResult found : declarations(file).toList()) {
       String code = text.substring(found.start(), found.end());
       text.replace(found.start(), found.end(), code.replaceAll("[^\\n]", " "));
     }
-    return new RuleFile(file.stage(), file.name(), file.displayPath(), text.toString());
+    return file.withText(text);
   }
 
   /** Finds the declarations of a file; the first group is the name. */
@@ -99,11 +95,11 @@ final class DeclaredFacts {
     String name = declaration.group(1);
     String className = RuleCompiler.DRL_PACKAGE + "." + name;
     if (!Character.isUpperCase(name.charAt(0))) {
-      report(file, declaration.start(1), name, "a name that begins with a capital letter", null);
+      report(file, declaration.start(1), name, "a name that begins with a capital letter");
     } else if (model.typeNames().contains(name) || formerNames.contains(name)) {
-      report(file, declaration.start(1), name, "a name that no built-in fact has", null);
+      report(file, declaration.start(1), name, "a name that no built-in fact has");
     } else if (classes.containsKey(className)) {
-      report(file, declaration.start(1), name, "one declaration of each fact", null);
+      report(file, declaration.start(1), name, "one declaration of each fact");
     } else {
       Map<String, String> fields = readFields(file, declaration);
       classes.put(className, RecordClassWriter.write(className, fields));
@@ -118,19 +114,18 @@ final class DeclaredFacts {
       int offset = declaration.start(2) + line.start();
       Matcher field = FIELD.matcher(line.group().strip());
       if (!field.matches()) {
-        report(file, offset, line.group().strip(), "a field such as `node : String`", null);
+        report(file, offset, line.group().strip(), "a field such as `node : String`");
       } else if (!FIELD_TYPES.containsKey(field.group(2))) {
         report(
             file,
             offset + field.start(2),
             field.group(2),
             "the type of a field: one of "
-                + FIELD_TYPES.keySet().stream().sorted().collect(Collectors.joining(", ")),
-            null);
+                + FIELD_TYPES.keySet().stream().sorted().collect(Collectors.joining(", ")));
       } else if (!isFieldName(field.group(1)) || fields.containsKey(field.group(1))) {
-        report(file, offset, field.group(1), "another name for this field", null);
+        report(file, offset, field.group(1), "another name for this field");
       } else if (fields.size() == MAX_FIELDS) {
-        report(file, offset, field.group(1), "at most " + MAX_FIELDS + " fields", null);
+        report(file, offset, field.group(1), "at most " + MAX_FIELDS + " fields");
       } else {
         fields.put(field.group(1), FIELD_TYPES.get(field.group(2)));
       }
@@ -145,17 +140,7 @@ final class DeclaredFacts {
         && !List.of("end", "hashCode", "not", "then", "toString", "when", "with").contains(name);
   }
 
-  private void report(
-      RuleFile file, int offset, String found, String expected, @Nullable String suggestion) {
-    RuleSourceText source = new RuleSourceText(file.text());
-    problems.add(
-        new RuleProblem(
-            file.displayPath(),
-            source.line(offset),
-            source.column(offset),
-            null,
-            found,
-            expected,
-            suggestion));
+  private void report(RuleFile file, int offset, String found, String expected) {
+    problems.add(new ProblemLocator(file).create(offset, null, found, expected, null));
   }
 }

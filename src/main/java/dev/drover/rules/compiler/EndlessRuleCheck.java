@@ -38,16 +38,14 @@ final class EndlessRuleCheck {
         if (growing != null) {
           problems.add(
               rule.problemAt(
-                  conclusion.offset(),
-                  conclusion.fact(),
+                  conclusion,
                   "rules that terminate: it changes a value of `%s`, which follows from `%s`"
                       .formatted(growing.fact(), conclusion.fact()),
                   "add a condition with a limit, such as `field < 10`"));
         } else if (rule.conditions().stream().anyMatch(each -> contradicts(each, conclusion))) {
           problems.add(
               rule.problemAt(
-                  conclusion.offset(),
-                  conclusion.fact(),
+                  conclusion,
                   "rules that terminate: the condition `not %s` is no longer true then, so the conclusion is withdrawn, and the rule fires again"
                       .formatted(conclusion.fact()),
                   "conclude a different fact"));
@@ -87,14 +85,11 @@ final class EndlessRuleCheck {
    * {@code $score.plus($other)}.
    */
   private static Stream<String> computedVariables(Expression argument) {
-    Stream<Expression> operators =
-        argument.findAll(BinaryExpr.class).stream()
-            .filter(RuleConditionWalker::isArithmetic)
-            .map(each -> each);
-    Stream<Expression> calls =
+    Stream<BinaryExpr> operators =
+        argument.findAll(BinaryExpr.class).stream().filter(RuleConditionWalker::isArithmetic);
+    Stream<MethodCallExpr> calls =
         argument.findAll(MethodCallExpr.class).stream()
-            .filter(call -> ARITHMETIC_METHODS.contains(call.getNameAsString()))
-            .map(each -> each);
+            .filter(call -> ARITHMETIC_METHODS.contains(call.getNameAsString()));
     return Stream.concat(operators, calls)
         .flatMap(computation -> computation.findAll(NameExpr.class).stream())
         .map(NameExpr::getNameAsString)

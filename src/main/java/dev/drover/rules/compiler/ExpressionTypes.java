@@ -95,8 +95,8 @@ final class ExpressionTypes {
       return factClass(created.getType().getNameAsString());
     }
     if (expression instanceof MethodCallExpr call) {
-      Class<?> owner = call.getScope().isPresent() ? ownerClass(call.getScope().get(), fact) : fact;
-      return memberType(owner, call.getNameAsString(), call.getArguments());
+
+      return memberType(receiverOf(call, fact), call.getNameAsString(), call.getArguments());
     }
     return null;
   }
@@ -119,6 +119,11 @@ final class ExpressionTypes {
   /** Whether a variable has the name. */
   boolean isBound(String name) {
     return variables.containsKey(name);
+  }
+
+  /** Returns the class whose method is called; that of the fact if the call names none. */
+  @Nullable Class<?> receiverOf(MethodCallExpr call, @Nullable Class<?> fact) {
+    return call.getScope().isPresent() ? ownerClass(call.getScope().get(), fact) : fact;
   }
 
   /** Finds the class whose member is read: the class of a value, or a class named in the rule. */

@@ -84,8 +84,7 @@ final class FactFlowCheck {
         if (known > moment(rule.stage()) && seen.add(condition.fact())) {
           problems.add(
               rule.problemAt(
-                  condition.offset(),
-                  condition.fact(),
+                  condition,
                   "a fact that is known in `" + rule.stage() + "`",
                   known == Integer.MAX_VALUE
                       ? "add a rule that concludes it"
@@ -98,8 +97,7 @@ final class FactFlowCheck {
         if (lastRead < moment(rule.stage())) {
           problems.add(
               rule.problemAt(
-                  conclusion.offset(),
-                  conclusion.fact(),
+                  conclusion,
                   "a fact that is read in `" + rule.stage() + "` or later",
                   "move the rule to `%s`, the last stage that can conclude `%s`"
                       .formatted(StageNames.WITH_CHECKS.get(lastRead), conclusion.fact())));
@@ -164,19 +162,14 @@ final class FactFlowCheck {
 
   /** Finds conclusions that neither a rule nor the scheduler reads. */
   List<RuleProblem> findUnreadFacts() {
-    return rules.stream()
-        .flatMap(
-            rule ->
-                rule.conclusions().stream()
-                    .filter(conclusion -> !isRead(conclusion.fact()))
-                    .map(
-                        conclusion ->
-                            rule.problemAt(
-                                conclusion.offset(),
-                                conclusion.fact(),
-                                "a fact that a rule or the scheduler reads",
-                                null)))
-        .toList();
+    List<RuleProblem> problems = new ArrayList<>();
+    String expected = "a fact that a rule or the scheduler reads";
+    for (RuleOutline rule : rules) {
+      rule.conclusions().stream()
+          .filter(conclusion -> !isRead(conclusion.fact()))
+          .forEach(unread -> problems.add(rule.problemAt(unread, expected, null)));
+    }
+    return problems;
   }
 
   /** Returns whether a rule or the scheduler reads a fact. No built-in rule concludes in vain. */

@@ -92,13 +92,7 @@ final class ForbiddenReferenceCheck {
 
   private RuleProblem problem(String name, BytecodeReference reference) {
     RuleDescription rule = catalogue.find(name).orElse(null);
-    RuleFile file =
-        rule == null
-            ? null
-            : folder.files().stream()
-                .filter(one -> one.name().equals(rule.file()))
-                .findFirst()
-                .orElse(null);
+    RuleFile file = rule == null ? null : folder.findFile(rule.file()).orElse(null);
     if (rule == null || file == null) {
       return new RuleProblem(
           folder.path().toString(), 0, 0, name, reference.toString(), EXPECTED, null);

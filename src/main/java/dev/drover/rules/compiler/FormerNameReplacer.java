@@ -220,7 +220,7 @@ final class FormerNameReplacer {
         return types.ownerClass(access.getScope(), fact);
       }
       if (node instanceof MethodCallExpr call) {
-        return call.getScope().isPresent() ? types.ownerClass(call.getScope().get(), fact) : fact;
+        return types.receiverOf(call, fact);
       }
       return null;
     }
@@ -272,9 +272,7 @@ final class FormerNameReplacer {
         }
       }
       text.append(file.text(), end, file.text().length());
-      return replacements.isEmpty()
-          ? file
-          : new RuleFile(file.stage(), file.name(), file.displayPath(), text.toString());
+      return file.withText(text);
     }
   }
 }

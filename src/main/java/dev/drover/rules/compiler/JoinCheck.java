@@ -33,8 +33,7 @@ final class JoinCheck {
           && !CONNECTED.matcher(text).find()) {
         problems.add(
             rule.problemAt(
-                each.offset(),
-                each.fact(),
+                each,
                 "a condition on its `node`, because one node's attribute now affects all nodes",
                 "add `$n : node` and use `$n`, or write `exists` before it to accept any node"));
       }
@@ -43,8 +42,7 @@ final class JoinCheck {
           && ++factors == 3) {
         problems.add(
             rule.problemAt(
-                each.offset(),
-                each.fact(),
+                each,
                 "a join by `field == $value`, because every triple of resources is tried",
                 "put the most selective condition first, and join the others to it"));
       }

@@ -160,8 +160,7 @@ final class OptionCheck {
   /** Returns where the option of a call may be configured; empty if the call reads no option. */
   private static OptionScope[] scopesOf(
       MethodCallExpr call, ExpressionTypes types, @Nullable Class<?> fact) {
-    Class<?> reader =
-        call.getScope().isPresent() ? types.ownerClass(call.getScope().get(), fact) : fact;
+    Class<?> reader = types.receiverOf(call, fact);
     boolean readsOption =
         reader != null
             && HasOptions.class.isAssignableFrom(reader)

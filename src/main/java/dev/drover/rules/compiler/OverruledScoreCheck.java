@@ -20,8 +20,7 @@ final class OverruledScoreCheck {
           String hint =
               "the rule `%s` always bans the resource there; change the conditions of either rule"
                   .formatted(other.name());
-          problems.add(
-              rule.problemAt(score.offset(), score.fact(), "a score that can count", hint));
+          problems.add(rule.problemAt(score, "a score that can count", hint));
         }
       }
     }

@@ -24,7 +24,11 @@ final class ProblemLocator {
    * @param suggestion the text after {@code hint:}; null if there is none
    */
   RuleProblem create(
-      int offset, String rule, String found, String expected, @Nullable String suggestion) {
+      int offset,
+      @Nullable String rule,
+      String found,
+      String expected,
+      @Nullable String suggestion) {
     return new RuleProblem(
         file.displayPath(),
         source.line(offset),

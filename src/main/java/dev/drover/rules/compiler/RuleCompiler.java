@@ -96,9 +96,7 @@ public final class RuleCompiler {
     if (strictness == Strictness.NEW_RULES) {
       problems.addAll(checkConditions(folder, files, vocabulary));
     }
-    if (!problems.isEmpty()) {
-      throw new InvalidRulesException(problems);
-    }
+    InvalidRulesException.throwIfAny(problems);
     Map<String, List<String>> ruleNames = findRuleNames(selected, keyOf, files);
     String artifact = selected.size() == parts.all().size() ? "policy" : "edited-policy";
     List<String> errors = new ArrayList<>();
@@ -113,9 +111,7 @@ public final class RuleCompiler {
         errors.isEmpty()
             ? ForbiddenReferenceCheck.check(folder, rules)
             : CompilerErrorLocator.findProblems(folder, vocabulary, errors));
-    if (!problems.isEmpty()) {
-      throw new InvalidRulesException(problems);
-    }
+    InvalidRulesException.throwIfAny(problems);
     Map<String, byte[]> classes = new TreeMap<>(rules.classes());
     classes.putAll(declaredFacts);
     return new CompiledRules(
@@ -156,10 +152,7 @@ public final class RuleCompiler {
    * @throws InvalidRulesException with all problems that were found
    */
   public static void checkNames(RuleFolder folder) {
-    List<RuleProblem> problems = RuleLint.checkUniqueNames(folder);
-    if (!problems.isEmpty()) {
-      throw new InvalidRulesException(problems);
-    }
+    InvalidRulesException.throwIfAny(RuleLint.checkUniqueNames(folder));
   }
 
   /**
@@ -204,14 +197,10 @@ public final class RuleCompiler {
   }
 
   static List<DescrResource> parse(RuleFolder folder, List<RuleProblem> problems) {
-    List<DescrResource> files = new ArrayList<>();
-    for (RuleFile file : folder.files()) {
-      DescrResource read = read(file, problems);
-      if (read != null) {
-        files.add(read);
-      }
-    }
-    return files;
+    return folder.files().stream()
+        .map(file -> read(file, problems))
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   static Stream<RuleDescr> rulesOf(List<DescrResource> files) {

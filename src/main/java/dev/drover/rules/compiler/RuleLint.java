@@ -85,7 +85,7 @@ final class RuleLint {
   static List<RuleProblem> check(RuleFolder folder) {
     List<RuleProblem> problems = new ArrayList<>();
     for (RuleFile file : folder.files()) {
-      checkFile(file, new RuleSourceText(file.text()), problems);
+      checkFile(file, problems);
     }
     return problems;
   }
@@ -102,17 +102,17 @@ final class RuleLint {
         Pattern.compile("(?<![\\w.$-])(?:" + words + ")(?=\\s*[({])"), expected, suggestion);
   }
 
-  private static void checkFile(RuleFile file, RuleSourceText source, List<RuleProblem> problems) {
-    String body = source.code();
+  private static void checkFile(RuleFile file, List<RuleProblem> problems) {
+    ProblemLocator locator = new ProblemLocator(file);
+    String body = new RuleSourceText(file.text()).code();
     Matcher imports = IMPORT.matcher(body);
     while (imports.find()) {
       if (imports.group(1) != null || !ALLOWED_IMPORT.matcher(imports.group(2)).matches()) {
         problems.add(
-            problemAt(
-                file,
-                source,
+            locator.create(
                 imports.start(2),
-                imports.group().strip(),
+                null,
+                oneLine(imports.group().strip()),
                 "an import of `dev.drover.model`, `java.util`, `java.time.Instant` or `java.time.Duration`",
                 null));
       }
@@ -122,10 +122,9 @@ final class RuleLint {
     while (packages.find()) {
       if (!packages.group(1).equals(RuleCompiler.DRL_PACKAGE)) {
         problems.add(
-            problemAt(
-                file,
-                source,
+            locator.create(
                 packages.start(1),
+                null,
                 packages.group(1),
                 "the package `" + RuleCompiler.DRL_PACKAGE + "`",
                 "delete the line: all rule files are one package"));
@@ -136,11 +135,10 @@ final class RuleLint {
       Matcher banned = forbidden.pattern().matcher(body);
       while (banned.find()) {
         problems.add(
-            problemAt(
-                file,
-                source,
+            locator.create(
                 banned.start(),
-                banned.group(),
+                null,
+                oneLine(banned.group()),
                 forbidden.expected(),
                 forbidden.suggestion()));
       }
@@ -151,21 +149,8 @@ final class RuleLint {
     return pattern.matcher(text).replaceAll(found -> found.group().replaceAll("[^\\n]", " "));
   }
 
-  private static RuleProblem problemAt(
-      RuleFile file,
-      RuleSourceText source,
-      int offset,
-      String found,
-      String expected,
-      @Nullable String suggestion) {
-    return new RuleProblem(
-        file.displayPath(),
-        source.line(offset),
-        source.column(offset),
-        null,
-        found.replaceAll("\\s+", " "),
-        expected,
-        suggestion);
+  private static String oneLine(String text) {
+    return text.replaceAll("\\s+", " ");
   }
 
   /** Checks that no two rules have the same name, because explanations identify a rule by it. */

@@ -34,7 +34,8 @@ record RuleOutline(
    * @param offset its offset in the file
    */
   record FactCondition(
-      String fact, String variable, boolean isNegated, List<String> expressions, int offset) {
+      String fact, String variable, boolean isNegated, List<String> expressions, int offset)
+      implements FactMention {
     /** Returns whether a variable has the value of this fact or of one of its fields. */
     boolean binds(String name) {
       return variable.equals(name)
@@ -49,24 +50,20 @@ record RuleOutline(
    * @param values the values of its fields by their names, as far as the rule states them
    * @param offset its offset in the file
    */
-  record FactConclusion(String fact, Map<String, Expression> values, int offset) {}
+  record FactConclusion(String fact, Map<String, Expression> values, int offset)
+      implements FactMention {}
 
   /** Reads the rules of a parsed file. */
   static List<RuleOutline> read(RuleFile file, PackageDescr parsed, FactVocabulary vocabulary) {
     ProblemLocator locator = new ProblemLocator(file);
-    return parsed.getRules().stream()
-        .map(
-            rule -> {
-              List<FactCondition> conditions = new ArrayList<>();
-              ExpressionTypes types = readConditions(rule, vocabulary, locator, conditions);
-              return new RuleOutline(
-                  rule.getName(),
-                  file,
-                  conditions,
-                  ConclusionReader.read(rule, types, locator),
-                  locator);
-            })
-        .toList();
+    List<RuleOutline> outlines = new ArrayList<>();
+    for (RuleDescr rule : parsed.getRules()) {
+      List<FactCondition> conditions = new ArrayList<>();
+      ExpressionTypes types = readConditions(rule, vocabulary, locator, conditions);
+      List<FactConclusion> conclusions = ConclusionReader.read(rule, types, locator);
+      outlines.add(new RuleOutline(rule.getName(), file, conditions, conclusions, locator));
+    }
+    return outlines;
   }
 
   /** Adds the conditions of a rule to a list, and returns the types of its variables. */
@@ -121,5 +118,16 @@ record RuleOutline(
   /** Creates a problem of this rule at an offset of its file. */
   RuleProblem problemAt(int offset, String found, String expected, @Nullable String suggestion) {
     return locator.create(offset, name, found, expected, suggestion);
+  }
+
+  /** A place where a rule names a fact. */
+  interface FactMention {
+    String fact();
+
+    int offset();
+  }
+
+  RuleProblem problemAt(FactMention mention, String expected, @Nullable String suggestion) {
+    return problemAt(mention.offset(), mention.fact(), expected, suggestion);
   }
 }

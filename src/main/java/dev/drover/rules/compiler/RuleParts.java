@@ -98,9 +98,7 @@ public final class RuleParts {
                         part.start,
                         part.end,
                         RuleSourceText.blank(text.substring(part.start, part.end))));
-        files.add(
-            new RuleFile(
-                original.stage(), original.name(), original.displayPath(), new String(text)));
+        files.add(original.withText(text));
       } else {
         otherImports.addAll(importsIn(new RuleSourceText(original.text()).code()));
       }

@@ -71,9 +71,7 @@ public final class RuleWeights {
         current,
         RuleCompiler.parse(current, problems),
         (file, parsed) -> rules.addAll(RuleOutline.read(file, parsed, vocabulary)));
-    if (!problems.isEmpty()) {
-      throw new InvalidRulesException(problems);
-    }
+    InvalidRulesException.throwIfAny(problems);
     List<RuleWeight> weights = new ArrayList<>();
     for (RuleOutline rule : rules) {
       for (FactConclusion conclusion : rule.conclusions()) {

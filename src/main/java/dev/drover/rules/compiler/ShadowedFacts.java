@@ -90,7 +90,7 @@ public final class ShadowedFacts {
       }
     }
     text.append(file.text(), copied, file.text().length());
-    return new RuleFile(file.stage(), file.name(), file.displayPath(), text.toString());
+    return file.withText(text);
   }
 
   private static String identity(RuleDescription rule) {

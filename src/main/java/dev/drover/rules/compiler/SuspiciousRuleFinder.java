@@ -67,7 +67,7 @@ public final class SuspiciousRuleFinder {
         rules.stream().filter(rule -> !builtInNames.contains(rule.name())).toList();
     own.forEach(rule -> problems.addAll(JoinCheck.check(rule)));
     own.forEach(rule -> problems.addAll(OverruledScoreCheck.check(rule, own)));
-    if (folder.stages().containsAll(StageNames.ALL)) {
+    if (folder.hasAllStages()) {
       problems.addAll(factFlow.findMissingFacts(folder.path().toString()));
     }
     problems.addAll(checkStages(folder));
@@ -127,7 +127,7 @@ public final class SuspiciousRuleFinder {
                   + "`",
               closest.map(SpellingSuggestion::didYouMean).orElse(null)));
     }
-    if (!folder.stages().containsAll(StageNames.ALL) && unknownStages.isEmpty()) {
+    if (!folder.hasAllStages() && unknownStages.isEmpty()) {
       problems.add(
           RuleProblem.of(
               folder.path().toString(),

@@ -27,8 +27,7 @@ final class SwappedArgumentCheck {
         .map(
             fact ->
                 rule.problemAt(
-                    fact.offset(),
-                    fact.fact(),
+                    fact,
                     "a resource as its `resource` and a node as its `node`",
                     "swap `%s` and `%s`"
                         .formatted(fact.values().get("resource"), fact.values().get("node"))))

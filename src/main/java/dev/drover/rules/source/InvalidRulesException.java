@@ -26,6 +26,12 @@ public final class InvalidRulesException extends RuntimeException {
     this(List.of(problem));
   }
 
+  public static void throwIfAny(List<RuleProblem> problems) {
+    if (!problems.isEmpty()) {
+      throw new InvalidRulesException(problems);
+    }
+  }
+
   /** Returns the problems; there is at least one. */
   public List<RuleProblem> problems() {
     return problems;

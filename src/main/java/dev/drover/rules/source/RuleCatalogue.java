@@ -64,7 +64,7 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
       }
     }
     text.append(file.text().substring(copied));
-    return new RuleFile(file.stage(), file.name(), file.displayPath(), text.toString());
+    return file.withText(text);
   }
 
   private static Map<Integer, RuleDescription> rulesByOffset(RuleFile file) {

@@ -14,10 +14,12 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Holds all files of a rules directory, sorted by the number of their stage and by their name. */
 public record RuleFolder(Path path, List<RuleFile> files) {
@@ -40,9 +42,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   public static RuleFolder read(Path folder) {
     List<RuleProblem> problems = new ArrayList<>();
     RuleFolder rules = read(folder, problems::add);
-    if (!problems.isEmpty()) {
-      throw new InvalidRulesException(problems);
-    }
+    InvalidRulesException.throwIfAny(problems);
     return rules;
   }
 
@@ -68,18 +68,16 @@ public record RuleFolder(Path path, List<RuleFile> files) {
     if (!rules.hasAllStages()) {
       for (String name : MISSPELT_MANIFESTS) {
         if (Files.exists(folder.resolve(name))) {
-          throw new InvalidRulesException(
-              RuleProblem.of(
-                  folder.toString(),
-                  name,
-                  "a manifest named `" + PolicyManifest.FILE_NAME + "`",
-                  "rename the file"));
+          throw invalid(
+              folder,
+              name,
+              "a manifest named `" + PolicyManifest.FILE_NAME + "`",
+              "rename the file");
         }
       }
     }
     if (rules.files().isEmpty()) {
-      throw new InvalidRulesException(
-          RuleProblem.of(folder.toString(), "no rule files", PATH_FORM, null));
+      throw invalid(folder, "no rule files", PATH_FORM, null);
     }
     return rules;
   }
@@ -88,12 +86,8 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   public static RuleFolder readFiles(Path folder) {
     if (!Files.isDirectory(folder)) {
       String found = Files.exists(folder) ? "a file" : "nothing";
-      throw new InvalidRulesException(
-          RuleProblem.of(
-              folder.toString(),
-              found,
-              "a directory with rules",
-              "specify the directory with `--rules`"));
+      throw invalid(
+          folder, found, "a directory with rules", "specify the directory with `--rules`");
     }
     List<RuleProblem> problems = new ArrayList<>();
     List<RuleFile> files = new ArrayList<>();
@@ -105,9 +99,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
       problems.add(
           RuleProblem.of(folder.toString(), size + " characters", "at most " + MAX_BYTES, null));
     }
-    if (!problems.isEmpty()) {
-      throw new InvalidRulesException(problems);
-    }
+    InvalidRulesException.throwIfAny(problems);
     return new RuleFolder(folder, List.copyOf(files));
   }
 
@@ -125,11 +117,11 @@ public record RuleFolder(Path path, List<RuleFile> files) {
 
   /** Returns the path of a file for messages, by its {@link RuleFile#name}. */
   public String displayPath(String name) {
-    return files.stream()
-        .filter(file -> file.name().equals(name))
-        .map(RuleFile::displayPath)
-        .findFirst()
-        .orElseGet(() -> path.resolve(name).toString());
+    return findFile(name).map(RuleFile::displayPath).orElseGet(() -> path.resolve(name).toString());
+  }
+
+  public Optional<RuleFile> findFile(@Nullable String name) {
+    return files.stream().filter(file -> file.name().equals(name)).findFirst();
   }
 
   /** Returns the stages that have rules, in order. */
@@ -159,31 +151,25 @@ public record RuleFolder(Path path, List<RuleFile> files) {
               .filter(path -> !path.getFileName().toString().startsWith("."))
               .filter(Files::isRegularFile)
               .limit(MAX_FILES + 1L)
-              .sorted(RuleFolder::compareByStage)
+              // by number, so that stage 10 comes after stage 9
+              .sorted(
+                  Comparator.<Path>comparingInt(RuleFolder::stageNumber)
+                      .thenComparing(Path::toString))
               .toList();
       if (files.size() > MAX_FILES) {
-        throw new InvalidRulesException(
-            RuleProblem.of(
-                folder.toString(),
-                "more than " + MAX_FILES + " rule files",
-                "at most " + MAX_FILES,
-                null));
+        throw invalid(
+            folder, "more than " + MAX_FILES + " rule files", "at most " + MAX_FILES, null);
       }
       return files;
     } catch (IOException | java.io.UncheckedIOException unreadable) {
-      throw new InvalidRulesException(
-          RuleProblem.of(
-              folder.toString(),
-              String.valueOf(unreadable.getMessage()),
-              "a readable directory",
-              null));
+      throw invalid(folder, String.valueOf(unreadable.getMessage()), "a readable directory", null);
     }
   }
 
-  /** Compares by stage number, so that stage 10 comes after stage 9, then by name. */
-  private static int compareByStage(Path one, Path other) {
-    int stages = Integer.compare(stageNumber(one), stageNumber(other));
-    return stages != 0 ? stages : one.toString().compareTo(other.toString());
+  private static InvalidRulesException invalid(
+      Path folder, String found, String expected, @Nullable String suggestion) {
+    return new InvalidRulesException(
+        RuleProblem.of(folder.toString(), found, expected, suggestion));
   }
 
   private static int stageNumber(Path file) {
@@ -242,6 +228,10 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   public record RuleFile(String stage, String name, String displayPath, String text) {
     static final Comparator<RuleFile> BY_STAGE =
         Comparator.comparingInt(file -> stageNumber(file.stage()));
+
+    public RuleFile withText(CharSequence newText) {
+      return new RuleFile(stage, name, displayPath, newText.toString());
+    }
 
     /** Creates a file from its text as an editor saved it. */
     static RuleFile of(String name, String displayPath, String text) {

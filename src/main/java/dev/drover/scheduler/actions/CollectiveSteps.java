@@ -52,11 +52,8 @@ final class CollectiveSteps {
               .flatMap(member -> steps.endOf(member, task).stream())
               .anyMatch(Step::isExecuted);
       Status status = isExecuted ? Status.EXECUTED : Status.IDLE;
-      Step begin =
-          addMarker(collective, Steps.key(collective, task, 0), task, task, status, Map.of());
-      Step end =
-          addMarker(
-              collective, Steps.key(collective, task.end(), 0), task.end(), task, status, Map.of());
+      Step begin = addMarker(collective, task, task, status);
+      Step end = addMarker(collective, task.end(), task, status);
       steps.graph.order(begin, end, true);
       for (ScheduledResource member : members) {
         steps.graph.order(List.of(begin), steps.of(member, task), true);
@@ -79,26 +76,10 @@ final class CollectiveSteps {
   }
 
   private Step addMarker(
-      ScheduledResource collective,
-      String key,
-      TaskName task,
-      TaskName phase,
-      Status status,
-      Map<String, String> parameters) {
+      ScheduledResource collective, TaskName task, TaskName phase, Status status) {
+    String key = Steps.key(collective, task, 0);
     return steps.graph.add(
-        id ->
-            new Step(
-                id,
-                ExecutorKind.PSEUDO,
-                key,
-                collective,
-                task,
-                0,
-                null,
-                status,
-                phase,
-                parameters,
-                null));
+        ExecutorKind.PSEUDO, key, collective, task, 0, null, status, phase, Map.of(), null);
   }
 
   /**
@@ -113,14 +94,21 @@ final class CollectiveSteps {
       @Nullable Step after,
       @Nullable Step before) {
     TaskName task = notification.task();
+    Map<String, String> parameters = notification.parameters();
+    String markerKey = notification.actionKey(clone.id());
+    Task markerTask = notification.isPost() ? Task.NOTIFIED : Task.NOTIFY;
     Step marker =
-        addMarker(
+        steps.graph.add(
+            ExecutorKind.PSEUDO,
+            markerKey,
             clone,
-            notification.actionKey(clone.id()),
-            notification.isPost() ? Task.NOTIFIED : Task.NOTIFY,
-            task,
+            markerTask,
+            0,
+            null,
             status,
-            notification.parameters());
+            task,
+            parameters,
+            null);
     Step first = Objects.requireNonNullElse(after, marker);
     Step last = Objects.requireNonNullElse(before, marker);
     steps.graph.order(first, last, true);
@@ -134,19 +122,16 @@ final class CollectiveSteps {
           String key = notification.actionKey(instance.id());
           Step step =
               steps.graph.add(
-                  id ->
-                      new Step(
-                          id,
-                          ExecutorKind.RESOURCE,
-                          key,
-                          instance,
-                          Task.NOTIFY,
-                          0,
-                          node,
-                          status,
-                          task,
-                          notification.parameters(),
-                          null));
+                  ExecutorKind.RESOURCE,
+                  key,
+                  instance,
+                  Task.NOTIFY,
+                  0,
+                  node,
+                  status,
+                  task,
+                  parameters,
+                  null);
           steps.graph.order(first, step, true);
           steps.graph.order(step, last, true);
         }

@@ -60,9 +60,7 @@ final class HistorySteps {
     // The history is all that the cluster knows about a service that it could not stop.
     List<Step> stops = steps.of(resource, Task.STOP);
     if (stops.stream().noneMatch(stop -> stop.isImpossible() && node.equals(stop.node()))) {
-      Step delete =
-          steps.addOperation(
-              ExecutorKind.RESOURCE, resource, task, node, Status.EXECUTED, Map.of(), reason);
+      Step delete = steps.addExecuted(resource, task, node, Map.of(), reason);
       steps.graph.order(stops, List.of(delete), true);
       steps.graph.order(List.of(delete), steps.executed(resource, Task.START), true);
     }

@@ -102,14 +102,14 @@ public final class PlannedAgentCallBuilder {
   }
 
   private @Nullable PlannedAgentCall buildCall(Action action) {
-    ScheduledResource scheduledResource =
+    ScheduledResource resource =
         action.resource() == null ? null : decisionInput.resources().find(action.resource());
     NodeTable.NodeEntry node =
         action.node() == null ? null : decisionInput.nodes().byName(action.node());
-    if (scheduledResource == null || node == null) {
+    if (resource == null || node == null) {
       return null;
     }
-    PrimitiveDefinition primitive = decisionInput.resources().primitiveOf(scheduledResource);
+    PrimitiveDefinition primitive = decisionInput.resources().primitiveOf(resource);
     if (primitive == null) {
       return null;
     }
@@ -128,7 +128,7 @@ public final class PlannedAgentCallBuilder {
     return new PlannedAgentCall(
         primitive.agent(),
         values,
-        metaParameters(scheduledResource, node, action),
+        metaParameters(resource, node, action),
         Long.parseLong(action.parameters().getOrDefault(Action.START_DELAY, "0")),
         Long.parseLong(timeout),
         ParameterDigests.digest(input, action.intervalMs()),
@@ -136,10 +136,10 @@ public final class PlannedAgentCallBuilder {
   }
 
   private static Map<String, String> metaParameters(
-      ScheduledResource scheduledResource, NodeTable.NodeEntry node, Action action) {
-    Map<String, String> meta = new LinkedHashMap<>(scheduledResource.options());
+      ScheduledResource resource, NodeTable.NodeEntry node, Action action) {
+    Map<String, String> meta = new LinkedHashMap<>(resource.options());
     meta.put("on_node_uuid", node.id());
-    ScheduledResource clone = scheduledResource.enclosingClone();
+    ScheduledResource clone = resource.enclosingClone();
     CloneOptions cloneOptions = clone == null ? null : clone.cloneOptions();
     if (cloneOptions != null) {
       meta.putAll(
@@ -153,9 +153,9 @@ public final class PlannedAgentCallBuilder {
           meta.put("role", monitoredRole(action));
         }
       }
-      int number = scheduledResource.id().lastIndexOf(':');
+      int number = resource.id().lastIndexOf(':');
       if (number > 0) {
-        meta.put("clone", scheduledResource.id().substring(number + 1));
+        meta.put("clone", resource.id().substring(number + 1));
       }
     }
     action

@@ -218,19 +218,16 @@ final class ProbeSteps {
                 : Status.BLOCKED;
         steps.index(
             steps.graph.add(
-                id ->
-                    new Step(
-                        id,
-                        ExecutorKind.RESOURCE,
-                        key,
-                        primitive,
-                        Task.MONITOR,
-                        0,
-                        node,
-                        status,
-                        null,
-                        parameters,
-                        null)));
+                ExecutorKind.RESOURCE,
+                key,
+                primitive,
+                Task.MONITOR,
+                0,
+                node,
+                status,
+                null,
+                parameters,
+                null));
       }
     }
   }

@@ -11,7 +11,6 @@ import dev.drover.model.fact.RescheduleRecurring;
 import dev.drover.model.fact.RestartRecurring;
 import dev.drover.model.fact.RunRecurring;
 import dev.drover.model.fact.RunRecurringForStopped;
-import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.task.Task;
@@ -20,7 +19,6 @@ import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.assessment.EvaluatedHistories.EvaluatedHistory;
 import dev.drover.scheduler.facts.SortedHistory;
 import dev.drover.scheduler.ordering.Step;
-import dev.drover.scheduler.ordering.Step.Status;
 import dev.drover.scheduler.resources.ScheduledResource;
 import dev.drover.scheduler.resources.ValuesByResource;
 import java.util.ArrayList;
@@ -266,14 +264,8 @@ final class RecurringSteps {
         && !outcomes.isLeftAsIs(primitive)
         && steps.executed(primitive, Task.START, Task.STOP).isEmpty()) {
       Step reload =
-          steps.addOperation(
-              ExecutorKind.RESOURCE,
-              primitive,
-              Task.RELOAD_AGENT,
-              node,
-              Status.EXECUTED,
-              Map.of(),
-              ActionReasons.CHANGED_DEFINITION);
+          steps.addExecuted(
+              primitive, Task.RELOAD_AGENT, node, Map.of(), ActionReasons.CHANGED_DEFINITION);
       // A change of role would record the new parameters as if they were in use.
       steps.graph.order(
           List.of(reload), steps.executed(primitive, Task.PROMOTE, Task.DEMOTE), true);

@@ -57,7 +57,7 @@ final class RoleSteps {
         stoppedOnlyWhereUnexpected.contains(primitive.id())
             && state.isActiveOn(target)
             && outcomes.statusOfTaking(primitive, Role.STARTED) == Status.EXECUTED;
-    boolean isPromotable = state.role() == Role.PROMOTED || isInPromotableClone(primitive);
+    boolean isPromotable = state.role() == Role.PROMOTED || primitive.isInPromotableClone();
 
     List<String> nodes = nodesToLeave(primitive, state);
     for (String node : nodes) {
@@ -92,11 +92,6 @@ final class RoleSteps {
       boolean staysPromoted = isKept && state.roles().get(target) == Role.PROMOTED;
       addTaking(primitive, Task.PROMOTE, Role.PROMOTED, node, staysPromoted);
     }
-  }
-
-  private static boolean isInPromotableClone(ScheduledResource primitive) {
-    ScheduledResource clone = primitive.enclosingClone();
-    return clone != null && clone.cloneOptions() != null && clone.cloneOptions().promotable();
   }
 
   private List<String> nodesToLeave(ScheduledResource primitive, PrimitiveState state) {
@@ -195,24 +190,9 @@ final class RoleSteps {
                 "migrate_target",
                 input.nodeName(move.target())));
     if (!move.alreadyBegun()) {
-      steps.addOperation(
-          ExecutorKind.RESOURCE,
-          primitive,
-          Task.MIGRATE_TO,
-          move.source(),
-          Status.EXECUTED,
-          nodes,
-          null);
+      steps.addExecuted(primitive, Task.MIGRATE_TO, move.source(), nodes, null);
     }
-    Step arrival =
-        steps.addOperation(
-            ExecutorKind.RESOURCE,
-            primitive,
-            Task.MIGRATE_FROM,
-            move.target(),
-            Status.EXECUTED,
-            nodes,
-            null);
+    Step arrival = steps.addExecuted(primitive, Task.MIGRATE_FROM, move.target(), nodes, null);
     Step start =
         steps.addOperation(
             ExecutorKind.PSEUDO,

@@ -43,11 +43,18 @@ final class Steps {
       @Nullable String reason) {
     TaskName phase = Notification.TASKS.contains(task) ? task : null;
     String key = key(primitive, task, 0);
-    return index(
-        graph.add(
-            id ->
-                new Step(
-                    id, kind, key, primitive, task, 0, node, status, phase, parameters, reason)));
+    return index(graph.add(kind, key, primitive, task, 0, node, status, phase, parameters, reason));
+  }
+
+  /** Adds an operation that its agent executes. */
+  Step addExecuted(
+      ScheduledResource primitive,
+      TaskName task,
+      String node,
+      Map<String, String> parameters,
+      @Nullable String reason) {
+    return addOperation(
+        ExecutorKind.RESOURCE, primitive, task, node, Status.EXECUTED, parameters, reason);
   }
 
   /** Adds an executed step that begins or cancels a recurring operation. */
@@ -62,19 +69,16 @@ final class Steps {
     String key = key(primitive, operation, intervalMs);
     TaskName task = cancels ? Task.CANCEL : operation;
     return graph.add(
-        id ->
-            new Step(
-                id,
-                ExecutorKind.RESOURCE,
-                key,
-                primitive,
-                task,
-                intervalMs,
-                node,
-                Status.EXECUTED,
-                null,
-                parameters,
-                reason));
+        ExecutorKind.RESOURCE,
+        key,
+        primitive,
+        task,
+        intervalMs,
+        node,
+        Status.EXECUTED,
+        null,
+        parameters,
+        reason);
   }
 
   /** Adds a step that belongs to no resource. */
@@ -86,8 +90,7 @@ final class Steps {
       Status status,
       Map<String, String> parameters,
       @Nullable String reason) {
-    return graph.add(
-        id -> new Step(id, kind, key, null, task, 0, node, status, null, parameters, reason));
+    return graph.add(kind, key, null, task, 0, node, status, null, parameters, reason);
   }
 
   static String key(ScheduledResource resource, TaskName task, long intervalMs) {

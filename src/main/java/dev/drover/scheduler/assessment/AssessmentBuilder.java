@@ -75,17 +75,12 @@ public final class AssessmentBuilder {
 
   /** Builds the assessment from the rules' conclusions, without the problems of nodes. */
   public ClusterAssessment build(RuleSession session, boolean quorate) {
-    session
-        .facts(TargetRole.class)
-        .forEach(
-            fact ->
-                targetRoles.merge(
-                    fact.resource(), fact.role(), (a, b) -> a.compareTo(b) <= 0 ? a : b));
-    session.facts(Online.class).forEach(fact -> onlineNodes.add(fact.node()));
-    List<ResourceAssessment> resources = new ArrayList<>();
-    for (ScheduledResource root : decisionInput.resources().roots()) {
-      resources.add(assess(root));
+    for (TargetRole fact : session.facts(TargetRole.class)) {
+      targetRoles.merge(fact.resource(), fact.role(), (a, b) -> a.compareTo(b) <= 0 ? a : b);
     }
+    session.facts(Online.class).forEach(fact -> onlineNodes.add(fact.node()));
+    List<ResourceAssessment> resources =
+        decisionInput.resources().roots().stream().map(this::assess).toList();
     return new ClusterAssessment(
         quorate,
         managementMode(session),

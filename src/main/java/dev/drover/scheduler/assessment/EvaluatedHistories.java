@@ -2,17 +2,12 @@ package dev.drover.scheduler.assessment;
 
 import dev.drover.model.Role;
 import dev.drover.model.fact.AgentReplaced;
-import dev.drover.model.fact.ClassifiedResult;
 import dev.drover.model.fact.ClearFailCount;
-import dev.drover.model.fact.FailureResponse;
 import dev.drover.model.fact.HistorySummary;
 import dev.drover.model.fact.InstanceNumberReleased;
 import dev.drover.model.fact.ProbeAgain;
 import dev.drover.model.fact.RecordedShutdownLock;
-import dev.drover.model.fact.RemoteConnection;
 import dev.drover.model.fact.ResultSinceStart;
-import dev.drover.model.fact.RoleAfterOutcome;
-import dev.drover.model.fact.RoleAfterResult;
 import dev.drover.model.fact.TrustedHistory;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.DecisionInput;
@@ -89,14 +84,7 @@ public final class EvaluatedHistories {
     knownNodes = null;
     entriesByHistoryId.clear();
     resourceIdsByRecordedName.clear();
-    HistoryEvaluator evaluator =
-        new HistoryEvaluator(
-            decisionInput.resultCount(),
-            session.facts(ClassifiedResult.class),
-            session.facts(RoleAfterResult.class),
-            session.facts(RoleAfterOutcome.class),
-            session.facts(FailureResponse.class),
-            findDelayedReconnects(session));
+    HistoryEvaluator evaluator = new HistoryEvaluator(decisionInput.resultCount(), session);
     Set<InstanceNumberReleased> surplusInstances =
         new HashSet<>(session.facts(InstanceNumberReleased.class));
     List<SortedHistory> unread = unreadHistories(session);
@@ -178,14 +166,6 @@ public final class EvaluatedHistories {
     return surplusInstances.isEmpty()
         || !surplusInstances.contains(
             new InstanceNumberReleased(history.primitive().name(), history.node()));
-  }
-
-  private static Set<String> findDelayedReconnects(RuleSession session) {
-    Set<String> names = new HashSet<>();
-    session.facts(RemoteConnection.class).stream()
-        .filter(connection -> connection.reconnectMs() > 0)
-        .forEach(connection -> names.add(connection.resource()));
-    return names;
   }
 
   /**

@@ -6,16 +6,19 @@ import dev.drover.model.fact.FailureResponse;
 import dev.drover.model.fact.OnFail;
 import dev.drover.model.fact.OperationResultCodes;
 import dev.drover.model.fact.RecordedResult;
+import dev.drover.model.fact.RemoteConnection;
 import dev.drover.model.fact.RoleAfterOutcome;
 import dev.drover.model.fact.RoleAfterResult;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.SortedHistory;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,25 +50,23 @@ final class HistoryEvaluator {
    * @param delayedReconnects the connections with a reconnect interval; a lost one stays failed
    *     until the interval is over
    */
-  HistoryEvaluator(
-      int resultCount,
-      List<ClassifiedResult> classifiedResults,
-      List<RoleAfterResult> effects,
-      List<RoleAfterOutcome> afterOutcomes,
-      List<FailureResponse> responses,
-      Set<String> delayedReconnects) {
-    this.afterOutcomes = afterOutcomes;
-    this.delayedReconnects = delayedReconnects;
+  HistoryEvaluator(int resultCount, RuleSession session) {
+    this.afterOutcomes = session.facts(RoleAfterOutcome.class);
+    this.delayedReconnects =
+        session.facts(RemoteConnection.class).stream()
+            .filter(connection -> connection.reconnectMs() > 0)
+            .map(RemoteConnection::resource)
+            .collect(Collectors.toSet());
     this.outcomes = new ClassifiedResult.Outcome[resultCount];
     this.effects = new RoleAfterResult[resultCount];
     this.responses = new OnFail[resultCount];
-    for (ClassifiedResult classifiedResult : classifiedResults) {
+    for (ClassifiedResult classifiedResult : session.facts(ClassifiedResult.class)) {
       this.outcomes[classifiedResult.result().number()] = classifiedResult.outcome();
     }
-    for (RoleAfterResult effect : effects) {
+    for (RoleAfterResult effect : session.facts(RoleAfterResult.class)) {
       this.effects[effect.result().number()] = effect;
     }
-    for (FailureResponse response : responses) {
+    for (FailureResponse response : session.facts(FailureResponse.class)) {
       OnFail known = this.responses[response.result().number()];
       if (known == null || known.compareTo(response.onFail()) < 0) {
         this.responses[response.result().number()] = response.onFail();

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /** Assesses the state of each node from the rules' conclusions. */
 final class NodeAssessor {
@@ -39,7 +40,8 @@ final class NodeAssessor {
     Map<String, Boolean> standby =
         session.index(Standby.class, Standby::node, Standby::byFailure, Boolean::logicalOr);
     Map<String, Unclean> unclean =
-        session.index(Unclean.class, Unclean::node, fact -> fact, NodeAssessor::firstReason);
+        session.index(
+            Unclean.class, Unclean::node, fact -> fact, BinaryOperator.minBy(UNCLEAN_BY_REASON));
     Map<String, String> health =
         session.index(
             HealthColour.class,
@@ -76,10 +78,5 @@ final class NodeAssessor {
               node.order()));
     }
     return assessments;
-  }
-
-  /** Returns the first of two reasons why a node is unclean. */
-  private static Unclean firstReason(Unclean a, Unclean b) {
-    return UNCLEAN_BY_REASON.compare(a, b) <= 0 ? a : b;
   }
 }

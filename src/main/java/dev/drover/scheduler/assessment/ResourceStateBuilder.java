@@ -17,11 +17,11 @@ import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Combines the rules' conclusions about each primitive into one {@link PrimitiveState}. */
@@ -31,12 +31,12 @@ public final class ResourceStateBuilder {
 
   private final Map<String, List<Active>> activeFacts = new HashMap<>();
   private final Map<String, List<Failed>> failedFacts = new HashMap<>();
-  private final Map<String, Boolean> unmanaged = new HashMap<>();
-  private final Map<String, String> currentNodes = new HashMap<>();
-  private final Map<String, UnfinishedMigration> unfinishedMigrations = new HashMap<>();
-  private final Set<String> blockedResources = new HashSet<>();
-  private final Map<String, String> shutdownLockNode = new HashMap<>();
-  private final Set<String> ignoredFailures = new HashSet<>();
+  private final Map<String, Boolean> unmanaged;
+  private final Map<String, String> currentNodes;
+  private final Map<String, UnfinishedMigration> unfinishedMigrations;
+  private final Set<String> blockedResources;
+  private final Map<String, String> shutdownLockNode;
+  private final Set<String> ignoredFailures;
 
   public ResourceStateBuilder(RuleSession session) {
     for (Active fact : session.facts(Active.class)) {
@@ -54,21 +54,20 @@ public final class ResourceStateBuilder {
         addFailure(new Failed(fact.resource(), NO_NODE, true));
       }
     }
-    for (ManagementSuspended fact : session.facts(ManagementSuspended.class)) {
-      unmanaged.merge(fact.resource(), fact.byMaintenance(), Boolean::logicalOr);
-    }
-    session.facts(RunsOn.class).forEach(fact -> currentNodes.put(fact.resource(), fact.node()));
-    session
-        .facts(UnfinishedMigration.class)
-        .forEach(fact -> unfinishedMigrations.put(fact.resource(), fact));
-    session.facts(Blocked.class).forEach(fact -> blockedResources.add(fact.resource()));
-    session
-        .facts(ShutdownLock.class)
-        .forEach(
-            fact ->
-                shutdownLockNode.merge(
-                    fact.resource(), fact.node(), ResourceStateBuilder::firstByName));
-    session.facts(FailureIgnored.class).forEach(fact -> ignoredFailures.add(fact.resource()));
+    unmanaged =
+        session.index(
+            ManagementSuspended.class,
+            ManagementSuspended::resource,
+            ManagementSuspended::byMaintenance,
+            Boolean::logicalOr);
+    currentNodes = session.index(RunsOn.class, RunsOn::resource, RunsOn::node);
+    unfinishedMigrations =
+        session.index(UnfinishedMigration.class, UnfinishedMigration::resource, fact -> fact);
+    blockedResources = session.values(Blocked.class, Blocked::resource);
+    BinaryOperator<String> firstByName = BinaryOperator.minBy(String::compareTo);
+    shutdownLockNode =
+        session.index(ShutdownLock.class, ShutdownLock::resource, ShutdownLock::node, firstByName);
+    ignoredFailures = session.values(FailureIgnored.class, FailureIgnored::resource);
   }
 
   private void addFailure(Failed fact) {
@@ -107,10 +106,6 @@ public final class ResourceStateBuilder {
         .sorted()
         .distinct()
         .toList();
-  }
-
-  private static String firstByName(String a, String b) {
-    return a.compareTo(b) <= 0 ? a : b;
   }
 
   /** Returns the current state of a primitive. */

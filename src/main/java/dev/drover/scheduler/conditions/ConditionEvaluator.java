@@ -273,12 +273,9 @@ public final class ConditionEvaluator {
 
     private static List<BigInteger> parseVersion(String version) {
       Matcher matcher = VERSION.matcher(version);
-      Optional<String> numbers =
-          matcher.lookingAt() ? Optional.of(matcher.group(1)) : Optional.empty();
-      return numbers.stream()
-          .flatMap(text -> Arrays.stream(text.split("\\.")))
-          .map(BigInteger::new)
-          .toList();
+      return matcher.lookingAt()
+          ? Arrays.stream(matcher.group(1).split("\\.")).map(BigInteger::new).toList()
+          : List.of();
     }
 
     /**

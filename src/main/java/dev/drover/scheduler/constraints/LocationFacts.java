@@ -21,6 +21,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,21 +76,15 @@ public record LocationFacts(List<LocationPreference> preferences, Set<String> ex
       ConstraintNameResolver nameResolver,
       ConditionContext context,
       LocationRuleContext input) {
-    Optional<ResourceNamePattern> compiled = ResourceNamePattern.compile(pattern);
-    for (String resource :
-        compiled.isPresent() ? nameResolver.topLevelResources() : List.<String>of()) {
+    ResourceNamePattern compiled = ResourceNamePattern.compile(pattern).orElse(null);
+    if (compiled == null) {
+      return;
+    }
+    for (String resource : nameResolver.topLevelResources()) {
       compiled
-          .get()
           .match(resource)
-          .ifPresent(
-              groups ->
-                  add(
-                      constraint,
-                      resource,
-                      constraint.role(),
-                      null,
-                      context.withPatternGroups(groups),
-                      input));
+          .map(context::withPatternGroups)
+          .ifPresent(matched -> add(constraint, resource, constraint.role(), null, matched, input));
     }
   }
 
@@ -181,19 +177,10 @@ public record LocationFacts(List<LocationPreference> preferences, Set<String> ex
   private static final class ResourceNamePattern {
     private static final Pattern POSIX_CLASS = Pattern.compile("\\[:(\\w+):]");
     private static final Map<String, String> JAVA_CLASSES =
-        Map.ofEntries(
-            Map.entry("alnum", "\\p{Alnum}"),
-            Map.entry("alpha", "\\p{Alpha}"),
-            Map.entry("blank", "\\p{Blank}"),
-            Map.entry("cntrl", "\\p{Cntrl}"),
-            Map.entry("digit", "\\p{Digit}"),
-            Map.entry("graph", "\\p{Graph}"),
-            Map.entry("lower", "\\p{Lower}"),
-            Map.entry("print", "\\p{Print}"),
-            Map.entry("punct", "\\p{Punct}"),
-            Map.entry("space", "\\p{Space}"),
-            Map.entry("upper", "\\p{Upper}"),
-            Map.entry("xdigit", "\\p{XDigit}"));
+        Stream.of(
+                "Alnum", "Alpha", "Blank", "Cntrl", "Digit", "Graph", "Lower", "Print", "Punct",
+                "Space", "Upper", "XDigit")
+            .collect(Collectors.toMap(name -> name.toLowerCase(Locale.ROOT), "\\p{%s}"::formatted));
 
     private final Pattern pattern;
     private final boolean inverted;

@@ -149,40 +149,22 @@ public final class OrderFacts {
     Kind kind = definition.kind() == null ? parentKind : kind(definition.kind());
     Symmetry symmetry = symmetry(kind, order.symmetrical());
     List<String> resources = set.resources();
-    if (kind == Kind.SERIALIZE) {
-      for (int i = 0; i < resources.size(); i++) {
-        addPairs(
-            definition.id(),
-            set.action(),
-            resources.subList(i, i + 1),
-            set.action(),
-            resources.subList(i + 1, resources.size()),
-            kind,
-            symmetry);
-      }
-    } else if (definition.sequential()) {
-      for (int i = 1; i < resources.size(); i++) {
-        addPairs(
-            definition.id(),
-            set.action(),
-            resources.subList(i - 1, i),
-            set.action(),
-            resources.subList(i, i + 1),
-            kind,
-            symmetry);
-      }
+    String id = definition.id();
+    String action = set.action();
+    boolean isSerialized = kind == Kind.SERIALIZE;
+    if (!isSerialized && !definition.sequential()) {
+      return;
     }
-    String inverse = inverseOf(set.action());
-    if (symmetry == Symmetry.FORWARD && definition.sequential() && inverse != null) {
+    for (int i = 1; i < resources.size(); i++) {
+      List<String> later = resources.subList(i, isSerialized ? resources.size() : i + 1);
+      addPairs(id, action, resources.subList(i - 1, i), action, later, kind, symmetry);
+    }
+    String inverse = inverseOf(action);
+    if (symmetry == Symmetry.FORWARD && inverse != null) {
       for (int i = 1; i < resources.size(); i++) {
+        List<String> earlier = resources.subList(i - 1, i);
         addPairs(
-            definition.id(),
-            inverse,
-            resources.subList(i, i + 1),
-            inverse,
-            resources.subList(i - 1, i),
-            kind,
-            Symmetry.INVERSE);
+            id, inverse, resources.subList(i, i + 1), inverse, earlier, kind, Symmetry.INVERSE);
       }
     }
   }

@@ -92,26 +92,18 @@ record ActiveResourceExplainer(ExplanationContext context) {
       State state = staysThere ? State.CANNOT_RESTART : State.CANNOT_MOVE;
       return new Answer(id, state, List.of(current, target), deadlock.get(), false);
     }
-    return context
-        .findAwaitedFencing(start.get())
-        .map(
-            fenced ->
-                new Answer(
-                    id,
-                    staysThere ? State.AWAITS_FENCING_TO_RESTART : State.AWAITS_FENCING_TO_MOVE,
-                    List.of(List.of(fenced.name()), target),
-                    context.fencing.explain(fenced, false),
-                    false))
-        .orElseGet(
-            () ->
-                new Answer(
-                    id,
-                    staysThere ? State.RESTARTS : State.MOVES,
-                    List.of(current, target),
-                    staysThere
-                        ? explainRestart(primitive, Role.STARTED)
-                        : context.placements.explain(primitive, next.get()),
-                    false));
+    NodeAssessment fenced = context.findAwaitedFencing(start.get()).orElse(null);
+    if (fenced != null) {
+      State state = staysThere ? State.AWAITS_FENCING_TO_RESTART : State.AWAITS_FENCING_TO_MOVE;
+      Reason reason = context.fencing.explain(fenced, false);
+      return new Answer(id, state, List.of(List.of(fenced.name()), target), reason, false);
+    }
+    Reason reason =
+        staysThere
+            ? explainRestart(primitive, Role.STARTED)
+            : context.placements.explain(primitive, next.get());
+    return new Answer(
+        id, staysThere ? State.RESTARTS : State.MOVES, List.of(current, target), reason, false);
   }
 
   private Answer explainStop(ResourceAssessment primitive, Action stop) {
@@ -130,19 +122,18 @@ record ActiveResourceExplainer(ExplanationContext context) {
         findStop(primitive)
             .flatMap(context.deadlocks::find)
             .orElseGet(() -> context.blocked.explainStop(primitive));
-    return next.isPresent()
-        ? new Answer(
-            primitive.id(),
-            State.CANNOT_MOVE,
-            List.of(primitive.activeOn(), List.of(next.get())),
-            blocked,
-            false)
-        : new Answer(
-            primitive.id(),
-            State.HAS_TO_STOP,
-            List.of(primitive.activeOn()),
-            new Pair(withoutHolds(context.stopped.explain(primitive).reason()), Joint.BUT, blocked),
-            true);
+    List<String> current = primitive.activeOn();
+    if (next.isPresent()) {
+      return new Answer(
+          primitive.id(), State.CANNOT_MOVE, List.of(current, List.of(next.get())), blocked, false);
+    }
+    Reason wish = withoutHolds(context.stopped.explain(primitive).reason());
+    return new Answer(
+        primitive.id(),
+        State.HAS_TO_STOP,
+        List.of(current),
+        new Pair(wish, Joint.BUT, blocked),
+        true);
   }
 
   /** Leaves out the nodes that a held resource rules out, because its hold is named anyway. */
@@ -184,7 +175,7 @@ record ActiveResourceExplainer(ExplanationContext context) {
   Optional<Failure> findFailure(ResourceAssessment primitive) {
     return primitive.activeOn().stream()
         .filter(name -> primitive.failed())
-        .flatMap(name -> context.decision.assessment().findNode(name).stream())
+        .flatMap(name -> context.nodeNamed(name).stream())
         .flatMap(node -> context.facts.findFailure(primitive.id(), node.id()).stream())
         .findFirst();
   }
@@ -194,18 +185,18 @@ record ActiveResourceExplainer(ExplanationContext context) {
     if (primitive.activeOn().size() > 1) {
       return new About(Topic.MULTIPLY_ACTIVE, primitive.activeOn());
     }
-    return findFailure(primitive)
-        .map(Reason.class::cast)
-        .or(
-            () ->
-                context
-                    .conclusions
-                    .about(primitive.id(), Interrupted.class, Interrupted::resource)
-                    .filter(fact -> fact.role() == role || fact.role() == Role.STARTED)
-                    .min(
-                        Comparator.comparing((Interrupted fact) -> fact.cause().kind())
-                            .thenComparing(fact -> fact.cause().subject()))
-                    .map(fact -> addTrigger(explainInterruption(fact), fact).citing(List.of(fact))))
+    Optional<Failure> failure = findFailure(primitive);
+    if (failure.isPresent()) {
+      return failure.get();
+    }
+    return context
+        .conclusions
+        .about(primitive.id(), Interrupted.class, Interrupted::resource)
+        .filter(fact -> fact.role() == role || fact.role() == Role.STARTED)
+        .min(
+            Comparator.comparing((Interrupted fact) -> fact.cause().kind())
+                .thenComparing(fact -> fact.cause().subject()))
+        .map(fact -> addTrigger(explainInterruption(fact), fact).citing(List.of(fact)))
         .orElse(Condition.STOP_REQUIRED);
   }
 

@@ -16,6 +16,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.Refusal;
 import dev.drover.model.task.Task;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
@@ -73,47 +74,26 @@ record BlockedActionExplainer(ExplanationContext context) {
   /** Returns what comes directly before a start or probe that the transition contains. */
   Reason explainWaiting(Action start) {
     List<Action> before = findActionsBefore(start);
-    return before.stream()
-        .filter(
-            action ->
-                action.kind() == Action.ExecutorKind.FENCE
-                    && context.findAwaitedFencing(start).isEmpty())
-        .findFirst()
-        .map(
-            unfencing ->
-                context
-                    .fencing
-                    .findFailedUnfencing(String.valueOf(unfencing.node()))
-                    .orElse(Topic.UNFENCED_FIRST.of(String.valueOf(unfencing.node()))))
-        .or(
-            () ->
-                context
-                    .findRefusal(start)
-                    .map(refusal -> new About(Topic.REFUSED_BY_GATE, refusal.holders())))
-        .or(
-            () ->
-                before.stream()
-                    .filter(
-                        action ->
-                            action.resource() != null
-                                && !baseNameOf(action).equals(baseNameOf(start)))
-                    .findFirst()
-                    .map(
-                        first ->
-                            toAction(
-                                first,
-                                context
-                                        .resource(String.valueOf(first.resource()))
-                                        .map(ResourceAssessment::pending)
-                                        .isPresent()
-                                    ? Progress.PENDING
-                                    : Progress.PLANNED)))
-        .orElseGet(
-            () ->
-                Topic.STARTS_ON.of(
-                    context
-                        .placedNode(String.valueOf(start.resource()))
-                        .orElse(String.valueOf(start.node()))));
+    for (Action action : before) {
+      if (action.kind() == Action.ExecutorKind.FENCE
+          && context.findAwaitedFencing(start).isEmpty()) {
+        String node = String.valueOf(action.node());
+        return context.fencing.findFailedUnfencing(node).orElse(Topic.UNFENCED_FIRST.of(node));
+      }
+    }
+    Optional<Refusal> refusal = context.findRefusal(start);
+    if (refusal.isPresent()) {
+      return new About(Topic.REFUSED_BY_GATE, refusal.get().holders());
+    }
+    for (Action first : before) {
+      if (first.resource() != null && !baseNameOf(first).equals(baseNameOf(start))) {
+        boolean isPending =
+            context.resource(first.resource()).map(ResourceAssessment::pending).isPresent();
+        return toAction(first, isPending ? Progress.PENDING : Progress.PLANNED);
+      }
+    }
+    return Topic.STARTS_ON.of(
+        context.placedNode(String.valueOf(start.resource())).orElse(String.valueOf(start.node())));
   }
 
   private static String baseNameOf(Action action) {
@@ -203,15 +183,15 @@ record BlockedActionExplainer(ExplanationContext context) {
     List<StateReference> orders =
         derivation.stream()
             .flatMap(step -> step.sources().stream())
-            .flatMap(
-                source ->
-                    source instanceof OrderPair order && !Task.PROMOTE.matches(order.firstAction())
-                        ? Stream.of(
-                            new StateReference(
-                                Kind.CONSTRAINT,
-                                Objects.requireNonNullElse(order.first(), block.resource()),
-                                order.id()))
-                        : Stream.empty())
+            .filter(OrderPair.class::isInstance)
+            .map(OrderPair.class::cast)
+            .filter(order -> !Task.PROMOTE.matches(order.firstAction()))
+            .map(
+                order ->
+                    new StateReference(
+                        Kind.CONSTRAINT,
+                        Objects.requireNonNullElse(order.first(), block.resource()),
+                        order.id()))
             .limit(1)
             .toList();
     List<ResourceAssessment> parts = context.primitivesNamed(cause.subject());
@@ -312,18 +292,14 @@ record BlockedActionExplainer(ExplanationContext context) {
         .flatMap(step -> context.resource(((Pinned) step.fact()).resource()).stream())
         .filter(held -> !held.baseName().equals(subject.baseName()))
         .flatMap(
-            held ->
-                context.placements.findStay(held).stream()
-                    .map(
-                        stay ->
-                            context
-                                .active
-                                .findFailure(held)
-                                .filter(failure -> held.blocked())
-                                .<Reason>map(failure -> new FatalFailure(failure, stay))
-                                .orElse(stay))
-                    .map(reason -> Link.STOPS_FIRST.to(held.id(), reason)))
+            held -> context.placements.findStay(held).map(stay -> stopsFirst(held, stay)).stream())
         .findFirst();
+  }
+
+  private Reason stopsFirst(ResourceAssessment held, Reason stay) {
+    var failure = context.active.findFailure(held).filter(found -> held.blocked());
+    return Link.STOPS_FIRST.to(
+        held.id(), failure.isPresent() ? new FatalFailure(failure.get(), stay) : stay);
   }
 
   /** Returns a node that has to be fenced and is not, which holds up most actions. */

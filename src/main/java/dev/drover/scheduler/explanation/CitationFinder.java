@@ -197,8 +197,7 @@ final class CitationFinder {
   private Stream<Cause> citeSource(Object source, String rule) {
     if (source instanceof ClusterOption option) {
       return isConfigured(option)
-          ? Stream.of(
-              leaf(new StateReference(Kind.CLUSTER_OPTION, "", option.name()), option.value()))
+          ? Stream.of(leaf(Kind.CLUSTER_OPTION, "", option.name(), option.value()))
           : Stream.empty();
     } else if (source instanceof Resource resource) {
       return citeOptions(resource.baseName(), resource, rule);
@@ -216,8 +215,9 @@ final class CitationFinder {
     } else if (source instanceof NodeAttribute attribute) {
       return Stream.of(
           leaf(
-              new StateReference(
-                  Kind.NODE_ATTRIBUTE, nodeName.apply(attribute.node()), attribute.name()),
+              Kind.NODE_ATTRIBUTE,
+              nodeName.apply(attribute.node()),
+              attribute.name(),
               attribute.value()));
     } else if (source instanceof RecordedFailCount failures) {
       return Stream.of(failure(failures.baseName(), failures.node()));
@@ -225,20 +225,23 @@ final class CitationFinder {
       return Stream.of(failure(InstanceName.primitiveOf(result.resource()), result.node()));
     } else if (source instanceof NodeMembership membership
         && !(membership.isMember() && membership.isOnline())) {
-      return Stream.of(
-          leaf(new StateReference(Kind.NODE, nodeName.apply(membership.node()), ""), ""));
+      return Stream.of(leaf(Kind.NODE, nodeName.apply(membership.node()), "", ""));
     } else if (source instanceof Quorum quorum && !quorum.held()) {
-      return Stream.of(leaf(new StateReference(Kind.QUORUM, "", ""), ""));
+      return Stream.of(leaf(Kind.QUORUM, "", "", ""));
     }
     return Stream.empty();
   }
 
   private Cause failure(String resource, String node) {
-    return leaf(new StateReference(Kind.FAILURES, resource, nodeName.apply(node)), "");
+    return leaf(Kind.FAILURES, resource, nodeName.apply(node), "");
   }
 
   private static Cause constraint(String resource, String id) {
-    return leaf(new StateReference(Kind.CONSTRAINT, resource, id), "");
+    return leaf(Kind.CONSTRAINT, resource, id, "");
+  }
+
+  private static Cause leaf(Kind kind, String owner, String name, String value) {
+    return leaf(new StateReference(kind, owner, name), value);
   }
 
   private static Cause leaf(StateReference reference, String value) {
@@ -266,9 +269,7 @@ final class CitationFinder {
                     .or(() -> defaultOwner(option.getKey()))
                     .map(
                         owner ->
-                            leaf(
-                                new StateReference(Kind.RESOURCE_OPTION, owner, option.getKey()),
-                                option.getValue()))
+                            leaf(Kind.RESOURCE_OPTION, owner, option.getKey(), option.getValue()))
                     .stream());
   }
 

@@ -91,4 +91,9 @@ final class ConclusionIndex {
             : Stream.empty();
     return Stream.concat(matched, summands).toList();
   }
+
+  /** Whether no fact of a type is {@link #about} a subject. */
+  <T> boolean lacks(String subject, Class<T> type, Function<T, String> subjectOf) {
+    return about(subject, type, subjectOf).findAny().isEmpty();
+  }
 }

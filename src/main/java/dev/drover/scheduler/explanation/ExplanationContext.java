@@ -478,4 +478,12 @@ final class ExplanationContext {
   List<Action> actionsBefore(Action action) {
     return actionsBefore.getOrDefault(action.id(), List.of());
   }
+
+  Optional<NodeAssessment> nodeNamed(String name) {
+    return decision.assessment().findNode(name);
+  }
+
+  boolean isPlacedOn(String primitive, String node) {
+    return placedNode(primitive).filter(node::equals).isPresent();
+  }
 }

@@ -117,23 +117,16 @@ record FactExplainer(ExplanationContext context) {
   /** Returns the user's rule behind a fact, with its effect. */
   Optional<Reason> findOwnRule(Object fact, Effect effect, String node, Reason derived) {
     Optional<Wait> wait = findWait(fact);
-    return findOwnRule(fact)
-        .map(
-            found ->
-                new OwnRule(
-                    found.rule(),
-                    effect,
-                    node,
-                    wait.map(Wait::reason)
-                        .orElse(Objects.requireNonNullElse(givenReason(found.fact()), "")),
-                    wait.map(each -> Math.min(each.end(), LATEST_TIME) * 1000).orElse(null),
-                    wait.isPresent()
-                        ? null
-                        : found.sources().stream()
-                            .flatMap(source -> asReason(source).stream())
-                            .findFirst()
-                            .orElse(null),
-                    derived));
+    Conclusion found = findOwnRule(fact).orElse(null);
+    if (found == null) {
+      return Optional.empty();
+    }
+    String text =
+        wait.map(Wait::reason).orElse(Objects.requireNonNullElse(givenReason(found.fact()), ""));
+    Long until = wait.map(each -> Math.min(each.end(), LATEST_TIME) * 1000).orElse(null);
+    Stream<Reason> triggers = found.sources().stream().flatMap(source -> asReason(source).stream());
+    Reason trigger = wait.isPresent() ? null : triggers.findFirst().orElse(null);
+    return Optional.of(new OwnRule(found.rule(), effect, node, text, until, trigger, derived));
   }
 
   /**
@@ -199,21 +192,21 @@ record FactExplainer(ExplanationContext context) {
 
   /** Returns why a fact was concluded, whoever wrote the rule. */
   Reason derive(Object fact) {
-    return findNearest(fact)
-        .orElseGet(
-            () -> {
-              List<String> options = options(context.citations.causesOf(fact), 1);
-              String given = givenReason(fact);
-              if (given != null && options.stream().noneMatch(option -> option.startsWith(given))) {
-                return new Configured(Topic.QUOTED.of(given), options);
-              }
-              return !options.isEmpty()
-                  ? Topic.QUOTED.of(String.join(", ", options))
-                  : context.conclusions.conclusionsOf(fact).stream()
-                      .findFirst()
-                      .map(found -> Topic.RULE_APPLIES.of(found.rule()))
-                      .orElse(Condition.GIVEN);
-            });
+    return findNearest(fact).orElseGet(() -> quoteOrigin(fact));
+  }
+
+  private Reason quoteOrigin(Object fact) {
+    List<String> options = options(context.citations.causesOf(fact), 1);
+    String given = givenReason(fact);
+    if (given != null && options.stream().noneMatch(option -> option.startsWith(given))) {
+      return new Configured(Topic.QUOTED.of(given), options);
+    }
+    return !options.isEmpty()
+        ? Topic.QUOTED.of(String.join(", ", options))
+        : context.conclusions.conclusionsOf(fact).stream()
+            .findFirst()
+            .map(found -> Topic.RULE_APPLIES.of(found.rule()))
+            .orElse(Condition.GIVEN);
   }
 
   private Optional<Reason> findNearest(Object conclusion) {

@@ -134,14 +134,11 @@ record FencingExplainer(ExplanationContext context) {
     } else if (node.uncleanReason() == null && node.maintenance()) {
       return Topic.MAINTENANCE.of(node.name());
     } else if (!context.decision.assessment().quorate()
-        && conclusions.about(node.id(), CanBeFenced.class, CanBeFenced::node).findAny().isEmpty()) {
+        && conclusions.lacks(node.id(), CanBeFenced.class, CanBeFenced::node)) {
       return context.byOption(Condition.NO_QUORUM, "no-quorum-policy");
     } else if (conclusions.facts(AnyManagedResource.class).isEmpty()) {
       return Condition.NOTHING_MANAGED;
-    } else if (conclusions
-        .about(node.id(), RevocableFencing.class, RevocableFencing::node)
-        .findAny()
-        .isPresent()) {
+    } else if (!conclusions.lacks(node.id(), RevocableFencing.class, RevocableFencing::node)) {
       return Condition.CONNECTION_RESTORED;
     }
     return node.uncleanReason() == null ? Condition.NOTHING_WAS_ACTIVE : Condition.NO_FENCING_RULE;
@@ -232,9 +229,7 @@ record FencingExplainer(ExplanationContext context) {
   /** Returns that a node has not been unfenced despite an attempt; otherwise empty. */
   Optional<Reason> findFailedUnfencing(String node) {
     return context
-        .decision
-        .assessment()
-        .findNode(node)
+        .nodeNamed(node)
         .flatMap(context::reportOf)
         .filter(report -> report.get(NodeFlag.UNFENCING_FAILURES, 0) > 0)
         .map(report -> Topic.UNFENCING_FAILED.of(node));

@@ -177,7 +177,7 @@ record NodeExplainer(ExplanationContext context) {
         .primitives()
         .filter(
             primitive ->
-                context.placedNode(primitive.id()).equals(Optional.of(node.name()))
+                context.isPlacedOn(primitive.id(), node.name())
                     && context.isRunningSoon(primitive));
   }
 }

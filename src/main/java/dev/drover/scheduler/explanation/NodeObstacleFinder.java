@@ -76,12 +76,8 @@ record NodeObstacleFinder(ExplanationContext context) {
         node.online()
             ? facts.stream()
                 .flatMap(fact -> context.conclusions.sources(fact, HistorySummary.class))
-                .map(
-                    history ->
-                        new StateReference(
-                            Kind.FAILURES,
-                            InstanceName.primitiveOf(history.resource()),
-                            node.name()))
+                .map(history -> InstanceName.primitiveOf(history.resource()))
+                .map(failed -> new StateReference(Kind.FAILURES, failed, node.name()))
                 .toList()
             : List.of(new StateReference(Kind.NODE, node.name(), ""));
     return Optional.of(
@@ -160,27 +156,23 @@ record NodeObstacleFinder(ExplanationContext context) {
     if (result.isAllowed()) {
       return Optional.empty();
     }
-    return bans(primitive, node)
+    Optional<ScoreTerm> ban = bans(primitive, node).findFirst();
+    if (ban.isPresent()) {
+      return Optional.of(explain(primitive, node, ban.get()));
+    }
+    if (result.total() != null) {
+      return context
+          .resource(primitive)
+          .map(found -> context.scores.placementScore(found, node))
+          .map(score -> context.scores.explainNegative(Contest.PLACEMENT, score));
+    }
+    return context
+        .applyingTo(primitive, DefaultNodeScore.class, DefaultNodeScore::resource)
         .findFirst()
-        .map(ban -> explain(primitive, node, ban))
-        .or(
-            () ->
-                result.total() != null
-                    ? context
-                        .resource(primitive)
-                        .map(
-                            found ->
-                                context.scores.explainNegative(
-                                    Contest.PLACEMENT, context.scores.placementScore(found, node)))
-                    : context
-                        .applyingTo(primitive, DefaultNodeScore.class, DefaultNodeScore::resource)
-                        .findFirst()
-                        .map(
-                            score ->
-                                new Noted(
-                                        Topic.NOT_OPTED_IN.of(node.name()),
-                                        List.of(context.facts.derive(score)))
-                                    .citing(List.of(score))));
+        .map(
+            score ->
+                new Noted(Topic.NOT_OPTED_IN.of(node.name()), List.of(context.facts.derive(score)))
+                    .citing(List.of(score)));
   }
 
   /** Returns the terms that make the score of a node minus infinity. */
@@ -273,7 +265,7 @@ record NodeObstacleFinder(ExplanationContext context) {
             context.decision.transition().placementOrder().stream()
                 .takeWhile(id -> !id.equals(primitive)),
             context.conclusions.facts(Stays.class).stream().map(Stays::resource))
-        .filter(id -> context.placedNode(id).equals(Optional.of(node.name())))
+        .filter(id -> context.isPlacedOn(id, node.name()))
         .flatMap(id -> context.resource(id).stream())
         .filter(each -> context.capacitiesUsedBy(each).anyMatch(missing::contains))
         .map(ResourceAssessment::baseName)
@@ -290,12 +282,7 @@ record NodeObstacleFinder(ExplanationContext context) {
         .about(primitive, Stays.class, Stays::resource)
         .filter(hold -> context.facts.findOwnRule(hold).isPresent())
         .filter(
-            hold ->
-                context
-                    .conclusions
-                    .about(primitive, HoldLifted.class, HoldLifted::resource)
-                    .findAny()
-                    .isEmpty());
+            hold -> context.conclusions.lacks(primitive, HoldLifted.class, HoldLifted::resource));
   }
 
   private Optional<Via> explainImmobility(ResourceAssessment primary) {

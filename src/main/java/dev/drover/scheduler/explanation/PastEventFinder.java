@@ -27,7 +27,6 @@ import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -118,7 +117,7 @@ record PastEventFinder(ExplanationContext context) {
       } else if (failure != null) {
         Reason failed = Relation.TASK_FAILED.of(provider.baseName(), failure.task());
         return Optional.of(new Noted(failed, List.of(Topic.QUOTED.of(failure.error()))));
-      } else if (context.decision.assessment().findNode(node).orElseThrow().standby()) {
+      } else if (context.nodeNamed(node).orElseThrow().standby()) {
         return Optional.of(Topic.WAS_PUT_INTO_STANDBY.of(node));
       }
     }
@@ -127,7 +126,7 @@ record PastEventFinder(ExplanationContext context) {
 
   /** Returns the member of the group that failed before a move, with the options of its ban. */
   private Optional<Reason> findFailedMember(ResourceAssessment primitive, Move move) {
-    Optional<NodeAssessment> node = context.decision.assessment().findNode(move.source());
+    Optional<NodeAssessment> node = context.nodeNamed(move.source());
     Predicate<OperationRecord> failed =
         it -> it.hasFailed() && it.lastChange() * 1000 <= move.time();
     for (ResourceAssessment member : context.outermost(primitive).primitives().toList()) {
@@ -152,20 +151,15 @@ record PastEventFinder(ExplanationContext context) {
     boolean isByScore =
         present.find(Each.class).isEmpty()
             && present.all().anyMatch(each -> each instanceof Outscored || each instanceof Tie);
-    return findLocation(primitive, role)
-        .filter(location -> location.node().equals(node))
-        .flatMap(
-            location ->
-                findRestart(primitive, location)
-                    .filter(restart -> isRecent(restart.move().time()))
-                    .or(
-                        () ->
-                            lastMove(location)
-                                .filter(
-                                    move ->
-                                        move.reason() != null
-                                            || (isByScore && move.cause() != MoveCause.PLACEMENT))
-                                .map(move -> explain(move, primitive))))
+    Location location = findLocation(primitive, role).orElse(null);
+    if (location == null || !location.node().equals(node)) {
+      return present;
+    }
+    Predicate<Move> matters =
+        move -> move.reason() != null || (isByScore && move.cause() != MoveCause.PLACEMENT);
+    return findRestart(primitive, location)
+        .filter(restart -> isRecent(restart.move().time()))
+        .or(() -> lastMove(location).filter(matters).map(move -> explain(move, primitive)))
         .<Reason>map(moved -> new Arrived(moved, present))
         .orElse(present);
   }
@@ -185,7 +179,8 @@ record PastEventFinder(ExplanationContext context) {
   /** A restart after a failure needs no memory, because the history has both. */
   private Optional<Moved> findRestart(ResourceAssessment primitive, Location location) {
     String name = location.node();
-    String node = context.decision.assessment().findNode(name).map(NodeAssessment::id).orElse(name);
+    String node = context.nodeNamed(name).map(NodeAssessment::id).orElse(name);
+    Task activation = location.role() == Role.PROMOTED ? Task.PROMOTE : Task.START;
     Optional<Moved> recovery =
         context
             .findLastOperation(primitive.id(), node, OperationRecord::hasFailed)
@@ -197,10 +192,7 @@ record PastEventFinder(ExplanationContext context) {
                         primitive.id(),
                         node,
                         start ->
-                            start.operation()
-                                    == (location.role() == Role.PROMOTED
-                                        ? Task.PROMOTE
-                                        : Task.START)
+                            start.operation() == activation
                                 && !start.hasFailed()
                                 && start.callId() > failed.callId()))
             .map(
@@ -249,23 +241,17 @@ record PastEventFinder(ExplanationContext context) {
     String source = move.source();
     Optional<WasFenced> fenced =
         findFencing(source).filter(each -> each.fencing().time() <= move.time());
+    Predicate<WasFenced> wasStillAbsent =
+        each -> each.fencing().returnedAt() == null || each.fencing().returnedAt() >= move.time();
     return new Moved(
         move,
         switch (move.cause()) {
           case NODE_LOST -> fenced.map(Reason.class::cast).orElse(Topic.WAS_LOST.of(source));
           case FAILURE ->
               context
-                  .decision
-                  .assessment()
-                  .findNode(source)
+                  .nodeNamed(source)
                   .<Reason>flatMap(node -> context.facts.findFailure(primitive.id(), node.id()))
-                  .or(
-                      () ->
-                          fenced.filter(
-                              each ->
-                                  Objects.requireNonNullElse(
-                                          each.fencing().returnedAt(), Long.MAX_VALUE)
-                                      >= move.time()))
+                  .or(() -> fenced.filter(wasStillAbsent))
                   .or(() -> findFailedMember(primitive, move))
                   .orElse(Topic.UNIT_FAILED.of(source));
           case STANDBY -> Topic.WAS_PUT_INTO_STANDBY.of(source);

@@ -55,7 +55,7 @@ record PlacementExplainer(ExplanationContext context) {
   Reason explain(ResourceAssessment primitive, String node) {
     return explain(
         primitive,
-        context.decision.assessment().findNode(node).orElseThrow(),
+        context.nodeNamed(node).orElseThrow(),
         context.nodesFor(primitive),
         new HashSet<>());
   }
@@ -85,7 +85,7 @@ record PlacementExplainer(ExplanationContext context) {
 
   private Stream<ResourceAssessment> placedOn(String name, String node) {
     return context.primitivesNamed(name).stream()
-        .filter(part -> context.placedNode(part.id()).equals(Optional.of(node)));
+        .filter(part -> context.isPlacedOn(part.id(), node));
   }
 
   /**
@@ -130,17 +130,13 @@ record PlacementExplainer(ExplanationContext context) {
               Joint.AMONG_THE_REST,
               comparison);
     }
-    return explainByPrimary(primitive, node, others, explained)
-        .orElseGet(
-            () ->
-                obstacles.isEmpty()
-                    ? Condition.ONLY_NODE
-                    : context.past.addSince(
-                        context.obstacles.combine(primitive, obstacles, true),
-                        primitive,
-                        Role.STARTED,
-                        node.name(),
-                        obstacles.keySet()));
+    Optional<Reason> byPrimary = explainByPrimary(primitive, node, others, explained);
+    if (byPrimary.isPresent() || obstacles.isEmpty()) {
+      return byPrimary.orElse(Condition.ONLY_NODE);
+    }
+    Reason combined = context.obstacles.combine(primitive, obstacles, true);
+    return context.past.addSince(
+        combined, primitive, Role.STARTED, node.name(), obstacles.keySet());
   }
 
   /** Returns why the cluster leaves a primitive where it is; empty if it may move. */
@@ -176,15 +172,12 @@ record PlacementExplainer(ExplanationContext context) {
           .ifPresent(
               ban -> own.put(other.name(), context.obstacles.explain(primitive.id(), other, ban)));
     }
-    return direct
-        .filter(circle -> !own.isEmpty())
-        .flatMap(
-            circle ->
-                follow(
-                    primitive,
-                    node,
-                    others.stream().filter(other -> !own.containsKey(other.name())).toList(),
-                    explained))
+    if (direct.isEmpty() || own.isEmpty()) {
+      return Optional.empty();
+    }
+    List<NodeAssessment> rest =
+        others.stream().filter(other -> !own.containsKey(other.name())).toList();
+    return follow(primitive, node, rest, explained)
         .filter(reason -> !reason.leadsTo(names))
         .map(
             reason ->
@@ -245,7 +238,7 @@ record PlacementExplainer(ExplanationContext context) {
                 context.nextInChain(
                     primary,
                     explained.size(),
-                    member -> context.placedNode(member.id()).equals(Optional.of(node.name()))))
+                    member -> context.isPlacedOn(member.id(), node.name())))
         .filter(primary -> !explained.contains(primary.id()))
         .map(
             primary -> {

@@ -178,26 +178,22 @@ record PromotionExplainer(ExplanationContext context) {
     return candidates(clone).stream()
         .filter(each -> ids.contains(each.instance()))
         .findFirst()
-        .map(
-            candidate -> {
-              List<String> node = List.of(nodeName(candidate));
-              if (isPromotedSoon(candidate)) {
-                return Answer.of(
-                    primitive.id(),
-                    staysPromoted(candidate) ? State.PROMOTED : State.BEING_PROMOTED,
-                    node,
-                    explainWithPast(clone, candidate));
-              }
-              Reason reason =
-                  isChosen(candidate)
-                      ? explainBlocked(candidate, new HashSet<>()).reason()
-                      : obstacles().find(clone, candidate).orElseGet(() -> explainLimit(clone));
-              return Answer.of(
-                  primitive.id(),
-                  primitive.role() == Role.PROMOTED ? State.BEING_DEMOTED : State.UNPROMOTED,
-                  node,
-                  reason);
-            });
+        .map(candidate -> explainInstance(clone, primitive, candidate));
+  }
+
+  private Answer explainInstance(
+      ResourceAssessment clone, ResourceAssessment primitive, Candidate candidate) {
+    List<String> node = List.of(nodeName(candidate));
+    if (isPromotedSoon(candidate)) {
+      State state = staysPromoted(candidate) ? State.PROMOTED : State.BEING_PROMOTED;
+      return Answer.of(primitive.id(), state, node, explainWithPast(clone, candidate));
+    }
+    Reason reason =
+        isChosen(candidate)
+            ? explainBlocked(candidate, new HashSet<>()).reason()
+            : obstacles().find(clone, candidate).orElseGet(() -> explainLimit(clone));
+    State state = primitive.role() == Role.PROMOTED ? State.BEING_DEMOTED : State.UNPROMOTED;
+    return Answer.of(primitive.id(), state, node, reason);
   }
 
   private Reason explainLimit(ResourceAssessment clone) {
@@ -267,7 +263,7 @@ record PromotionExplainer(ExplanationContext context) {
 
   /** Returns whether a node is unavailable, is promoted now, or has a good score from the agent. */
   private boolean mightHaveWon(ResourceAssessment clone, String name, Candidate chosen) {
-    NodeAssessment node = context.decision.assessment().findNode(name).orElseThrow();
+    NodeAssessment node = context.nodeNamed(name).orElseThrow();
     String attribute = context.scores.promotionAttribute(instance(chosen));
     Function<NodeAssessment, Score> agentScore =
         each ->

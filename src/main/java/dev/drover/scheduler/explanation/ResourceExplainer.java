@@ -188,7 +188,7 @@ final class ResourceExplainer {
     // The answer about a restart may name only the fencing that it waits for.
     return primitives.stream()
         .filter(each -> each.activeOn().contains(node))
-        .filter(each -> context.placedNode(each.id()).equals(Optional.of(node)))
+        .filter(each -> context.isPlacedOn(each.id(), node))
         .filter(each -> role != Role.PROMOTED || context.isPromotedNext(each.id()))
         .map(each -> context.active.explainRestart(each, role))
         .filter(restart -> restart.all().noneMatch(Condition.STOP_REQUIRED::equals))
@@ -308,13 +308,11 @@ final class ResourceExplainer {
   /** Assesses each node for the instance that is placed there, or else for the given one. */
   private List<NodeSuitability> assessNodes(ResourceAssessment primitive) {
     Map<String, ResourceAssessment> instancesByNode = new HashMap<>();
-    primitives.stream()
-        .filter(each -> each.baseName().equals(primitive.baseName()))
-        .forEach(
-            each ->
-                context
-                    .placedNode(each.id())
-                    .ifPresent(node -> instancesByNode.putIfAbsent(node, each)));
+    for (ResourceAssessment each : primitives) {
+      if (each.baseName().equals(primitive.baseName())) {
+        context.placedNode(each.id()).ifPresent(node -> instancesByNode.putIfAbsent(node, each));
+      }
+    }
     Optional<ResourceAssessment> clone = context.findPromotableClone(primitive.id());
     return context.nodesFor(primitive).stream()
         .map(

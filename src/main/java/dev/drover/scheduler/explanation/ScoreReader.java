@@ -181,25 +181,17 @@ record ScoreReader(ExplanationContext context) {
       behind.forEach(part -> facts.addAll(part.facts()));
       return List.of(new Part(factor, key, List.of(), term.score(), facts, behind));
     }
-    return origins.stream()
-        .map(
-            origin -> {
-              ResourceAssessment dependent = context.resource(origin.resource()).orElseThrow();
-              Part own = own(dependent, origin);
-              Factor factor = own.factor();
-              return new Part(
-                  new Factor(
-                      factor.origin(),
-                      factor.name(),
-                      "",
-                      List.of(dependent.baseName()),
-                      factor.unit()),
-                  key,
-                  own.notes(),
-                  new Score(sign * origin.score().value()),
-                  own.facts());
-            })
-        .toList();
+    List<Part> parts = new ArrayList<>();
+    for (ScoreTerm origin : origins) {
+      ResourceAssessment dependent = context.resource(origin.resource()).orElseThrow();
+      Part own = own(dependent, origin);
+      Factor factor = own.factor();
+      List<String> owners = List.of(dependent.baseName());
+      Factor passed = new Factor(factor.origin(), factor.name(), "", owners, factor.unit());
+      Score score = new Score(sign * origin.score().value());
+      parts.add(new Part(passed, key, own.notes(), score, own.facts()));
+    }
+    return parts;
   }
 
   /** Returns the largest of the terms of dependents, if it is mandatory or a user's rule. */

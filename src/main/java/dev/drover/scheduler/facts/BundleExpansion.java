@@ -59,17 +59,7 @@ final class BundleExpansion {
 
   /** Returns the bundle with all implied resources as members. */
   ResourceConfig toExpandedConfig() {
-    return new ResourceConfig(
-        bundle.id(),
-        ResourceKind.BUNDLE,
-        null,
-        bundle.template(),
-        bundle.meta(),
-        bundle.parameters(),
-        bundle.utilization(),
-        bundle.operations(),
-        members,
-        container);
+    return bundle.with(bundle.meta(), bundle.utilization(), members);
   }
 
   /**

@@ -4,6 +4,8 @@ import dev.drover.model.config.ContainerConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,22 +28,17 @@ record ContainerParameters(
   /** Returns the parameters of one replica's container. */
   Map<String, String> forReplica(int replica) {
     Map<String, String> parameters = new LinkedHashMap<>();
-    put(parameters, "image", container.image());
+    parameters.put("image", container.image());
     parameters.put("allow_pull", "true");
     parameters.put("force_kill", "false");
     parameters.put("reuse", "false");
     parameters.put("run_opts", runOptions(replica));
     parameters.put("mount_points", mountPoints(replica));
     String command = container.command();
-    put(parameters, "run_cmd", command != null || !hasBundledResource ? command : REMOTE_DAEMON);
+    parameters.put("run_cmd", command != null || !hasBundledResource ? command : REMOTE_DAEMON);
     parameters.put("monitor_cmd", "/bin/true");
+    parameters.values().removeIf(Objects::isNull);
     return parameters;
-  }
-
-  private static void put(Map<String, String> map, String name, @Nullable String value) {
-    if (value != null) {
-      map.put(name, value);
-    }
   }
 
   private String runOptions(int replica) {
@@ -138,7 +135,7 @@ record ContainerParameters(
 
   /** Returns the directories that must exist before the container starts. */
   private String mountPoints(int replica) {
-    StringBuilder mountPoints = new StringBuilder();
+    StringJoiner mountPoints = new StringJoiner(",");
     boolean mountsLogFolder = true;
     for (ContainerConfig.StorageMapping mount : container.mounts()) {
       if (mount.target() == null) {
@@ -146,15 +143,11 @@ record ContainerParameters(
       }
       mountsLogFolder &= !mount.target().equals(LOG_FOLDER_IN_CONTAINER);
       if (mount.source() == null && mount.root() != null) {
-        mountPoints
-            .append(mountPoints.isEmpty() ? "" : ",")
-            .append(replicaFolder(mount.root(), replica));
+        mountPoints.add(replicaFolder(mount.root(), replica));
       }
     }
     if (hasBundledResource && mountsLogFolder) {
-      mountPoints
-          .append(mountPoints.isEmpty() ? "" : ",")
-          .append(replicaFolder(LOG_FOLDER, replica));
+      mountPoints.add(replicaFolder(LOG_FOLDER, replica));
     }
     return mountPoints.toString();
   }

@@ -295,13 +295,11 @@ public final class DecisionInput {
   private ConfiguredPrimitive configuredPrimitive(PrimitiveDefinition primitive) {
     ScheduledResource firstInstance =
         primitive.isInClone() ? resources.find(InstanceName.of(primitive.name(), 0)) : null;
-    ScheduledResource clone = firstInstance == null ? null : firstInstance.enclosingClone();
-    boolean promotable =
-        clone != null && clone.cloneOptions() != null && clone.cloneOptions().promotable();
+
     return new ConfiguredPrimitive(
         primitive.name(),
         primitive.agent().standard(),
-        promotable,
+        firstInstance != null && firstInstance.isInPromotableClone(),
         launcher(primitive) != null,
         primitive.isRemoteConnection(),
         primitive.options());

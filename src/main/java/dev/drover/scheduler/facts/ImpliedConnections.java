@@ -11,6 +11,7 @@ import dev.drover.model.task.Task;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the connection resources that guest nodes and bundles imply. */
@@ -51,8 +52,9 @@ final class ImpliedConnections {
   private static Map<String, String> createParameters(
       @Nullable String address, @Nullable String port) {
     Map<String, String> parameters = new LinkedHashMap<>();
-    put(parameters, "addr", address);
-    put(parameters, "port", port);
+    parameters.put("addr", address);
+    parameters.put("port", port);
+    parameters.values().removeIf(Objects::isNull);
     return parameters;
   }
 
@@ -84,11 +86,5 @@ final class ImpliedConnections {
   static OperationConfig createOperation(
       String resource, String name, String interval, @Nullable String timeout) {
     return OperationConfig.of(resource + "-" + name + "-" + interval, name, interval, timeout);
-  }
-
-  private static void put(Map<String, String> map, String name, @Nullable String value) {
-    if (value != null) {
-      map.put(name, value);
-    }
   }
 }

@@ -21,14 +21,12 @@ import java.util.Set;
  * connections to guest nodes, and the nodes behind connections.
  */
 final class ImpliedResources {
-  /** A remote or guest node that a connection implies. */
-  private record ImpliedNode(String name, NodeKind kind) {}
 
   private final Set<String> removedRemoteNodes = new LinkedHashSet<>();
 
   private final List<ResourceConfig> resources = new ArrayList<>();
   private final List<ResourceConfig> guestConnections = new ArrayList<>();
-  private final Map<String, ImpliedNode> impliedNodes = new LinkedHashMap<>();
+  private final Map<String, NodeKind> impliedNodes = new LinkedHashMap<>();
   private final Map<String, BundleExpansion> bundleExpansions = new LinkedHashMap<>();
   private final Set<String> usedNames = new LinkedHashSet<>();
 
@@ -71,20 +69,13 @@ final class ImpliedResources {
    */
   List<NodeConfig> withImpliedNodes(List<NodeConfig> configured) {
     List<NodeConfig> nodes = new ArrayList<>();
-    Set<String> configuredNames = new LinkedHashSet<>();
+    Map<String, NodeKind> undeclared = new LinkedHashMap<>(impliedNodes);
     for (NodeConfig node : configured) {
-      ImpliedNode impliedNode = impliedNodes.get(node.name());
-      configuredNames.add(node.name());
-      NodeKind kind = impliedNode == null ? node.kind() : impliedNode.kind();
-      nodes.add(node.withKind(kind));
+      undeclared.remove(node.name());
+      nodes.add(node.withKind(impliedNodes.getOrDefault(node.name(), node.kind())));
     }
-    for (ImpliedNode impliedNode : impliedNodes.values()) {
-      if (!configuredNames.contains(impliedNode.name())) {
-        nodes.add(
-            new NodeConfig(
-                impliedNode.name(), impliedNode.name(), impliedNode.kind(), List.of(), List.of()));
-      }
-    }
+    undeclared.forEach(
+        (name, kind) -> nodes.add(new NodeConfig(name, name, kind, List.of(), List.of())));
     return nodes;
   }
 
@@ -102,7 +93,7 @@ final class ImpliedResources {
 
   private void findRemoteNodes(ResourceConfig resource) {
     if (PrimitiveDefinition.isRemoteConnection(resource.agent())) {
-      addImpliedNode(resource.id(), NodeKind.REMOTE);
+      impliedNodes.put(resource.id(), NodeKind.REMOTE);
     } else if (resource.kind() == ResourceKind.GROUP) {
       resource.members().forEach(this::findGuestNode);
     } else {
@@ -116,7 +107,7 @@ final class ImpliedResources {
         .filter(guestNode -> usedNames.add(guestNode.node()))
         .ifPresent(
             guestNode -> {
-              addImpliedNode(guestNode.node(), NodeKind.GUEST);
+              impliedNodes.put(guestNode.node(), NodeKind.GUEST);
               guestConnections.add(ImpliedConnections.createForGuestNode(guestNode, resource.id()));
             });
   }
@@ -136,14 +127,8 @@ final class ImpliedResources {
     for (ResourceHistory history : removed) {
       boolean isGuest = launchers.contains(history.attributes().getOrDefault("container", ""));
       removedRemoteNodes.add(history.resource());
-      impliedNodes.putIfAbsent(
-          history.resource(),
-          new ImpliedNode(history.resource(), isGuest ? NodeKind.GUEST : NodeKind.REMOTE));
+      impliedNodes.putIfAbsent(history.resource(), isGuest ? NodeKind.GUEST : NodeKind.REMOTE);
     }
-  }
-
-  private void addImpliedNode(String name, NodeKind kind) {
-    impliedNodes.put(name, new ImpliedNode(name, kind));
   }
 
   /**
@@ -161,7 +146,7 @@ final class ImpliedResources {
       expansion.replicas().stream()
           .map(BundleReplica::connection)
           .filter(node -> !node.isEmpty())
-          .forEach(node -> addImpliedNode(node, NodeKind.GUEST));
+          .forEach(node -> impliedNodes.put(node, NodeKind.GUEST));
     }
   }
 }

@@ -58,15 +58,7 @@ public final class MaskedDigests {
     return node.publicCopyWith(
         attributes,
         node.history().stream()
-            .map(
-                history ->
-                    new ResourceHistory(
-                        history.resource(),
-                        history.agent(),
-                        history.attributes(),
-                        history.operations().stream()
-                            .map(record -> replace(node, history, record))
-                            .toList()))
+            .map(history -> history.mapOperations(record -> replace(node, history, record)))
             .toList());
   }
 

@@ -45,17 +45,11 @@ public final class MissingDigests {
     if (primitive == null || nodeEntry == null) {
       return history;
     }
-    return new ResourceHistory(
-        history.resource(),
-        history.agent(),
-        history.attributes(),
-        history.operations().stream()
-            .map(
-                record ->
-                    ParameterDigests.isRecorded(record)
-                        ? record
-                        : withDigest(record, primitive, nodeEntry.id()))
-            .toList());
+    return history.mapOperations(
+        record ->
+            ParameterDigests.isRecorded(record)
+                ? record
+                : withDigest(record, primitive, nodeEntry.id()));
   }
 
   private OperationRecord withDigest(

@@ -1,9 +1,12 @@
 package dev.drover.scheduler.ordering;
 
+import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.Step.Status;
+import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -11,8 +14,9 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the steps of a transition and the edges between them. An edge only orders: it never decides
@@ -25,9 +29,22 @@ public final class StepGraph {
   /** The steps whose incoming edges are weak, except those from a fencing. */
   private final BitSet urgent = new BitSet();
 
-  /** Adds the step that a function creates for the next number. */
-  public Step add(IntFunction<Step> withId) {
-    Step step = withId.apply(steps.size() + 1);
+  /** Adds a step with the next id. */
+  public Step add(
+      ExecutorKind kind,
+      String key,
+      @Nullable ScheduledResource resource,
+      TaskName task,
+      long intervalMs,
+      @Nullable String node,
+      Status status,
+      @Nullable TaskName phase,
+      Map<String, String> parameters,
+      @Nullable String reason) {
+    int id = steps.size() + 1;
+    Step step =
+        new Step(
+            id, kind, key, resource, task, intervalMs, node, status, phase, parameters, reason);
     steps.add(step);
     return step;
   }

@@ -15,19 +15,7 @@ class StepGraphTest {
 
   private Step add(Task task, Status status) {
     return graph.add(
-        id ->
-            new Step(
-                id,
-                ExecutorKind.RESOURCE,
-                "key",
-                null,
-                task,
-                0,
-                "a",
-                status,
-                task,
-                Map.of(),
-                null));
+        ExecutorKind.RESOURCE, "key", null, task, 0, "a", status, task, Map.of(), null);
   }
 
   private static ActionDependency awaits(Step next, Step first) {
