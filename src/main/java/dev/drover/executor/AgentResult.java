@@ -64,27 +64,22 @@ public record AgentResult(
   /** Converts the end of an agent that uses OCF exit codes. */
   public static AgentResult fromProgramResult(AgentCall call, ProgramResult programResult) {
     String errorOutput = Secrets.of(call.parameters()).maskText(programResult.errorOutput());
-    ProgramResult masked =
-        new ProgramResult(
-            programResult.endKind(),
-            programResult.exitCode(),
-            programResult.output(),
-            errorOutput,
-            programResult.duration());
-    String errors = masked.endKind() == ProgramResult.EndKind.NOT_STARTED ? "" : errorOutput;
-    OperationResult result = fromEndKind(call, masked);
-    return new AgentResult(result, masked.output(), errors, masked.duration(), null, null);
+    String errors = programResult.endKind() == ProgramResult.EndKind.NOT_STARTED ? "" : errorOutput;
+    OperationResult result = fromEndKind(call, programResult, errorOutput);
+    return new AgentResult(
+        result, programResult.output(), errors, programResult.duration(), null, null);
   }
 
-  private static OperationResult fromEndKind(AgentCall call, ProgramResult programResult) {
+  private static OperationResult fromEndKind(
+      AgentCall call, ProgramResult programResult, String maskedErrors) {
     return switch (programResult.endKind()) {
-      case EXITED -> fromExitCode(call, programResult);
+      case EXITED -> fromExitCode(call, programResult.exitCode(), maskedErrors);
       case TIMED_OUT ->
           withoutExitCode(
               OperationResult.TIMEOUT,
               "%s did not complete within %d ms".formatted(call.task(), call.timeout().toMillis()));
       case CANCELLED -> withoutExitCode(OperationResult.CANCELLED, call.task() + " was cancelled");
-      case NOT_STARTED -> withoutExitCode(OperationResult.ERROR, programResult.errorOutput());
+      case NOT_STARTED -> withoutExitCode(OperationResult.ERROR, maskedErrors);
     };
   }
 
@@ -145,14 +140,13 @@ public record AgentResult(
     return new AgentResult(new OperationResult(status, exitCode, reason), "", Duration.ZERO);
   }
 
-  private static OperationResult fromExitCode(AgentCall call, ProgramResult programResult) {
-    if (isSignal(programResult.exitCode())) {
-      int signal = programResult.exitCode() - SIGNAL_OFFSET;
+  private static OperationResult fromExitCode(AgentCall call, int exitCode, String errors) {
+    if (isSignal(exitCode)) {
+      int signal = exitCode - SIGNAL_OFFSET;
       return withoutExitCode(
           OperationResult.ERROR, call.task() + " was interrupted by signal " + signal);
     }
-    return new OperationResult(
-        OperationResult.DONE, programResult.exitCode(), findReason(programResult));
+    return new OperationResult(OperationResult.DONE, exitCode, findReason(exitCode, errors));
   }
 
   private static OperationResult withoutExitCode(int status, String reason) {
@@ -163,16 +157,13 @@ public record AgentResult(
    * Returns the last reason, because agents write the cause first and then its consequence. Many
    * agents give none when they fail, and only log an error.
    */
-  private static String findReason(ProgramResult programResult) {
-    String errors = programResult.errorOutput();
+  private static String findReason(int exitCode, String errors) {
     int start = errors.lastIndexOf(REASON_PREFIX);
     if (start >= 0) {
       return truncate(
           errors.substring(start + REASON_PREFIX.length()).lines().findFirst().orElse(""));
     }
-    boolean isFailure =
-        programResult.exitCode() != OcfExitCode.OK
-            && programResult.exitCode() != OcfExitCode.PROMOTED;
+    boolean isFailure = exitCode != OcfExitCode.OK && exitCode != OcfExitCode.PROMOTED;
     return isFailure
         ? LOGGED_ERROR
             .matcher(errors)

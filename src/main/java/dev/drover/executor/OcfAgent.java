@@ -153,12 +153,10 @@ public final class OcfAgent implements ResourceAgent {
       return;
     }
     var unused =
-        reloadSupport.thenAccept(
-            reload ->
-                whenEnded.accept(
-                    reload
-                        .map(support -> result.withNonReloadable(support.nonReloadableParameters()))
-                        .orElse(result)));
+        reloadSupport
+            .thenApply(reload -> reload.map(ReloadSupport::nonReloadableParameters))
+            .thenApply(fixed -> fixed.map(result::withNonReloadable).orElse(result))
+            .thenAccept(whenEnded);
   }
 
   /** Calls {@code reload-agent} if the reload support of the agent is unknown. */

@@ -219,6 +219,7 @@ public final class Scheduler {
     private final boolean isTraced;
     private final ScoreHistory scoreHistory;
     private final WaitFacts waitFacts;
+    private final EvaluatedHistories histories;
 
     /** What the rules concluded, and from what; empty unless the decision is traced. */
     private List<Conclusion> conclusions = List.of();
@@ -249,17 +250,17 @@ public final class Scheduler {
       this.session = session;
       this.recordScores = recordScores;
       this.isTraced = isTraced;
+      this.histories = new EvaluatedHistories(decisionInput);
       this.scoreHistory = new ScoreHistory(isTraced);
       this.waitFacts = new WaitFacts(session, decisionInput.nodes(), state.status().memory(), now);
     }
 
     /** Runs all stages, and closes the session before the last one ends. */
     Decision decide() {
-      EvaluatedHistories evaluatedHistories = assess();
-      ClusterAssessment assessment = fence(evaluatedHistories);
+      assess();
+      ClusterAssessment assessment = fence();
       ConstraintFacts constraintFacts = new ConstraintFacts(state, decisionInput, now);
-      ValuesByResource<PrimitiveState> primitiveStates =
-          applyConstraints(constraintFacts, evaluatedHistories);
+      ValuesByResource<PrimitiveState> primitiveStates = applyConstraints(constraintFacts);
       FencingDeviceAccess deviceAccess = chooseFencingDevices();
       assessment =
           assessment.withNodeProblems(
@@ -267,11 +268,10 @@ public final class Scheduler {
               AssessmentBuilder.pacemakerConflicts(session, decisionInput.nodes()));
       session.insertAll(UtilizationFacts.of(decisionInput, now, session::isReadByRules));
       session.fireStage(SCORE);
-      PlacementResult placementResult = place(constraintFacts, evaluatedHistories, primitiveStates);
-      act(evaluatedHistories, primitiveStates, placementResult);
+      PlacementResult placementResult = place(constraintFacts, primitiveStates);
+      act(primitiveStates, placementResult);
       colocations = constraintFacts.configuredColocations(session);
-      Supplier<ActionPlanner.Plan> planned =
-          planActions(evaluatedHistories, primitiveStates, placementResult);
+      Supplier<ActionPlanner.Plan> planned = planActions(primitiveStates, placementResult);
       ExecutionPolicy executionPolicy =
           ExecutionPolicyBuilder.build(
               session, decisionInput.nodes(), deviceAccess, waitFacts.toTimedWaits());
@@ -310,7 +310,7 @@ public final class Scheduler {
     }
 
     /** Evaluates the operation histories, one record of each after the other. */
-    private EvaluatedHistories assess() {
+    private void assess() {
       session.insertAll(decisionInput.clusterFacts());
       session.insertAll(
           MemoryFacts.of(
@@ -328,25 +328,20 @@ public final class Scheduler {
           .resources()
           .sortByPriority(
               session.index(Priority.class, Priority::resource, Priority::value, Math::max));
-      EvaluatedHistories evaluatedHistories = new EvaluatedHistories(decisionInput);
-      while (evaluatedHistories.evaluateNext(session)) {
+      while (histories.evaluateNext(session)) {
         session.insertAll(decisionInput.resources().newFacts());
-        session.insertAll(evaluatedHistories.facts());
+        session.insertAll(histories.facts());
         session.fireStage(ASSESS);
       }
-      return evaluatedHistories;
     }
 
     /** Decides which nodes to fence, and summarizes the state of the cluster. */
-    private ClusterAssessment fence(EvaluatedHistories evaluatedHistories) {
+    private ClusterAssessment fence() {
       session.fireStage(FENCE);
       ResourceStateBuilder stateBuilder = new ResourceStateBuilder(session);
       AssessmentBuilder assessmentBuilder =
           new AssessmentBuilder(
-              decisionInput,
-              evaluatedHistories,
-              stateBuilder,
-              primitiveStates(evaluatedHistories, stateBuilder));
+              decisionInput, histories, stateBuilder, primitiveStates(stateBuilder));
       return assessmentBuilder.build(session, state.status().quorate());
     }
 
@@ -355,19 +350,17 @@ public final class Scheduler {
      *
      * @return the state of each resource, on which the later stages are based
      */
-    private ValuesByResource<PrimitiveState> applyConstraints(
-        ConstraintFacts constraintFacts, EvaluatedHistories evaluatedHistories) {
+    private ValuesByResource<PrimitiveState> applyConstraints(ConstraintFacts constraintFacts) {
       session.insertAll(constraintFacts.facts());
       session.fireStage(ASSESS);
       session.fireStage(FENCE);
       ValuesByResource<PrimitiveState> primitiveStates =
-          primitiveStates(evaluatedHistories, new ResourceStateBuilder(session));
+          primitiveStates(new ResourceStateBuilder(session));
       for (HeldWithoutFencing fact : session.facts(HeldWithoutFencing.class)) {
-        ScheduledResource scheduledResource = decisionInput.resources().find(fact.resource());
-        if (scheduledResource != null) {
+        ScheduledResource resource = decisionInput.resources().find(fact.resource());
+        if (resource != null) {
           primitiveStates.put(
-              scheduledResource,
-              primitiveStates.get(scheduledResource, PrimitiveState.STOPPED).unmanaged());
+              resource, primitiveStates.get(resource, PrimitiveState.STOPPED).unmanaged());
         }
       }
       return primitiveStates;
@@ -382,28 +375,23 @@ public final class Scheduler {
       return access;
     }
 
-    private ValuesByResource<PrimitiveState> primitiveStates(
-        EvaluatedHistories evaluatedHistories, ResourceStateBuilder stateBuilder) {
+    private ValuesByResource<PrimitiveState> primitiveStates(ResourceStateBuilder stateBuilder) {
       Set<ScheduledResource> starting = new HashSet<>();
-      for (EvaluatedHistories.EvaluatedHistory entry : evaluatedHistories.entries()) {
+      for (EvaluatedHistories.EvaluatedHistory entry : histories.entries()) {
         if (entry.state().startPending()) {
           starting.add(entry.resource());
         }
       }
       ValuesByResource<PrimitiveState> primitiveStates = new ValuesByResource<>();
-      for (ScheduledResource scheduledResource : decisionInput.resources().all()) {
-        primitiveStates.put(
-            scheduledResource,
-            stateBuilder.stateOf(scheduledResource, starting.contains(scheduledResource)));
+      for (ScheduledResource resource : decisionInput.resources().all()) {
+        primitiveStates.put(resource, stateBuilder.stateOf(resource, starting.contains(resource)));
       }
       return primitiveStates;
     }
 
     /** Chooses a node and a role for each resource. */
     private PlacementResult place(
-        ConstraintFacts constraintFacts,
-        EvaluatedHistories evaluatedHistories,
-        ValuesByResource<PrimitiveState> primitiveStates) {
+        ConstraintFacts constraintFacts, ValuesByResource<PrimitiveState> primitiveStates) {
       session.fireStage(PLACE);
       waitFacts.insertBans();
       PlacementInputBuilder inputBuilder =
@@ -415,7 +403,7 @@ public final class Scheduler {
               .build(
                   constraintFacts.configuredColocations(session),
                   constraintFacts.impliedColocations(session),
-                  evaluatedHistories)
+                  histories)
               .place(recordScores);
       decisionInput.resources().sortByPlacement(List.copyOf(placementResult.placements().keySet()));
       session.insertAll(placedFacts(placementResult));
@@ -425,27 +413,19 @@ public final class Scheduler {
     private List<Placed> placedFacts(PlacementResult placementResult) {
       Map<String, ScheduledResource> resources = decisionInput.resources().byId();
       List<Placed> placed = new ArrayList<>();
-      placementResult
-          .placements()
-          .forEach(
-              (resource, placement) ->
-                  placed.add(
-                      new Placed(
-                          resource,
-                          placement.node() == null ? "" : placement.node(),
-                          placement.role(),
-                          Objects.requireNonNull(resources.get(resource)).baseName())));
+      for (Map.Entry<String, Placement> each : placementResult.placements().entrySet()) {
+        String node = Objects.requireNonNullElse(each.getValue().node(), "");
+        String baseName = Objects.requireNonNull(resources.get(each.getKey())).baseName();
+        placed.add(new Placed(each.getKey(), node, each.getValue().role(), baseName));
+      }
       return placed;
     }
 
     /** Decides which actions are needed. */
     private void act(
-        EvaluatedHistories evaluatedHistories,
-        ValuesByResource<PrimitiveState> primitiveStates,
-        PlacementResult placementResult) {
-      session.insertAll(evaluatedHistories.resultsSinceStart(primitiveStates));
-      StateUnknownFacts unknownFacts =
-          new StateUnknownFacts(decisionInput, evaluatedHistories.knownNodes());
+        ValuesByResource<PrimitiveState> primitiveStates, PlacementResult placementResult) {
+      session.insertAll(histories.resultsSinceStart(primitiveStates));
+      StateUnknownFacts unknownFacts = new StateUnknownFacts(decisionInput, histories.knownNodes());
       session.insertAll(unknownFacts.onUnconnectedNodes(session, placementResult.placements()));
       session.fireStage(ACT);
       session.insertAll(unknownFacts.onFencedNodes(session));
@@ -454,19 +434,13 @@ public final class Scheduler {
 
     /** Decides how resources depend on each other, and derives their actions. */
     private Supplier<ActionPlanner.Plan> planActions(
-        EvaluatedHistories evaluatedHistories,
-        ValuesByResource<PrimitiveState> primitiveStates,
-        PlacementResult placementResult) {
+        ValuesByResource<PrimitiveState> primitiveStates, PlacementResult placementResult) {
       session.fireStage(ORDER);
       session.fireStage(EXECUTE);
       waitFacts.insertWithheldStarts();
       PlanningInput input =
           new PlanningInput(
-              decisionInput,
-              evaluatedHistories,
-              primitiveStates,
-              placementResult.placements(),
-              colocations);
+              decisionInput, histories, primitiveStates, placementResult.placements(), colocations);
       return new ActionPlanner(input, session, () -> session.fireStage(ORDER)).plan();
     }
 

@@ -14,15 +14,15 @@ import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.ServiceNames;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects the reasons that decisions gave for an action, a resource or a node. */
@@ -92,10 +92,8 @@ final class DecisionReasons {
    * their first sources.
    */
   private static void addDerivations(Decision decision, List<String> words, Set<String> reasons) {
-    Map<String, List<Derivation>> byFact = new HashMap<>();
-    for (Derivation derivation : decision.derivations()) {
-      byFact.computeIfAbsent(derivation.fact(), fact -> new ArrayList<>()).add(derivation);
-    }
+    Map<String, List<Derivation>> byFact =
+        decision.derivations().stream().collect(Collectors.groupingBy(Derivation::fact));
     Set<String> subjects = withContainingResources(decision, subjectName(words));
     Deque<Derivation> toFollow = new ArrayDeque<>();
     decision.derivations().stream()
@@ -130,15 +128,12 @@ final class DecisionReasons {
    */
   private static Set<String> withContainingResources(Decision decision, String subject) {
     Set<String> names = new LinkedHashSet<>(Set.of(subject));
-    for (ResourceAssessment root : decision.assessment().resources()) {
-      root.selfAndDescendants()
-          .filter(
-              resource ->
-                  resource
-                      .selfAndDescendants()
-                      .anyMatch(
-                          part -> part.id().equals(subject) || part.baseName().equals(subject)))
-          .forEach(resource -> names.add(resource.id()));
+    Predicate<ResourceAssessment> isSubject =
+        part -> part.id().equals(subject) || part.baseName().equals(subject);
+    for (ResourceAssessment resource : decision.assessment().allResources().toList()) {
+      if (resource.selfAndDescendants().anyMatch(isSubject)) {
+        names.add(resource.id());
+      }
     }
     return names;
   }

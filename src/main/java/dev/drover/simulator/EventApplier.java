@@ -95,7 +95,7 @@ final class EventApplier {
   }
 
   private void decideAgain() {
-    membership.partitions().forEach(each -> each.leader().controller().replan(machines.clock()));
+    membership.partitions().forEach(each -> each.controller().replan(machines.clock()));
   }
 
   /** Sets what chooses an event to happen during each action that starts from now on. */
@@ -176,7 +176,6 @@ final class EventApplier {
       for (Partition partition : membership.partitions()) {
         if (!partition.contains(node)) {
           partition
-              .leader()
               .controller()
               .nodeConfirmedOff(
                   node,
@@ -247,7 +246,7 @@ final class EventApplier {
     return state.status().nodes().stream()
         .filter(node -> onlyNode == null || node.name().equals(onlyNode))
         .flatMap(node -> node.history().stream().filter(history -> hasFailed(node, history)))
-        .map(history -> history.primitive());
+        .map(ResourceHistory::primitive);
   }
 
   private static boolean hasFailed(NodeState node, ResourceHistory history) {

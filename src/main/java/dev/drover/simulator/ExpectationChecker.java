@@ -8,6 +8,7 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.FailCount;
 import dev.drover.simulator.StepReport.ExpectationResult;
+import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedMachines;
@@ -77,17 +78,7 @@ final class ExpectationChecker {
       return mismatchUnless(
           stops, () -> SimulatedMachines.describe(services, step.servicesAfter()));
     } else if (expectation instanceof Expectation.NodeIs is) {
-      return checkViews(
-          is.seenBy(),
-          view ->
-              mismatchUnless(
-                  findNode(view, is.node())
-                      .map(node -> hasCondition(node, is.condition()))
-                      .orElse(false),
-                  () ->
-                      findNode(view, is.node())
-                          .map(ExpectationChecker::describeNode)
-                          .orElse(is.node() + " is not known")));
+      return checkViews(is.seenBy(), view -> checkNodeCondition(view, is));
     } else if (expectation instanceof Expectation.ResourceIs is) {
       return checkViews(null, view -> checkResourceCondition(view, is));
     } else if (expectation instanceof Expectation.FailureCount count) {
@@ -122,10 +113,7 @@ final class ExpectationChecker {
           running ->
               services(twice.resource()).stream()
                   .filter(service -> SimulatedMachines.rolesByMachine(running, service).size() > 1)
-                  .map(
-                      service ->
-                          SimulatedMachines.describe(
-                              service, SimulatedMachines.rolesByMachine(running, service)))
+                  .map(service -> SimulatedMachines.describe(List.of(service), running))
                   .findFirst());
     } else if (expectation instanceof Expectation.NeverTogether together) {
       return checkEveryStateChange(running -> sharedNodeChecks.findTogether(running, together));
@@ -133,16 +121,14 @@ final class ExpectationChecker {
       return checkEveryStateChange(running -> sharedNodeChecks.findTooMany(running, limit));
     } else if (expectation instanceof Expectation.ReasonGiven because) {
       DecisionReasons reasons = new DecisionReasons(step);
-      return mismatchUnless(
-          reasons.containReason(because.subject(), because.reason()),
-          () ->
-              ReasonSummary.of(
-                  Stream.concat(
-                          reasons.sentencesFor(because.subject()).limit(1),
-                          reasons.reasonsFor(because.subject()).stream())
-                      .distinct()
-                      .toList(),
-                  because.reason()));
+      String subject = because.subject();
+      if (reasons.containReason(subject, because.reason())) {
+        return Optional.empty();
+      }
+      Stream<String> given =
+          Stream.concat(
+              reasons.sentencesFor(subject).limit(1), reasons.reasonsFor(subject).stream());
+      return Optional.of(ReasonSummary.of(given.distinct().toList(), because.reason()));
     }
     throw new IllegalArgumentException("unknown expectation: " + expectation);
   }
@@ -151,8 +137,7 @@ final class ExpectationChecker {
     return holds ? Optional.empty() : Optional.of(description.get());
   }
 
-  private Optional<String> checkFinding(
-      StepReport.PartitionView view, Expectation.FindingReported expected) {
+  private Optional<String> checkFinding(PartitionView view, Expectation.FindingReported expected) {
     Verification verification =
         Verification.of(
             view.decision(), view.state(), step.endTime(), Observations.NONE, List.of());
@@ -168,18 +153,13 @@ final class ExpectationChecker {
             .anyMatch(
                 finding ->
                     expected.subject() == null || finding.subject().equals(expected.subject()));
+    String found =
+        ofCheck.stream()
+            .map(each -> (each.subject().isEmpty() ? "" : each.subject() + ": ") + each.problem())
+            .collect(Collectors.joining("; ", "it reports ", ""));
     return mismatchUnless(
         isReported == expected.isReported(),
-        () ->
-            ofCheck.isEmpty()
-                ? "the check finds nothing"
-                : "it reports "
-                    + ofCheck.stream()
-                        .map(
-                            finding ->
-                                (finding.subject().isEmpty() ? "" : finding.subject() + ": ")
-                                    + finding.problem())
-                        .collect(Collectors.joining("; ")));
+        () -> ofCheck.isEmpty() ? "the check finds nothing" : found);
   }
 
   private List<String> services(String resource) {
@@ -222,8 +202,8 @@ final class ExpectationChecker {
   }
 
   private Optional<String> checkViews(
-      @Nullable String seenBy, Function<StepReport.PartitionView, Optional<String>> check) {
-    List<StepReport.PartitionView> views =
+      @Nullable String seenBy, Function<PartitionView, Optional<String>> check) {
+    List<PartitionView> views =
         step.views().stream()
             .filter(view -> seenBy == null || view.members().contains(seenBy))
             .toList();
@@ -233,8 +213,11 @@ final class ExpectationChecker {
     return views.stream().map(check).flatMap(Optional::stream).findFirst();
   }
 
-  private static Optional<NodeAssessment> findNode(StepReport.PartitionView view, String name) {
-    return view.assessment().findNode(name);
+  private static Optional<String> checkNodeCondition(PartitionView view, Expectation.NodeIs is) {
+    NodeAssessment node = view.assessment().findNode(is.node()).orElse(null);
+    return node == null
+        ? Optional.of(is.node() + " is not known")
+        : mismatchUnless(hasCondition(node, is.condition()), () -> describeNode(node));
   }
 
   private static boolean hasCondition(NodeAssessment node, Expectation.NodeCondition condition) {
@@ -258,14 +241,9 @@ final class ExpectationChecker {
     return node.name() + " is " + String.join(", ", conditions);
   }
 
-  private static Stream<ResourceAssessment> findPrimitives(
-      StepReport.PartitionView view, String resource) {
-    return view.assessment().resourcesNamed(resource).flatMap(ResourceAssessment::primitives);
-  }
-
   private static Optional<String> checkResourceCondition(
-      StepReport.PartitionView view, Expectation.ResourceIs is) {
-    List<ResourceAssessment> parts = findPrimitives(view, is.resource()).toList();
+      PartitionView view, Expectation.ResourceIs is) {
+    List<ResourceAssessment> parts = view.assessment().primitivesNamed(is.resource());
     boolean holds =
         !parts.isEmpty()
             && switch (is.condition()) {
@@ -278,7 +256,7 @@ final class ExpectationChecker {
   }
 
   private Optional<String> checkFailureCount(
-      StepReport.PartitionView view, Expectation.FailureCount expected) {
+      PartitionView view, Expectation.FailureCount expected) {
     Set<String> prefixes =
         services(expected.resource()).stream()
             .map(service -> FailCount.PREFIX + service + "#")

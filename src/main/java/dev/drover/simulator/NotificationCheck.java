@@ -27,7 +27,7 @@ final class NotificationCheck {
     this.step = step;
     actions =
         step.performedActions().stream()
-            .filter(performed -> performed.executed().action().kind() == ExecutorKind.RESOURCE)
+            .filter(performed -> performed.action().kind() == ExecutorKind.RESOURCE)
             .filter(performed -> !Notification.variables(performed.meta()).isEmpty())
             .toList();
   }
@@ -36,7 +36,7 @@ final class NotificationCheck {
     NotificationCheck check = new NotificationCheck(step);
     List<Violation> violations = new ArrayList<>();
     for (PerformedAction operation : check.actions) {
-      Action action = operation.executed().action();
+      Action action = operation.action();
       if (!Notification.TASKS.contains(action.task())) {
         continue;
       }
@@ -61,7 +61,7 @@ final class NotificationCheck {
 
   /** Returns the nodes that had an instance after the operation, according to its variables. */
   private static Set<String> recipients(PerformedAction operation) {
-    TaskName task = operation.executed().action().task();
+    TaskName task = operation.action().task();
     Set<String> nodes = nodes(operation, "active");
     if (task != Task.DEMOTE) {
       nodes.removeAll(nodes(operation, Task.STOP.text()));
@@ -131,7 +131,7 @@ final class NotificationCheck {
     return actions.stream()
         .anyMatch(
             candidate ->
-                node.equals(candidate.executed().action().node())
+                node.equals(candidate.action().node())
                     && expected.equals(Notification.of(candidate.meta()))
                     && (operation.isResultLost()
                         || !candidate.startTime().isBefore(operation.endTime()))

@@ -30,7 +30,7 @@ final class OrderCheck {
 
   private record Operation(PerformedAction performed, int round) {
     Action action() {
-      return performed.executed().action();
+      return performed.action();
     }
   }
 
@@ -55,7 +55,7 @@ final class OrderCheck {
     }
     Map<String, ResourceAssessment> resources = resourcesById(round);
     for (PerformedAction performed : round.performedActions()) {
-      Action action = performed.executed().action();
+      Action action = performed.action();
       ResourceAssessment resource = resources.get(action.resource());
       if (action.kind() == ExecutorKind.RESOURCE && resource != null) {
         operations

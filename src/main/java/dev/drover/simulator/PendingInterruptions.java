@@ -50,9 +50,8 @@ final class PendingInterruptions {
     // Such an event must not prolong the step if its action is cancelled.
     observer
         .actionStarted(action, duration)
-        .ifPresent(
-            events ->
-                scheduled.add(world.timer().scheduleInBackground(duration.dividedBy(2), events)));
+        .map(events -> world.timer().scheduleInBackground(duration.dividedBy(2), events))
+        .ifPresent(scheduled::add);
     for (Interruption interruption : List.copyOf(pending)) {
       if (interruption.matches.test(action)
           && ++interruption.matchCount == interruption.event.occurrence()) {
@@ -65,13 +64,10 @@ final class PendingInterruptions {
   /** Ends a step. An event that has not happened is an error, unless it is optional. */
   void endStep() {
     pending.removeIf(interruption -> interruption.event.isOptional());
-    pending.forEach(
-        interruption ->
-            world
-                .log()
-                .addError(
-                    "the events during `%s` did not happen, because that action did not start"
-                        .formatted(interruption.event.action().description())));
+    for (Interruption missed : pending) {
+      String error = "the events during `%s` did not happen, because that action did not start";
+      world.log().addError(error.formatted(missed.event.action().description()));
+    }
     pending.clear();
     scheduled.forEach(world.timer()::cancel);
     scheduled.clear();

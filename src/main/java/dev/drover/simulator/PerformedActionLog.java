@@ -29,10 +29,7 @@ final class PerformedActionLog {
 
   PerformedActionLog(Configuration configuration, List<PerformedAction> performedActions) {
     this.configuration = configuration;
-    actions =
-        performedActions.stream()
-            .filter(performed -> isReal(performed.executed().action()))
-            .toList();
+    actions = performedActions.stream().filter(performed -> isReal(performed.action())).toList();
   }
 
   private static boolean isReal(Action action) {
@@ -49,9 +46,7 @@ final class PerformedActionLog {
     Set<String> services = services(configuration, actionPattern);
     return actions.stream()
         .filter(
-            performed ->
-                matches(
-                    actionPattern, services, performed.executed().action(), performed.service()))
+            performed -> matches(actionPattern, services, performed.action(), performed.service()))
         .toList();
   }
 
@@ -93,15 +88,8 @@ final class PerformedActionLog {
       case PROBE -> action.isProbe();
       case MIGRATE -> action.task() == Task.MIGRATE_FROM;
       case FENCE -> false;
-      case PRE_START,
-          POST_START,
-          PRE_STOP,
-          POST_STOP,
-          PRE_PROMOTE,
-          POST_PROMOTE,
-          PRE_DEMOTE,
-          POST_DEMOTE ->
-          taskName(action).equals(type.label());
+      // All other types are notifications.
+      default -> taskName(action).equals(type.label());
     };
   }
 
@@ -110,20 +98,16 @@ final class PerformedActionLog {
     if (actions.isEmpty()) {
       return "no action was performed";
     }
+    int omitted = actions.size() - MAX_DESCRIBED;
+    String more = omitted > 0 ? ", and " + omitted + " more" : "";
     return actions.stream()
         .limit(MAX_DESCRIBED)
         .map(PerformedActionLog::describe)
-        .collect(
-            Collectors.joining(
-                ", ",
-                "actions performed: ",
-                actions.size() > MAX_DESCRIBED
-                    ? ", and " + (actions.size() - MAX_DESCRIBED) + " more"
-                    : ""));
+        .collect(Collectors.joining(", ", "actions performed: ", more));
   }
 
   static String describe(PerformedAction performed) {
-    String what = describe(performed.executed().action());
+    String what = describe(performed.action());
     return performed.succeeded()
         ? what
         : what + (performed.isResultLost() ? " (lost)" : " (failed)");

@@ -30,30 +30,21 @@ final class QuorumCheck {
                     && applied.event() instanceof ConfigurationChange.ClusterOptions)) {
       return List.of();
     }
+    Violation.Kind kind = Violation.Kind.ACTION_WITHOUT_QUORUM;
     List<Violation> violations = new ArrayList<>();
     for (DecisionRound round : step.rounds()) {
       if (!round.decision().assessment().quorate() && !isQuorumIgnored(step, round)) {
         // Fencing counts although its partition is fenced first, and never gets a result.
-        round.decision().transition().executedActions().stream()
-            .filter(action -> fencesLostMember(round, action))
-            .forEach(
-                action ->
-                    violations.add(
-                        new Violation(
-                            Violation.Kind.ACTION_WITHOUT_QUORUM,
-                            "",
-                            List.of(),
-                            describe(round, action))));
+        for (Action action : round.decision().transition().executedActions()) {
+          if (fencesLostMember(round, action)) {
+            violations.add(new Violation(kind, "", List.of(), describe(round, action)));
+          }
+        }
         round.performedActions().stream()
             .filter(performed -> startsStoppedResource(round, performed))
-            .map(performed -> performed.executed().action())
-            .forEach(
-                action ->
-                    violations.add(
-                        Violation.ofResource(
-                            Violation.Kind.ACTION_WITHOUT_QUORUM,
-                            action.resource(),
-                            describe(round, action))));
+            .map(PerformedAction::action)
+            .map(action -> Violation.ofResource(kind, action.resource(), describe(round, action)))
+            .forEach(violations::add);
       }
     }
     return List.copyOf(violations);
@@ -78,7 +69,7 @@ final class QuorumCheck {
   }
 
   private static boolean startsStoppedResource(DecisionRound round, PerformedAction performed) {
-    Action action = performed.executed().action();
+    Action action = performed.action();
     return action.kind() == ExecutorKind.RESOURCE
         && action.task() == Task.START
         && !performed.meta().getOrDefault("requires", "").equalsIgnoreCase("nothing")

@@ -15,6 +15,7 @@ import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,9 +69,7 @@ final class SafetyChecks {
     for (PerformedAction performed : step.performedActions()) {
       String limit = performed.meta().get("promoted-max");
       String service = performed.service();
-      if (limit != null
-          && service != null
-          && performed.executed().action().task() == Task.PROMOTE) {
+      if (limit != null && service != null && performed.action().task() == Task.PROMOTE) {
         limits.merge(InstanceName.primitiveOf(service), ValueParser.parseLong(limit, 1), Math::max);
       }
     }
@@ -82,20 +81,18 @@ final class SafetyChecks {
       Map<String, Map<String, Role>> servicesBefore,
       StateChange stateChange,
       List<Violation> violations) {
-    limits.forEach(
-        (service, limit) -> {
-          List<String> promoted = promotedOn(stateChange.runningServices(), service);
-          if (promoted.size() > limit
-              && promoted.size() > promotedOn(servicesBefore, service).size()) {
-            violations.add(
-                Violation.ofResource(
-                    Violation.Kind.PROMOTED_TOO_OFTEN,
-                    service,
-                    "after %s %s is promoted on %s, although promoted-max is %d"
-                        .formatted(
-                            stateChange.cause(), service, String.join(" and ", promoted), limit)));
-          }
-        });
+    for (Map.Entry<String, Long> limit : limits.entrySet()) {
+      String service = limit.getKey();
+      List<String> promoted = promotedOn(stateChange.runningServices(), service);
+      if (promoted.size()
+          > Math.max(limit.getValue(), promotedOn(servicesBefore, service).size())) {
+        String nodes = String.join(" and ", promoted);
+        String text =
+            "after %s %s is promoted on %s, although promoted-max is %d"
+                .formatted(stateChange.cause(), service, nodes, limit.getValue());
+        violations.add(Violation.ofResource(Violation.Kind.PROMOTED_TOO_OFTEN, service, text));
+      }
+    }
   }
 
   /** Returns the machine of each promoted instance of a primitive. */
@@ -118,27 +115,19 @@ final class SafetyChecks {
       Map<String, Map<String, Role>> servicesBefore,
       StateChange stateChange,
       List<Violation> violations) {
-    stateChange.runningServices().values().stream()
-        .flatMap(services -> services.keySet().stream())
-        .distinct()
-        .filter(service -> ServiceNames.isSingleInstance(step.configuration(), service))
-        .forEach(
-            service -> {
-              Map<String, Role> rolesByMachine =
-                  SimulatedMachines.rolesByMachine(stateChange.runningServices(), service);
-              if (rolesByMachine.size() > 1
-                  && rolesByMachine.size()
-                      > SimulatedMachines.rolesByMachine(servicesBefore, service).size()) {
-                violations.add(
-                    Violation.ofResource(
-                        Violation.Kind.ACTIVE_TWICE,
-                        service,
-                        "after "
-                            + stateChange.cause()
-                            + " "
-                            + SimulatedMachines.describe(service, rolesByMachine)));
-              }
-            });
+    Map<String, Map<String, Role>> running = stateChange.runningServices();
+    Set<String> services = new LinkedHashSet<>();
+    running.values().forEach(onMachine -> services.addAll(onMachine.keySet()));
+    services.removeIf(service -> !ServiceNames.isSingleInstance(step.configuration(), service));
+    for (String service : services) {
+      Map<String, Role> roles = SimulatedMachines.rolesByMachine(running, service);
+      if (roles.size() > 1
+          && roles.size() > SimulatedMachines.rolesByMachine(servicesBefore, service).size()) {
+        String text =
+            "after " + stateChange.cause() + " " + SimulatedMachines.describe(service, roles);
+        violations.add(Violation.ofResource(Violation.Kind.ACTIVE_TWICE, service, text));
+      }
+    }
   }
 
   private static void findStartsOnUncleanNodes(
@@ -149,7 +138,7 @@ final class SafetyChecks {
             .map(NodeAssessment::name)
             .collect(Collectors.toSet());
     for (PerformedAction performed : round.performedActions()) {
-      Action action = performed.executed().action();
+      Action action = performed.action();
       if (action.kind() == ExecutorKind.RESOURCE
           && STARTING_TASKS.contains(action.task())
           && unclean.contains(action.node())
@@ -158,10 +147,8 @@ final class SafetyChecks {
             Violation.ofResource(
                 Violation.Kind.START_ON_UNCLEAN_NODE,
                 action.resource(),
-                PerformedActionLog.describe(performed)
-                    + " although "
-                    + action.node()
-                    + " is unclean"));
+                "%s although %s is unclean"
+                    .formatted(PerformedActionLog.describe(performed), action.node())));
       }
     }
   }
@@ -169,12 +156,12 @@ final class SafetyChecks {
   /** Whether the connection has started since the decision, possibly for an earlier one. */
   private static boolean wasConnectedBefore(
       StepReport step, DecisionRound round, PerformedAction start) {
-    String node = start.executed().action().node();
+    String node = start.action().node();
     return step.performedActions().stream()
         .filter(performed -> !performed.endTime().isBefore(round.time()))
         .filter(
             performed -> performed.succeeded() && !performed.endTime().isAfter(start.startTime()))
-        .map(performed -> performed.executed().action())
+        .map(PerformedAction::action)
         .anyMatch(action -> action.task() == Task.START && Objects.equals(action.resource(), node));
   }
 }

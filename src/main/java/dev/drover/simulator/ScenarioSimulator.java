@@ -204,7 +204,7 @@ public final class ScenarioSimulator {
   private static DecisionRound createRound(LoggedDecision logged) {
     boolean didAnything =
         logged.performedActions().stream()
-            .anyMatch(performed -> performed.executed().action().kind() != ExecutorKind.PSEUDO);
+            .anyMatch(performed -> performed.action().kind() != ExecutorKind.PSEUDO);
     // A partition that is fenced while it waits to fence the other has decided something, too.
     didAnything |=
         logged.decision().decision().transition().executedActions().stream()

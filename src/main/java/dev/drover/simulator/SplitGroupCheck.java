@@ -10,7 +10,6 @@ import dev.drover.model.task.Task;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.SimulatedMachines;
-import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,7 @@ final class SplitGroupCheck {
   }
 
   private static boolean isArrival(PerformedAction performed, ResourceAssessment group) {
-    Action action = performed.executed().action();
+    Action action = performed.action();
     return action.kind() == Action.ExecutorKind.RESOURCE
         && (action.task() == Task.START || action.task() == Task.MIGRATE_FROM)
         && performed.succeeded()
@@ -52,11 +51,8 @@ final class SplitGroupCheck {
 
   private static Optional<Violation> check(
       StepReport step, Decision decision, ResourceAssessment group, PerformedAction arrival) {
-    Action action = arrival.executed().action();
-    Map<String, Map<String, Role>> running = step.servicesBefore();
-    for (StateChange change : step.stateChanges()) {
-      running = change.time().isAfter(arrival.endTime()) ? running : change.runningServices();
-    }
+    Action action = arrival.action();
+    Map<String, Map<String, Role>> running = step.servicesAt(arrival.endTime());
     for (ResourceAssessment other : group.members()) {
       Map<String, Role> machines = SimulatedMachines.rolesByMachine(running, other.id());
       if (machines.containsKey(action.node()) || other.id().equals(action.resource())) {

@@ -80,6 +80,15 @@ public record StepReport(
         .toList();
   }
 
+  /** Returns the services of each machine at a time during the step. */
+  Map<String, Map<String, Role>> servicesAt(Instant time) {
+    Map<String, Map<String, Role>> running = servicesBefore;
+    for (StateChange change : stateChanges) {
+      running = change.time().isAfter(time) ? running : change.runningServices();
+    }
+    return running;
+  }
+
   /**
    * One decision of a partition, and the actions that followed.
    *

@@ -9,7 +9,6 @@ import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedMachines;
-import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -58,7 +57,7 @@ final class StopUnderneathCheck {
       OrderCheck.Order order,
       ResourceAssessment dependent,
       PerformedAction performed) {
-    Action action = performed.executed().action();
+    Action action = performed.action();
     String service = performed.service();
     String base = order.next().resource();
     if (action.kind() != ExecutorKind.RESOURCE
@@ -67,10 +66,7 @@ final class StopUnderneathCheck {
         || !ServiceNames.isInstanceOf(service, base)) {
       return Optional.empty();
     }
-    Map<String, Map<String, Role>> running = step.servicesBefore();
-    for (StateChange change : step.stateChanges()) {
-      running = change.time().isAfter(performed.startTime()) ? running : change.runningServices();
-    }
+    Map<String, Map<String, Role>> running = step.servicesAt(performed.startTime());
     // Another instance, or the target of a live migration, can serve dependents on other nodes.
     boolean isLast =
         !order.isOnSameNode()

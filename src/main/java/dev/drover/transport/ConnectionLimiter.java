@@ -1,8 +1,9 @@
 package dev.drover.transport;
 
 import dev.drover.transport.peer.PeerIdentity;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -82,15 +83,9 @@ final class ConnectionLimiter {
   private CountedConnection oldestOfBusiestHost() {
     Map<String, Integer> counts = new HashMap<>();
     unauthenticated.forEach(connection -> counts.merge(connection.remoteHost, 1, Integer::sum));
-    Iterator<CountedConnection> connections = unauthenticated.iterator();
-    CountedConnection oldest = connections.next();
-    while (connections.hasNext()) {
-      CountedConnection next = connections.next();
-      if (counts.getOrDefault(next.remoteHost, 0) > counts.getOrDefault(oldest.remoteHost, 0)) {
-        oldest = next;
-      }
-    }
-    return oldest;
+    // Of equal elements, the first one is returned.
+    return Collections.max(
+        unauthenticated, Comparator.comparing(each -> counts.getOrDefault(each.remoteHost, 0)));
   }
 
   /**

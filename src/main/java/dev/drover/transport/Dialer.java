@@ -11,6 +11,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
@@ -62,23 +63,19 @@ public final class Dialer implements AutoCloseable {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel newChannel) {
-                    new ConnectionChannelHandler(
-                            false,
-                            address,
-                            Admission.forPeer(expectedPeer),
-                            peer -> true,
-                            limits,
-                            new ReconnectingListener())
-                        .addTo(
-                            newChannel,
-                            tls.clientContext()
-                                .newHandler(
-                                    newChannel.alloc(),
-                                    address.getHostString(),
-                                    address.getPort()));
+                    setUpChannel(newChannel, tls, limits);
                   }
                 });
     connect();
+  }
+
+  private void setUpChannel(Channel opened, TlsContexts tls, ConnectionLimits limits) {
+    Admission admission = Admission.forPeer(expectedPeer);
+    ConnectionListener listener = new ReconnectingListener();
+    SslHandler encryption =
+        tls.clientContext().newHandler(opened.alloc(), address.getHostString(), address.getPort());
+    new ConnectionChannelHandler(false, address, admission, peer -> true, limits, listener)
+        .addTo(opened, encryption);
   }
 
   private synchronized void connect() {

@@ -69,7 +69,8 @@ final class NettyConnection implements Connection {
     int payloadBytes = frame.payload().length;
     if (payloadBytes > limits.maxPayloadBytes()) {
       throw new IllegalArgumentException(
-          "a payload of " + payloadBytes + " bytes: expected at most " + limits.maxPayloadBytes());
+          "a payload of %s bytes: expected at most %s"
+              .formatted(payloadBytes, limits.maxPayloadBytes()));
     }
     long frameBytes = (long) FrameCodec.LENGTH_BYTES + FrameCodec.HEADER_BYTES + payloadBytes;
     if (!channel.isActive() || !reserveQueueSpace(frameBytes)) {
@@ -80,14 +81,8 @@ final class NettyConnection implements Connection {
   }
 
   private boolean reserveQueueSpace(long frameBytes) {
-    long queuedBefore = queuedBytes.get();
-    while (queuedBefore + frameBytes <= limits.maxQueuedBytes()) {
-      if (queuedBytes.compareAndSet(queuedBefore, queuedBefore + frameBytes)) {
-        return true;
-      }
-      queuedBefore = queuedBytes.get();
-    }
-    return false;
+    long limit = limits.maxQueuedBytes() - frameBytes;
+    return queuedBytes.getAndUpdate(bytes -> bytes <= limit ? bytes + frameBytes : bytes) <= limit;
   }
 
   @Override

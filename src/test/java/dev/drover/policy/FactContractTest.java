@@ -53,6 +53,7 @@ class FactContractTest {
   private static final Map<String, String> READ_AFTER =
       Map.ofEntries(
           Map.entry("EvaluatedHistories", ASSESS),
+          Map.entry("HistoryEvaluator", ASSESS),
           Map.entry("HistoryReadOrder", ASSESS),
           Map.entry("Scheduler", ASSESS),
           Map.entry("Scheduler HeldWithoutFencing", FENCE),

@@ -54,7 +54,7 @@ class OptionNamesTest {
           "simulator/QuorumCheck.java",
           "simulator/SafetyChecks.java",
           // a restored cluster begins in maintenance
-          "cli/archive/ClusterRestoration.java",
+          "change/ClusterRestoration.java",
           // a migration reads and writes Pacemaker's options, and previews the end of maintenance
           "cli/migration/",
           "daemon/command/MigrationHandler.java",

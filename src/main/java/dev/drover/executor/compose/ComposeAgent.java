@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Runs Compose projects as resources. {@code docs/compose.md} describes the parameters.
@@ -28,13 +29,9 @@ import java.util.function.Predicate;
 public final class ComposeAgent implements ResourceAgent {
   /** The directories in which most machines have container engines. */
   public static final List<Path> DEFAULT_FOLDERS =
-      List.of(
-          Path.of("/usr/local/sbin"),
-          Path.of("/usr/local/bin"),
-          Path.of("/usr/sbin"),
-          Path.of("/usr/bin"),
-          Path.of("/sbin"),
-          Path.of("/bin"));
+      Stream.of("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin")
+          .map(Path::of)
+          .toList();
 
   private final ContainerEngine engine;
   private final Path stateFolder;
@@ -86,7 +83,7 @@ public final class ComposeAgent implements ResourceAgent {
                   .formatted(project.runtime(), engine.searchedFolders())),
           whenEnded);
     }
-    ComposeOperation operation = new ComposeOperation(engine, program, call, whenEnded);
+    ComposeOperation operation = new ComposeOperation(engine, program, project, call, whenEnded);
     ServiceClaim claim = new ServiceClaim(stateFolder, project, call.resource());
     switch (call.task().known()) {
       case START -> {
@@ -96,7 +93,6 @@ public final class ComposeAgent implements ResourceAgent {
               whenEnded);
         }
         ComposeProgram.find(
-            project,
             operation,
             compose -> {
               claim.record();
@@ -110,7 +106,6 @@ public final class ComposeAgent implements ResourceAgent {
               .run();
       case MONITOR, STATUS ->
           ComposeContainer.list(
-              project,
               operation,
               containers -> check(project, claim, containers, call.interval().isZero(), operation),
               whenEngineFails(project, operation, OcfExitCode.NOT_RUNNING));
@@ -149,13 +144,12 @@ public final class ComposeAgent implements ResourceAgent {
     if (isActive) {
       claim.record();
       ProjectHealth.findServices(
-          project, operation, services -> ProjectHealth.report(services, containers, operation));
+          operation, services -> ProjectHealth.report(services, containers, operation));
       return;
     }
     claim.release();
     if (isProbe) {
       ComposeProgram.find(
-          project,
           operation,
           compose -> operation.finish(OcfExitCode.NOT_RUNNING),
           operation::finishAsNotInstalled);

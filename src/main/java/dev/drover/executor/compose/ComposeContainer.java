@@ -72,27 +72,24 @@ record ComposeContainer(
    * @param whenFailed receives the reason if the engine gives no list
    */
   static void list(
-      ComposeProject project,
       ComposeOperation operation,
       Consumer<List<ComposeContainer>> whenListed,
       Consumer<String> whenFailed) {
-    list(project, operation, whenListed, whenFailed, MAX_ATTEMPTS);
+    list(operation, whenListed, whenFailed, MAX_ATTEMPTS);
   }
 
   private static void list(
-      ComposeProject project,
       ComposeOperation operation,
       Consumer<List<ComposeContainer>> whenListed,
       Consumer<String> whenFailed,
       int attempts) {
     // The inspection fails if a container was removed since the listing, as by `run --rm`.
     Consumer<String> retry =
-        attempts > 1
-            ? reason -> list(project, operation, whenListed, whenFailed, attempts - 1)
-            : whenFailed;
+        attempts > 1 ? reason -> list(operation, whenListed, whenFailed, attempts - 1) : whenFailed;
+    ComposeProject project = operation.project();
+    String filter = "label=" + PROJECT_LABEL + "=" + project.name();
     operation.run(
-        operation.engineCommand(
-            "ps", "--all", "--quiet", "--filter", "label=" + PROJECT_LABEL + "=" + project.name()),
+        operation.engineCommand("ps", "--all", "--quiet", "--filter", filter),
         ids -> {
           if (ids.isBlank()) {
             whenListed.accept(List.of());

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class ComposeOperation implements RunningCall {
   private final ContainerEngine engine;
   private final Path engineProgram;
+  private final ComposeProject project;
   private final AgentCall call;
   private final Consumer<AgentResult> whenEnded;
   private final long startNanos = System.nanoTime();
@@ -28,15 +29,24 @@ final class ComposeOperation implements RunningCall {
   private volatile boolean cancelled;
 
   ComposeOperation(
-      ContainerEngine engine, Path engineProgram, AgentCall call, Consumer<AgentResult> whenEnded) {
+      ContainerEngine engine,
+      Path engineProgram,
+      ComposeProject project,
+      AgentCall call,
+      Consumer<AgentResult> whenEnded) {
     this.engine = engine;
     this.engineProgram = engineProgram;
+    this.project = project;
     this.call = call;
     this.whenEnded = whenEnded;
   }
 
   ContainerEngine engine() {
     return engine;
+  }
+
+  ComposeProject project() {
+    return project;
   }
 
   /** Returns the command that calls docker or podman with some arguments. */

@@ -38,7 +38,6 @@ record ComposeProgram(List<String> program, Kind kind) {
    * @param whenMissing receives the reason
    */
   static void find(
-      ComposeProject project,
       ComposeOperation operation,
       Consumer<ComposeProgram> whenFound,
       Consumer<String> whenMissing) {
@@ -47,7 +46,7 @@ record ComposeProgram(List<String> program, Kind kind) {
         operation,
         whenFound,
         reason -> {
-          String name = project.runtime() + "-compose";
+          String name = operation.project().runtime() + "-compose";
           Path program = operation.engine().findProgram(name);
           if (program == null) {
             whenMissing.accept(

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -84,11 +85,7 @@ record ComposeProject(
 
   /** Returns the file or directory that a start needs on this machine. */
   Path requiredPath() {
-    Path path = file != null ? file : folder;
-    if (path == null) {
-      throw new IllegalStateException("a project has a file or a directory");
-    }
-    return path;
+    return Objects.requireNonNull(file != null ? file : folder);
   }
 
   private static @Nullable Path parsePath(Map<String, String> parameters, String parameter) {

@@ -24,15 +24,14 @@ final class ProjectHealth {
    * @param whenFound receives an empty list if Compose cannot tell; the existing containers count
    *     then
    */
-  static void findServices(
-      ComposeProject project, ComposeOperation operation, Consumer<List<String>> whenFound) {
+  static void findServices(ComposeOperation operation, Consumer<List<String>> whenFound) {
+    ComposeProject project = operation.project();
     if (!project.services().isEmpty() || !project.isInstalled()) {
       whenFound.accept(project.services());
       return;
     }
     Consumer<String> whenUnknown = reason -> whenFound.accept(List.of());
     ComposeProgram.find(
-        project,
         operation,
         compose ->
             operation.run(

@@ -23,9 +23,7 @@ record ProjectStart(ComposeProject project, ComposeProgram compose, ComposeOpera
   void run() {
     operation.run(
         upCommand("up", "--no-start"),
-        output ->
-            ComposeContainer.list(
-                project, operation, this::disableRestartPolicies, operation::fail),
+        output -> ComposeContainer.list(operation, this::disableRestartPolicies, operation::fail),
         operation::fail);
   }
 
@@ -64,7 +62,7 @@ record ProjectStart(ComposeProject project, ComposeProgram compose, ComposeOpera
     } else {
       operation.run(
           upCommand("up", "--detach"),
-          output -> ProjectHealth.findServices(project, operation, this::awaitHealth),
+          output -> ProjectHealth.findServices(operation, this::awaitHealth),
           operation::fail);
     }
   }
@@ -75,7 +73,6 @@ record ProjectStart(ComposeProject project, ComposeProgram compose, ComposeOpera
    */
   private void awaitHealth(List<String> services) {
     ComposeContainer.list(
-        project,
         operation,
         containers -> {
           boolean isStarting =

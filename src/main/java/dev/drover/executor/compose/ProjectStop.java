@@ -24,12 +24,10 @@ record ProjectStop(
     Consumer<String> whenEngineFails) {
   void run() {
     ComposeContainer.list(
-        project,
         operation,
         containers -> {
           List<String> services = claim.releaseForStop(containers);
           ComposeProgram.find(
-              project,
               operation,
               compose -> stopWithCompose(compose, services),
               reason -> stopWithEngine(services));
@@ -99,7 +97,6 @@ record ProjectStop(
   /** Lists containers including one-off ones, which may use the project's volumes as well. */
   private void list(List<String> services, Consumer<List<ComposeContainer>> whenListed) {
     ComposeContainer.list(
-        project,
         operation,
         containers ->
             whenListed.accept(

@@ -53,9 +53,8 @@ public final class RunningAgentFiles implements ProgramRegistry {
   @Override
   public Registration register(Program program) {
     Path file = folder.resolve(Long.toString(lastNumber.incrementAndGet()));
-    append(
-        file,
-        bootId + "\n" + program.environment().getOrDefault(ResourceProcessTag.VARIABLE, "") + "\n");
+    String tag = program.environment().getOrDefault(ResourceProcessTag.VARIABLE, "");
+    append(file, bootId + "\n" + tag + "\n");
     return new Registration() {
       @Override
       public void started(long pid) {

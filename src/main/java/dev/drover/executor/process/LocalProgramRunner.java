@@ -207,11 +207,8 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
         return "`" + path + "` is not executable";
       }
       if (program.input().getBytes(StandardCharsets.UTF_8).length > ProcessLimits.MAX_INPUT_BYTES) {
-        return "the input of `"
-            + path
-            + "` is longer than "
-            + ProcessLimits.MAX_INPUT_BYTES
-            + " bytes";
+        return "the input of `%s` is longer than %s bytes"
+            .formatted(path, ProcessLimits.MAX_INPUT_BYTES);
       }
       return null;
     }

@@ -10,6 +10,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -40,13 +42,8 @@ final class ProcessWaiter {
     this.isCancelled = isCancelled;
     this.output = new CapturedOutput(process.getInputStream(), limits.maxOutputBytes());
     this.errors = new CapturedOutput(process.getErrorStream(), limits.maxOutputBytes());
-    Duration timeout = program.timeout();
-    this.nextDeadline =
-        startNanos
-            + (timeout.compareTo(ProcessLimits.MAX_TIMEOUT) < 0
-                    ? timeout
-                    : ProcessLimits.MAX_TIMEOUT)
-                .toNanos();
+    Duration timeout = Collections.min(List.of(program.timeout(), ProcessLimits.MAX_TIMEOUT));
+    this.nextDeadline = startNanos + timeout.toNanos();
     writeInput(program.input());
   }
 

@@ -172,12 +172,10 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
 
   /** Checks whether a unit runs, and waits while it changes state. */
   private static final class UnitMonitorOperation extends UnitOperation {
-    private final UnitDropIns dropIns;
 
     UnitMonitorOperation(
         SharedState sharedState, AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
       super(sharedState, call, unit, whenEnded);
-      dropIns = sharedState.dropIns();
     }
 
     @Override
@@ -213,7 +211,7 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
     /** A unit that Drover has not started gets its drop-in now. A probe must change nothing. */
     private void handleRunningUnit(SystemdConnection connection) {
       Runnable succeed = () -> finishWithExitCode(OcfExitCode.OK, "");
-      if (!call.interval().isZero() && dropIns.write(unit)) {
+      if (!call.interval().isZero() && shared.dropIns().write(unit)) {
         handleResponse(
             connection,
             connection.reloadUnitFiles(),

@@ -17,8 +17,6 @@ class UnitJobOperation extends UnitOperation {
   /** The result of a job whose signal was missed. */
   private static final String UNKNOWN_RESULT = "";
 
-  private final PendingJobs jobs;
-  private final UnitDropIns dropIns;
   private UnitJobType jobType;
   private @Nullable SystemdConnection currentConnection;
   private @Nullable DBusPath job;
@@ -32,8 +30,6 @@ class UnitJobOperation extends UnitOperation {
       String unit,
       Consumer<AgentResult> whenEnded) {
     super(sharedState, call, unit, whenEnded);
-    this.jobs = sharedState.jobs();
-    this.dropIns = sharedState.dropIns();
     this.jobType = jobType;
   }
 
@@ -72,23 +68,23 @@ class UnitJobOperation extends UnitOperation {
    */
   private boolean updateDropIn() {
     return switch (jobType) {
-      case START -> dropIns.write(unit);
-      case STOP, UNORDERED_STOP -> dropIns.remove(unit);
-      case EMPTY_START -> dropIns.writeEmptyStart(unit);
+      case START -> shared.dropIns().write(unit);
+      case STOP, UNORDERED_STOP -> shared.dropIns().remove(unit);
+      case EMPTY_START -> shared.dropIns().writeEmptyStart(unit);
       case RELOAD -> false;
     };
   }
 
   /** Queues the job, after systemd has read the drop-ins. */
   void queueJob(SystemdConnection connection) {
-    jobs.requestSent();
+    shared.jobs().requestSent();
     CompletableFuture<DBusPath> queuedJob = connection.queueJob(jobType, unit);
     queuedJob.whenComplete(
         (path, cause) -> {
           if (cause == null) {
             handleQueuedJob(connection, path);
           }
-          jobs.responseReceived();
+          shared.jobs().responseReceived();
         });
     handleResponse(
         connection,
@@ -109,7 +105,7 @@ class UnitJobOperation extends UnitOperation {
       connection.cancelJob(path);
     } else {
       job = path;
-      jobs.await(path, this::handleJobEnd);
+      shared.jobs().await(path, this::handleJobEnd);
     }
   }
 
@@ -140,9 +136,9 @@ class UnitJobOperation extends UnitOperation {
 
   @Override
   void cancelJob() {
-    dropIns.removeEmptyStart(unit);
+    shared.dropIns().removeEmptyStart(unit);
     if (job != null && !hasJobEnded) {
-      jobs.stopWaiting(job);
+      shared.jobs().stopWaiting(job);
       if (currentConnection != null) {
         currentConnection.cancelJob(job);
       }
@@ -170,7 +166,7 @@ class UnitJobOperation extends UnitOperation {
   private void handleJobEnd(String result) {
     hasJobEnded = true;
     if (job != null) {
-      jobs.stopWaiting(job);
+      shared.jobs().stopWaiting(job);
     }
     switch (result) {
       case UNKNOWN_RESULT, "done" -> schedule(0, this::checkNow);

@@ -26,10 +26,7 @@ abstract class UnitOperation {
   final AgentCall call;
   final String unit;
 
-  private final BusConnector bus;
-  private final ScheduledExecutorService agentThread;
-  private final Duration reconnectTimeout;
-  private final Consumer<UnitOperation> removeOperation;
+  final SharedState shared;
   private final Consumer<AgentResult> whenEnded;
   private final long startNanos = System.nanoTime();
 
@@ -45,10 +42,7 @@ abstract class UnitOperation {
       SharedState sharedState, AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
     this.call = call;
     this.unit = unit;
-    this.bus = sharedState.bus();
-    this.agentThread = sharedState.agentThread();
-    this.reconnectTimeout = sharedState.reconnectTimeout();
-    this.removeOperation = sharedState.removeOperation();
+    this.shared = sharedState;
     this.whenEnded = whenEnded;
   }
 
@@ -68,7 +62,7 @@ abstract class UnitOperation {
 
   final void start() {
     long milliseconds = call.timeout().toMillis();
-    timeout = agentThread.schedule(this::handleTimeout, milliseconds, TimeUnit.MILLISECONDS);
+    timeout = shared.agentThread.schedule(this::handleTimeout, milliseconds, TimeUnit.MILLISECONDS);
     connect();
   }
 
@@ -80,21 +74,21 @@ abstract class UnitOperation {
   }
 
   /** Continues the operation over a new connection. */
-  abstract void handleConnection(SystemdConnection systemdConnection);
+  abstract void handleConnection(SystemdConnection connection);
 
   /** Handles the current state of the unit. */
-  abstract void handleStatus(SystemdConnection systemdConnection, UnitStatus status);
+  abstract void handleStatus(SystemdConnection connection, UnitStatus status);
 
   /** Cancels the operation's job, because its result is not needed any more. */
   abstract void cancelJob();
 
-  final void requestStatus(SystemdConnection systemdConnection) {
+  final void requestStatus(SystemdConnection connection) {
     handleResponse(
-        systemdConnection,
-        systemdConnection.requestStatus(unit),
+        connection,
+        connection.requestStatus(unit),
         status -> {
           noteProgress(status.describe());
-          handleStatus(systemdConnection, status);
+          handleStatus(connection, status);
         });
   }
 
@@ -112,19 +106,14 @@ abstract class UnitOperation {
 
   /** Handles a response, or continues over a new connection if the current one is lost. */
   final <T> void handleResponse(
-      SystemdConnection systemdConnection,
-      CompletableFuture<T> response,
-      Consumer<T> whenSucceeded) {
+      SystemdConnection connection, CompletableFuture<T> response, Consumer<T> whenSucceeded) {
     handleResponse(
-        systemdConnection,
-        response,
-        whenSucceeded,
-        cause -> handleLostConnection(systemdConnection, cause));
+        connection, response, whenSucceeded, cause -> handleLostConnection(connection, cause));
   }
 
   /** Handles a response that may also be a rejection by systemd. */
   final <T> void handleResponse(
-      SystemdConnection systemdConnection,
+      SystemdConnection connection,
       CompletableFuture<T> response,
       Consumer<T> whenSucceeded,
       Consumer<Throwable> whenRejected) {
@@ -137,7 +126,7 @@ abstract class UnitOperation {
           } else if (SystemdConnection.isRejection(cause)) {
             whenRejected.accept(cause);
           } else {
-            handleLostConnection(systemdConnection, cause);
+            handleLostConnection(connection, cause);
           }
         });
   }
@@ -149,15 +138,7 @@ abstract class UnitOperation {
   }
 
   final void checkNow() {
-    handleOnAgentThread(
-        bus.connection(),
-        (systemdConnection, cause) -> {
-          if (cause == null) {
-            requestStatus(systemdConnection);
-          } else {
-            handleUnreachableBus(cause);
-          }
-        });
+    withConnection(this::requestStatus);
   }
 
   /** Schedules the next task, and cancels the previous one. */
@@ -165,7 +146,7 @@ abstract class UnitOperation {
     if (nextTask != null) {
       nextTask.cancel(false);
     }
-    nextTask = agentThread.schedule(task, milliseconds, TimeUnit.MILLISECONDS);
+    nextTask = shared.agentThread.schedule(task, milliseconds, TimeUnit.MILLISECONDS);
   }
 
   /** Whether the result was reported. */
@@ -192,16 +173,20 @@ abstract class UnitOperation {
     if (nextTask != null) {
       nextTask.cancel(false);
     }
-    removeOperation.accept(this);
+    shared.removeOperation.accept(this);
     whenEnded.accept(result);
   }
 
   private void connect() {
+    withConnection(this::handleConnection);
+  }
+
+  private void withConnection(Consumer<SystemdConnection> action) {
     handleOnAgentThread(
-        bus.connection(),
-        (systemdConnection, cause) -> {
+        shared.bus.connection(),
+        (connection, cause) -> {
           if (cause == null) {
-            handleConnection(systemdConnection);
+            action.accept(connection);
           } else {
             handleUnreachableBus(cause);
           }
@@ -217,11 +202,11 @@ abstract class UnitOperation {
             whenSucceeded.accept(value, failure == null ? null : SystemdConnection.unwrap(failure));
           }
         },
-        agentThread);
+        shared.agentThread);
   }
 
-  private void handleLostConnection(SystemdConnection systemdConnection, Throwable cause) {
-    bus.discard(systemdConnection);
+  private void handleLostConnection(SystemdConnection connection, Throwable cause) {
+    shared.bus.discard(connection);
     handleUnreachableBus(cause);
   }
 
@@ -230,7 +215,7 @@ abstract class UnitOperation {
     if (unreachableSince < 0) {
       unreachableSince = now;
     }
-    if (now - unreachableSince >= reconnectTimeout.toNanos()) {
+    if (now - unreachableSince >= shared.reconnectTimeout.toNanos()) {
       finish(AgentResult.error(SystemdConnection.errorMessage(cause), elapsed()));
       return;
     }

@@ -27,62 +27,60 @@ import org.jspecify.annotations.Nullable;
  * from outside, or from another fact than the first function reads. A group after `not` or `exists`
  * cannot be loaded.
  */
-final class AccumulateCheck {
+record AccumulateCheck(RuleDescr rule, ProblemLocator locator, List<RuleProblem> problems) {
   private static final Pattern ACCUMULATE = Pattern.compile("(?<![\\w$.])accumulate\\b");
   private static final Pattern OR = Pattern.compile("(?<![\\w$.])or\\b");
   private static final Pattern BINDING = Pattern.compile("([\\w$]+)\\s*:");
-
-  private AccumulateCheck() {}
 
   /** Checks the rules of a parsed file, and returns the problems. */
   static List<RuleProblem> check(RuleFile file, PackageDescr parsed) {
     ProblemLocator locator = new ProblemLocator(file);
     List<RuleProblem> problems = new ArrayList<>();
     for (RuleDescr rule : parsed.getRules()) {
-      problems.addAll(checkForall(rule, locator));
-      for (AccumulateDescr accumulate : findAll(rule.getLhs(), AccumulateDescr.class)) {
-        int start = locator.findCode(ACCUMULATE, accumulate.getStartCharacter());
-        if (!findAll(accumulate, OrDescr.class).isEmpty()) {
-          problems.add(
-              locator.create(
-                  locator.findCode(OR, start),
-                  rule.getName(),
-                  "or",
-                  "`and` between the facts of an `accumulate`",
-                  "write one rule for each side of `or` that concludes the same fact, and accumulate that fact"));
-        }
-        for (BaseDescr part : findAll(accumulate, BaseDescr.class)) {
-          if ((part instanceof NotDescr || part instanceof ExistsDescr)
-              && findAll(part, PatternDescr.class).size() > 1) {
-            String word = part instanceof NotDescr ? "not" : "exists";
-            problems.add(
-                locator.create(
-                    locator.findText(word, Math.max(start, part.getStartCharacter())),
-                    rule.getName(),
-                    word,
-                    "a single fact after that word in an `accumulate`",
-                    "conclude a fact from the group in another rule, and use that fact here"));
-          }
-        }
-        String call =
-            findMisreadCall(
-                accumulate, findAll(accumulate.getInput(), PatternDescr.class).size() > 1);
-        if (call != null) {
-          problems.add(
-              locator.create(
-                  locator.findText(call, start),
-                  rule.getName(),
-                  call,
-                  "a variable that is bound inside the `accumulate`, by the fact that its first function reads",
-                  "write one `accumulate` for each fact whose values you need"));
-        }
-      }
+      AccumulateCheck check = new AccumulateCheck(rule, locator, problems);
+      check.checkForall();
+      findAll(rule.getLhs(), AccumulateDescr.class).forEach(check::checkAccumulate);
     }
     return problems;
   }
 
+  private void checkAccumulate(AccumulateDescr accumulate) {
+    int start = locator.findCode(ACCUMULATE, accumulate.getStartCharacter());
+    if (!findAll(accumulate, OrDescr.class).isEmpty()) {
+      report(
+          locator.findCode(OR, start),
+          "or",
+          "`and` between the facts of an `accumulate`",
+          "write one rule for each side of `or` that concludes the same fact, and accumulate that fact");
+    }
+    for (BaseDescr part : findAll(accumulate, BaseDescr.class)) {
+      if ((part instanceof NotDescr || part instanceof ExistsDescr)
+          && findAll(part, PatternDescr.class).size() > 1) {
+        String word = part instanceof NotDescr ? "not" : "exists";
+        report(
+            locator.findText(word, Math.max(start, part.getStartCharacter())),
+            word,
+            "a single fact after that word in an `accumulate`",
+            "conclude a fact from the group in another rule, and use that fact here");
+      }
+    }
+    String call =
+        findMisreadCall(accumulate, findAll(accumulate.getInput(), PatternDescr.class).size() > 1);
+    if (call != null) {
+      report(
+          locator.findText(call, start),
+          call,
+          "a variable that is bound inside the `accumulate`, by the fact that its first function reads",
+          "write one `accumulate` for each fact whose values you need");
+    }
+  }
+
+  private void report(int offset, String found, String expected, String hint) {
+    problems.add(locator.create(offset, rule.getName(), found, expected, hint));
+  }
+
   /** Finds results that a `forall` uses, which can miss their changes. */
-  private static List<RuleProblem> checkForall(RuleDescr rule, ProblemLocator locator) {
+  private void checkForall() {
     List<String> results =
         findAll(rule.getLhs(), AccumulateDescr.class).stream()
             .flatMap(AccumulateCheck::variables)
@@ -91,23 +89,19 @@ final class AccumulateCheck {
         .filter(pattern -> pattern.getSource() instanceof AccumulateDescr)
         .flatMap(AccumulateCheck::variables)
         .forEach(results::add);
-    List<RuleProblem> problems = new ArrayList<>();
     for (ForallDescr forall : findAll(rule.getLhs(), ForallDescr.class)) {
       for (PatternDescr pattern : findAll(forall, PatternDescr.class)) {
         for (String name : RuleSourceText.tokens(pattern.getDescrs().toString())) {
           if (results.remove(name)) {
-            problems.add(
-                locator.create(
-                    locator.findText(name, Math.max(0, pattern.getStartCharacter())),
-                    rule.getName(),
-                    name,
-                    "no result of an `accumulate` in a `forall`",
-                    "conclude the result as a fact in another rule, and use that fact here"));
+            report(
+                locator.findText(name, Math.max(0, pattern.getStartCharacter())),
+                name,
+                "no result of an `accumulate` in a `forall`",
+                "conclude the result as a fact in another rule, and use that fact here");
           }
         }
       }
     }
-    return problems;
   }
 
   /** Returns the first call that would not get the value of its variable; null if there is none. */

@@ -29,18 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Reads which facts a rule concludes. The rule creates them, as in {@code new Ban(…)} and {@code
  * Standby.of(…)}, or derives them from other facts, as in {@code $c.withPull(…)}.
  */
-final class ConclusionReader {
+record ConclusionReader(ExpressionTypes types, RuleSourceText block, int blockOffset) {
   private static final String BLOCK_START = "{";
-
-  private final ExpressionTypes types;
-  private final RuleSourceText block;
-  private final int blockOffset;
-
-  private ConclusionReader(ExpressionTypes types, RuleSourceText block, int blockOffset) {
-    this.types = types;
-    this.block = block;
-    this.blockOffset = blockOffset;
-  }
 
   /**
    * Reads the conclusions of a rule.

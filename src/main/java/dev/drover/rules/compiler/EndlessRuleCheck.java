@@ -18,17 +18,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds rules that probably fire without end, because their conclusions make them fire again. */
-final class EndlessRuleCheck {
+record EndlessRuleCheck(List<RuleOutline> rules) {
   private static final Pattern EQUALITY = Pattern.compile("(\\w+)==(.+)");
   private static final Pattern LIMIT = Pattern.compile("[<>]");
 
   private static final Set<String> ARITHMETIC_METHODS = Set.of("plus", "minus", "negate");
-
-  private final List<RuleOutline> rules;
-
-  EndlessRuleCheck(List<RuleOutline> rules) {
-    this.rules = rules;
-  }
 
   List<RuleProblem> check() {
     List<RuleProblem> problems = new ArrayList<>();

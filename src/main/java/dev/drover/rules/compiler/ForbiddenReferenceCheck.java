@@ -100,14 +100,10 @@ final class ForbiddenReferenceCheck {
     RuleSourceText source = new RuleSourceText(file.text());
     int start = source.offset(rule.line());
     int offset = findOffset(reference, source, start);
-    return new RuleProblem(
-        file.displayPath(),
-        offset < 0 ? rule.line() : source.line(offset),
-        offset < 0 ? 0 : source.column(offset),
-        name,
-        reference.toString(),
-        EXPECTED,
-        null);
+    String found = reference.toString();
+    return offset < 0
+        ? new RuleProblem(file.displayPath(), rule.line(), 0, name, found, EXPECTED, null)
+        : new ProblemLocator(file).create(offset, name, found, EXPECTED, null);
   }
 
   /** Finds the offset of the class, or else of the member, in the rule; −1 if neither is there. */

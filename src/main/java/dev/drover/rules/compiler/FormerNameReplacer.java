@@ -272,7 +272,7 @@ final class FormerNameReplacer {
         }
       }
       text.append(file.text(), end, file.text().length());
-      return file.withText(text);
+      return replacements.isEmpty() ? file : file.withText(text);
     }
   }
 }

@@ -31,7 +31,7 @@ import org.drools.mvel.parser.ast.expr.PointFreeExpr;
 import org.jspecify.annotations.Nullable;
 
 /** Finds names of options that do not exist, and values that an option never has. */
-final class OptionCheck {
+record OptionCheck(String rule, ProblemLocator locator, List<RuleProblem> problems) {
   private static final OptionCatalogue OPTIONS = OptionCatalogue.load();
 
   /** The methods that read an option by its name. */
@@ -40,16 +40,6 @@ final class OptionCheck {
           .filter(method -> method.getParameterCount() > 0)
           .map(method -> method.getName())
           .collect(Collectors.toSet());
-
-  private final String rule;
-  private final ProblemLocator locator;
-  private final List<RuleProblem> problems;
-
-  private OptionCheck(String rule, ProblemLocator locator, List<RuleProblem> problems) {
-    this.rule = rule;
-    this.locator = locator;
-    this.problems = problems;
-  }
 
   /** Checks the rules of a parsed file, and returns the problems. */
   static List<RuleProblem> check(RuleFile file, PackageDescr parsed, FactVocabulary vocabulary) {

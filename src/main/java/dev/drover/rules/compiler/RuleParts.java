@@ -90,14 +90,12 @@ public final class RuleParts {
       if (ofFile.stream().anyMatch(part -> ids.contains(part.id()))) {
         StringBuilder text =
             new StringBuilder(RuleSourceText.blankComments(ofFile.get(0).file().text()));
-        ofFile.stream()
-            .filter(part -> !ids.contains(part.id()))
-            .forEach(
-                part ->
-                    text.replace(
-                        part.start,
-                        part.end,
-                        RuleSourceText.blank(text.substring(part.start, part.end))));
+        for (Part part : ofFile) {
+          if (!ids.contains(part.id())) {
+            String blank = RuleSourceText.blank(text.substring(part.start, part.end));
+            text.replace(part.start, part.end, blank);
+          }
+        }
         files.add(original.withText(text));
       } else {
         otherImports.addAll(importsIn(new RuleSourceText(original.text()).code()));

@@ -77,13 +77,9 @@ public final class RuleWeights {
       for (FactConclusion conclusion : rule.conclusions()) {
         String field = SCORE_FIELDS.get(conclusion.fact());
         if (field != null) {
-          weights.add(
-              new RuleWeight(
-                  field.isEmpty()
-                      ? MINUS_INFINITY
-                      : describeScore(rule, conclusion.values().get(field)),
-                  rule.name(),
-                  rule.file().name()));
+          Expression value = conclusion.values().get(field);
+          String score = field.isEmpty() ? MINUS_INFINITY : describeScore(rule, value);
+          weights.add(new RuleWeight(score, rule.name(), rule.file().name()));
         }
       }
     }

@@ -83,16 +83,11 @@ final class FencingSteps {
       if (host == null) {
         putDelay(parameters, delays.get(node), skippableDelays.getOrDefault(node, 0L));
       }
+      ExecutorKind kind = host == null ? ExecutorKind.FENCE : ExecutorKind.PSEUDO;
+      String key = key(input.nodeName(node), action);
+      Status status = outcomes.isFencingBlocked(node) ? Status.BLOCKED : Status.EXECUTED;
       downSteps.put(
-          node,
-          steps.addForNode(
-              host == null ? ExecutorKind.FENCE : ExecutorKind.PSEUDO,
-              key(input.nodeName(node), action),
-              Task.FENCE,
-              node,
-              outcomes.isFencingBlocked(node) ? Status.BLOCKED : Status.EXECUTED,
-              parameters,
-              fence.reason()));
+          node, steps.addForNode(kind, key, Task.FENCE, node, status, parameters, fence.reason()));
     }
   }
 

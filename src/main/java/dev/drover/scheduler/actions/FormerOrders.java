@@ -78,17 +78,14 @@ final class FormerOrders {
   /** Returns the facts for all former orders of the session, in a fixed order. */
   List<Object> translate() {
     for (TaskOrder fact : session.facts(TaskOrder.class)) {
-      add(
-          Precedes.always(fact.first(), fact.firstTask(), fact.next(), fact.nextTask()),
-          fact.dependencyTypes(),
-          null);
+      Precedes order =
+          Precedes.always(fact.first(), fact.firstTask(), fact.next(), fact.nextTask());
+      add(order, fact.dependencyTypes(), null);
     }
     for (TaskOrderInSamePlace fact : session.facts(TaskOrderInSamePlace.class)) {
-      add(
-          Precedes.always(fact.first(), fact.firstTask(), fact.next(), fact.nextTask())
-              .within(fact.nodeAttribute()),
-          fact.dependencyTypes(),
-          null);
+      Precedes order =
+          Precedes.always(fact.first(), fact.firstTask(), fact.next(), fact.nextTask());
+      add(order.within(fact.nodeAttribute()), fact.dependencyTypes(), null);
     }
     for (StartStopOrder fact : session.facts(StartStopOrder.class)) {
       String start = Task.START.text();
@@ -179,13 +176,12 @@ final class FormerOrders {
       return;
     }
     // A rule could name the end of a task, such as `running`, which an order now implies.
-    Side first =
-        new Side(
-            firstResource,
-            Notification.TASKS.stream()
-                .filter(task -> task.end().text().equals(order.firstTask()))
-                .findFirst()
-                .orElse(TaskName.of(order.firstTask())));
+    TaskName firstTask =
+        Notification.TASKS.stream()
+            .filter(task -> task.end().text().equals(order.firstTask()))
+            .findFirst()
+            .orElse(TaskName.of(order.firstTask()));
+    Side first = new Side(firstResource, firstTask);
     Side next = new Side(nextResource, TaskName.of(order.nextTask()));
     Set<Effect> effects = effectsOf(types);
     boolean isInPlace = !order.nodeAttribute().isEmpty();

@@ -131,15 +131,10 @@ record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
               parameters.merge("digests-all", digest.allDigest() + ",", String::concat);
               parameters.merge("digests-secure", digest.publicDigest() + ",", String::concat);
             });
+    String key = FencingSteps.key(node.name(), UNFENCE);
     Step unfencing =
         steps.addForNode(
-            ExecutorKind.FENCE,
-            FencingSteps.key(node.name(), UNFENCE),
-            Task.FENCE,
-            node.id(),
-            Status.EXECUTED,
-            parameters,
-            reason);
+            ExecutorKind.FENCE, key, Task.FENCE, node.id(), Status.EXECUTED, parameters, reason);
     Set<String> stopping =
         session.values(StopsBeforeUnfencing.class, StopsBeforeUnfencing::resource);
     steps.graph.order(
@@ -193,15 +188,10 @@ record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
       }
       if (!stops.isEmpty() && !starts.isEmpty()) {
         String key = "load_stopped_" + node.name();
+        TaskName task = TaskName.of(key);
         Step freed =
             steps.addForNode(
-                ExecutorKind.PSEUDO,
-                key,
-                TaskName.of(key),
-                node.id(),
-                Status.EXECUTED,
-                Map.of(),
-                null);
+                ExecutorKind.PSEUDO, key, task, node.id(), Status.EXECUTED, Map.of(), null);
         steps.graph.order(stops, List.of(freed), true);
         steps.graph.order(List.of(freed), starts, false);
       }
@@ -215,14 +205,8 @@ record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
         .facts(NotifyMaintenance.class)
         .forEach(fact -> nodes.put(input.nodeName(fact.node()), Boolean.toString(fact.begins())));
     if (!nodes.isEmpty()) {
-      steps.addForNode(
-          ExecutorKind.PSEUDO,
-          Task.UPDATE_MAINTENANCE.text(),
-          Task.UPDATE_MAINTENANCE,
-          null,
-          Status.EXECUTED,
-          nodes,
-          null);
+      Task task = Task.UPDATE_MAINTENANCE;
+      steps.addForNode(ExecutorKind.PSEUDO, task.text(), task, null, Status.EXECUTED, nodes, null);
     }
   }
 }

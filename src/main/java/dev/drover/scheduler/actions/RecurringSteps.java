@@ -11,6 +11,7 @@ import dev.drover.model.fact.RescheduleRecurring;
 import dev.drover.model.fact.RestartRecurring;
 import dev.drover.model.fact.RunRecurring;
 import dev.drover.model.fact.RunRecurringForStopped;
+import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.task.Task;
@@ -19,6 +20,7 @@ import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.assessment.EvaluatedHistories.EvaluatedHistory;
 import dev.drover.scheduler.facts.SortedHistory;
 import dev.drover.scheduler.ordering.Step;
+import dev.drover.scheduler.ordering.Step.Status;
 import dev.drover.scheduler.resources.ScheduledResource;
 import dev.drover.scheduler.resources.ValuesByResource;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Starts and cancels the recurring operations of primitives, and reloads primitives. */
 final class RecurringSteps {
@@ -177,11 +180,9 @@ final class RecurringSteps {
                 .anyMatch(fact -> Recurrence.of(fact.result()).equals(recurrence));
     if (isDue && outcomes.isReachable(node) && (!changes.isEmpty() || !outcomes.isUnclean(node))) {
       Step step =
-          steps.addRecurring(
+          addStep(
               primitive,
-              TaskName.of(recurrence.name),
-              recurrence.intervalMs,
-              node,
+              recurrence,
               false,
               ActionParameters.merge(expected, outcomes.lockOn(primitive, node)),
               hasChanged ? ActionReasons.CHANGED_DEFINITION : null);
@@ -232,14 +233,7 @@ final class RecurringSteps {
   private void addCancellation(ScheduledResource primitive, Recurrence recurrence) {
     if (outcomes.isReachable(recurrence.node)) {
       Step cancel =
-          steps.addRecurring(
-              primitive,
-              TaskName.of(recurrence.name),
-              recurrence.intervalMs,
-              recurrence.node,
-              true,
-              Map.of("operation", recurrence.name),
-              null);
+          addStep(primitive, recurrence, true, Map.of("operation", recurrence.name), null);
       steps.graph.order(
           List.of(cancel),
           steps.executedOn(
@@ -270,5 +264,26 @@ final class RecurringSteps {
       steps.graph.order(
           List.of(reload), steps.executed(primitive, Task.PROMOTE, Task.DEMOTE), true);
     }
+  }
+
+  /** Adds a recurring operation or its cancellation, which have the same key. */
+  private Step addStep(
+      ScheduledResource primitive,
+      Recurrence recurrence,
+      boolean cancels,
+      Map<String, String> parameters,
+      @Nullable String reason) {
+    TaskName operation = TaskName.of(recurrence.name);
+    return steps.graph.add(
+        ExecutorKind.RESOURCE,
+        Steps.key(primitive, operation, recurrence.intervalMs),
+        primitive,
+        cancels ? Task.CANCEL : operation,
+        recurrence.intervalMs,
+        recurrence.node,
+        Status.EXECUTED,
+        null,
+        parameters,
+        reason);
   }
 }

@@ -57,7 +57,7 @@ final class RoleSteps {
         stoppedOnlyWhereUnexpected.contains(primitive.id())
             && state.isActiveOn(target)
             && outcomes.statusOfTaking(primitive, Role.STARTED) == Status.EXECUTED;
-    boolean isPromotable = state.role() == Role.PROMOTED || primitive.isInPromotableClone();
+    boolean isPromotable = state.role() == Role.PROMOTED || isInPromotableClone(primitive);
 
     List<String> nodes = nodesToLeave(primitive, state);
     for (String node : nodes) {
@@ -92,6 +92,11 @@ final class RoleSteps {
       boolean staysPromoted = isKept && state.roles().get(target) == Role.PROMOTED;
       addTaking(primitive, Task.PROMOTE, Role.PROMOTED, node, staysPromoted);
     }
+  }
+
+  private static boolean isInPromotableClone(ScheduledResource primitive) {
+    ScheduledResource clone = primitive.enclosingClone();
+    return clone != null && clone.cloneOptions() != null && clone.cloneOptions().promotable();
   }
 
   private List<String> nodesToLeave(ScheduledResource primitive, PrimitiveState state) {
@@ -135,14 +140,10 @@ final class RoleSteps {
             ? Status.WITHHELD
             : isPossible ? Status.EXECUTED : Status.BLOCKED;
     boolean isUnplaced = task == Task.STOP && input.placementOf(primitive).node() == null;
-    steps.addOperation(
-        isByFencing || isKept ? ExecutorKind.PSEUDO : ExecutorKind.RESOURCE,
-        primitive,
-        task,
-        node,
-        status,
-        task == Task.STOP ? outcomes.lockOn(primitive, node) : Map.of(),
-        isUnplaced ? ActionReasons.NO_NODE : ActionReasons.of(pin, input));
+    ExecutorKind kind = isByFencing || isKept ? ExecutorKind.PSEUDO : ExecutorKind.RESOURCE;
+    Map<String, String> lock = task == Task.STOP ? outcomes.lockOn(primitive, node) : Map.of();
+    String reason = isUnplaced ? ActionReasons.NO_NODE : ActionReasons.of(pin, input);
+    steps.addOperation(kind, primitive, task, node, status, lock, reason);
   }
 
   private void addTaking(
@@ -159,14 +160,10 @@ final class RoleSteps {
         };
     // A reason that names only the primitive itself adds nothing to its blocked stop or probe.
     boolean isOwn = cause != null && cause.subject().equals(primitive.id());
-    steps.addOperation(
-        isKept ? ExecutorKind.PSEUDO : ExecutorKind.RESOURCE,
-        primitive,
-        task,
-        node,
-        status,
-        Map.of(),
-        isKept ? ActionReasons.MULTIPLY_ACTIVE : ActionReasons.of(isOwn ? null : cause, input));
+    ExecutorKind kind = isKept ? ExecutorKind.PSEUDO : ExecutorKind.RESOURCE;
+    String reason =
+        isKept ? ActionReasons.MULTIPLY_ACTIVE : ActionReasons.of(isOwn ? null : cause, input);
+    steps.addOperation(kind, primitive, task, node, status, Map.of(), reason);
   }
 
   /** Returns whether an earlier transition has begun the start, and nothing speaks against it. */

@@ -2,7 +2,6 @@ package dev.drover.scheduler.actions;
 
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Notification;
-import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.ordering.Step;
@@ -55,30 +54,6 @@ final class Steps {
       @Nullable String reason) {
     return addOperation(
         ExecutorKind.RESOURCE, primitive, task, node, Status.EXECUTED, parameters, reason);
-  }
-
-  /** Adds an executed step that begins or cancels a recurring operation. */
-  Step addRecurring(
-      ScheduledResource primitive,
-      TaskName operation,
-      long intervalMs,
-      String node,
-      boolean cancels,
-      Map<String, String> parameters,
-      @Nullable String reason) {
-    String key = key(primitive, operation, intervalMs);
-    TaskName task = cancels ? Task.CANCEL : operation;
-    return graph.add(
-        ExecutorKind.RESOURCE,
-        key,
-        primitive,
-        task,
-        intervalMs,
-        node,
-        Status.EXECUTED,
-        null,
-        parameters,
-        reason);
   }
 
   /** Adds a step that belongs to no resource. */

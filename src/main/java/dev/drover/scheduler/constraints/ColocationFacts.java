@@ -55,13 +55,12 @@ public final class ColocationFacts {
       // together.
       return;
     }
+    String attribute = namesSeveral ? null : colocation.nodeAttribute();
+    CommonValues common = new CommonValues(colocation.id(), attribute, colocation.influence());
     for (String dependentResource : dependents.get()) {
       for (String primaryResource : primaries.get()) {
         add(
-            new CommonValues(
-                colocation.id(),
-                namesSeveral ? null : colocation.nodeAttribute(),
-                colocation.influence()),
+            common,
             colocation.score(),
             dependentResource,
             colocation.dependentRole(),

@@ -102,14 +102,9 @@ public record LocationFacts(List<LocationPreference> preferences, Set<String> ex
       if (node == null) {
         return;
       }
+      Role limitedTo = ConstraintRoles.forLocation(role);
       preferences.add(
-          new LocationPreference(
-              constraint.id(),
-              resource,
-              node,
-              score,
-              ConstraintRoles.forLocation(role),
-              discovery));
+          new LocationPreference(constraint.id(), resource, node, score, limitedTo, discovery));
     } else if (constraint.rules().isEmpty()) {
       return;
     } else {
@@ -136,14 +131,9 @@ public record LocationFacts(List<LocationPreference> preferences, Set<String> ex
                   context.onNode(attributes).forResource(parameters, meta);
               Score score = score(rule, nodeContext);
               if (score != null && ConditionEvaluator.holds(rule.condition(), nodeContext)) {
+                Role role = ConstraintRoles.forLocation(rule.role());
                 preferences.add(
-                    new LocationPreference(
-                        rule.id(),
-                        resource,
-                        node,
-                        score,
-                        ConstraintRoles.forLocation(rule.role()),
-                        discovery));
+                    new LocationPreference(rule.id(), resource, node, score, role, discovery));
               }
             });
   }
@@ -174,21 +164,13 @@ public record LocationFacts(List<LocationPreference> preferences, Set<String> ex
    * Matches resource names against a POSIX extended regular expression. A leading {@code !} inverts
    * it.
    */
-  private static final class ResourceNamePattern {
+  private record ResourceNamePattern(Pattern pattern, boolean inverted) {
     private static final Pattern POSIX_CLASS = Pattern.compile("\\[:(\\w+):]");
     private static final Map<String, String> JAVA_CLASSES =
         Stream.of(
                 "Alnum", "Alpha", "Blank", "Cntrl", "Digit", "Graph", "Lower", "Print", "Punct",
                 "Space", "Upper", "XDigit")
             .collect(Collectors.toMap(name -> name.toLowerCase(Locale.ROOT), "\\p{%s}"::formatted));
-
-    private final Pattern pattern;
-    private final boolean inverted;
-
-    private ResourceNamePattern(Pattern pattern, boolean inverted) {
-      this.pattern = pattern;
-      this.inverted = inverted;
-    }
 
     /** Compiles a pattern; empty if it is invalid. */
     static Optional<ResourceNamePattern> compile(String text) {

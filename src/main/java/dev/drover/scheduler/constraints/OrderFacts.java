@@ -70,13 +70,9 @@ public final class OrderFacts {
       if (nameResolver.resolveMembers(order.first()).isPresent()
           || nameResolver.resolveMembers(order.then()).isPresent()) {
         // A template or tag is treated as a set whose members are not ordered.
-        addSets(
-            order,
-            List.of(
-                toUnorderedSet(order.first(), order.firstAction()),
-                toUnorderedSet(order.then(), order.thenAction())),
-            kind,
-            symmetry);
+        ResourceSet first = toUnorderedSet(order.first(), order.firstAction());
+        ResourceSet then = toUnorderedSet(order.then(), order.thenAction());
+        addSets(order, List.of(first, then), kind, symmetry);
       } else {
         addPair(order, order.first(), order.then(), kind, symmetry);
       }
@@ -181,14 +177,9 @@ public final class OrderFacts {
     // demoted.
     boolean isStopOrDemote = Task.find(firstAction).isStopOrDemote();
     if (first.definition().requireAll() || isStopOrDemote) {
-      addPairs(
-          id,
-          firstAction,
-          first.endMembers(inverse),
-          thenAction,
-          then.endMembers(!inverse),
-          kind,
-          symmetry);
+      List<String> earlier = first.endMembers(inverse);
+      List<String> later = then.endMembers(!inverse);
+      addPairs(id, firstAction, earlier, thenAction, later, kind, symmetry);
       return;
     }
     OrderedAction anyOfSet =

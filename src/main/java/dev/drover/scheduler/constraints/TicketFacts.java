@@ -23,13 +23,8 @@ public final class TicketFacts {
         add(needs, constraint, set.id(), set.resources(), set.role(), nameResolver);
       }
       if (constraint.sets().isEmpty() && constraint.resource() != null) {
-        add(
-            needs,
-            constraint,
-            constraint.id(),
-            List.of(constraint.resource()),
-            constraint.role(),
-            nameResolver);
+        List<String> resources = List.of(constraint.resource());
+        add(needs, constraint, constraint.id(), resources, constraint.role(), nameResolver);
       }
     }
     return needs;

@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Explains why an active primitive stays, moves, restarts or stops, and what that waits for. */
@@ -190,8 +191,7 @@ record ActiveResourceExplainer(ExplanationContext context) {
       return failure.get();
     }
     return context
-        .conclusions
-        .about(primitive.id(), Interrupted.class, Interrupted::resource)
+        .factsAbout(primitive.id(), Interrupted.class, Interrupted::resource)
         .filter(fact -> fact.role() == role || fact.role() == Role.STARTED)
         .min(
             Comparator.comparing((Interrupted fact) -> fact.cause().kind())
@@ -222,11 +222,16 @@ record ActiveResourceExplainer(ExplanationContext context) {
                       new Noted(
                           Condition.STOP_REQUIRED, List.of(Topic.QUOTED.of(cause.subject()))));
         };
-    return derivation.stream()
-        .filter(
-            step ->
-                context.citations.isFromPolicy(step.rule())
-                    || (step.fact() instanceof MustStop && reason instanceof Noted))
+    Predicate<Conclusion> isNamed =
+        step ->
+            context.citations.isFromPolicy(step.rule())
+                || (step.fact() instanceof MustStop && reason instanceof Noted);
+    return byOwnRule(derivation.stream().filter(isNamed), reason);
+  }
+
+  /** Attributes a restart to the user's own rule behind one of these steps, if there is one. */
+  private Reason byOwnRule(Stream<Conclusion> steps, Reason reason) {
+    return steps
         .flatMap(
             step -> context.facts.findOwnRule(step.fact(), Effect.RESTARTS, "", reason).stream())
         .findFirst()
@@ -246,16 +251,7 @@ record ActiveResourceExplainer(ExplanationContext context) {
         context.conclusions.derivation(restart, fact -> chain.contains(fact.getClass()));
     Reason reason =
         direct instanceof OtherAction
-            ? steps.stream()
-                .filter(step -> context.citations.isFromPolicy(step.rule()))
-                .flatMap(
-                    step ->
-                        context
-                            .facts
-                            .findOwnRule(step.fact(), Effect.RESTARTS, "", direct)
-                            .stream())
-                .findFirst()
-                .orElse(direct)
+            ? byOwnRule(steps.stream().filter(context::isFromPolicy), direct)
             : direct;
     return steps.stream()
         .flatMap(step -> step.fact() instanceof RestartDue due ? Stream.of(due) : Stream.empty())

@@ -132,8 +132,7 @@ record BlockedActionExplainer(ExplanationContext context) {
                 .filter(
                     fact ->
                         context.facts.isTimed(fact)
-                            || facts.conclusionsOf(fact).stream()
-                                .anyMatch(found -> context.citations.isFromPolicy(found.rule()))),
+                            || facts.conclusionsOf(fact).stream().anyMatch(context::isFromPolicy)),
             context.applyingTo(id, Frozen.class, Frozen::resource))
         .<Object>flatMap(each -> each)
         .min(Comparator.comparing(context.facts::isTimed))
@@ -148,8 +147,7 @@ record BlockedActionExplainer(ExplanationContext context) {
 
   private List<RoleBlocked> blocks(ResourceAssessment primitive, Role role) {
     return context
-        .conclusions
-        .about(primitive.id(), RoleBlocked.class, RoleBlocked::resource)
+        .factsAbout(primitive.id(), RoleBlocked.class, RoleBlocked::resource)
         .filter(
             block ->
                 block.role() == role
@@ -224,8 +222,7 @@ record BlockedActionExplainer(ExplanationContext context) {
 
   private boolean isUnavailable(ResourceAssessment primitive) {
     return context
-        .conclusions
-        .about(primitive.id(), Unavailable.class, Unavailable::resource)
+        .factsAbout(primitive.id(), Unavailable.class, Unavailable::resource)
         .anyMatch(fact -> fact.role() == Role.STARTED);
   }
 
@@ -273,8 +270,7 @@ record BlockedActionExplainer(ExplanationContext context) {
         .or(
             () ->
                 context
-                    .conclusions
-                    .about(primitive.id(), Pinned.class, Pinned::resource)
+                    .factsAbout(primitive.id(), Pinned.class, Pinned::resource)
                     .map(Pinned::cause)
                     .filter(cause -> !cause.subject().isEmpty())
                     .min(Comparator.comparing(Cause::subject))
@@ -285,8 +281,7 @@ record BlockedActionExplainer(ExplanationContext context) {
   /** Follows the resources that pin one another to the one that may not be stopped itself. */
   private Optional<Reason> findPinned(String id, ResourceAssessment subject) {
     return context
-        .conclusions
-        .about(id, Pinned.class, Pinned::resource)
+        .factsAbout(id, Pinned.class, Pinned::resource)
         .flatMap(
             pinned -> context.conclusions.derivation(pinned, Pinned.class::isInstance).stream())
         .flatMap(step -> context.resource(((Pinned) step.fact()).resource()).stream())

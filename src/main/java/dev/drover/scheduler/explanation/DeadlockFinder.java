@@ -63,7 +63,7 @@ final class DeadlockFinder {
             .filter(fact -> fact.mandatory() && contains(cycle, fact.first(), fact.firstTask()))
             .filter(fact -> contains(cycle, fact.next(), fact.nextTask()))
             .flatMap(fact -> context.conclusions.conclusionsOf(fact).stream())
-            .filter(found -> context.citations.isFromPolicy(found.rule()))
+            .filter(context::isFromPolicy)
             .findFirst();
     return Optional.of(
         new Deadlock(cycle, order.map(Conclusion::rule).orElse(""))

@@ -26,6 +26,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.Refusal;
 import dev.drover.model.task.Task;
+import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
@@ -120,12 +121,10 @@ final class ExplanationContext {
             .filter(Objects::nonNull)
             .forEach(node -> bundlesByNode.put(node, root.id()));
       }
-      root.selfAndDescendants()
-          .forEach(
-              resource -> {
-                resourcesById.put(resource.id(), resource);
-                resource.members().forEach(member -> parents.put(member.id(), resource.id()));
-              });
+      for (ResourceAssessment resource : root.selfAndDescendants().toList()) {
+        resourcesById.put(resource.id(), resource);
+        resource.members().forEach(member -> parents.put(member.id(), resource.id()));
+      }
     }
     this.citations =
         new CitationFinder(tracer, trace.state().configuration(), conclusions, this::nodeName);
@@ -140,12 +139,8 @@ final class ExplanationContext {
     readTransition(decision.transition());
     this.usableNodes = findUsableNodes();
     this.deadlocks = new DeadlockFinder(this, actionsAfter);
-    trace.state().configuration().resources().forEach(this::readUtilization);
-  }
-
-  private void readUtilization(ResourceConfig resource) {
-    utilization.put(resource.id(), resource.utilization());
-    resource.members().forEach(this::readUtilization);
+    Stream<ResourceConfig> configured = trace.state().configuration().allResources();
+    configured.forEach(resource -> utilization.put(resource.id(), resource.utilization()));
   }
 
   /** Returns the names of the capacities that a primitive uses. */
@@ -485,5 +480,14 @@ final class ExplanationContext {
 
   boolean isPlacedOn(String primitive, String node) {
     return placedNode(primitive).filter(node::equals).isPresent();
+  }
+
+  /** See {@link ConclusionIndex#about}. */
+  <T> Stream<T> factsAbout(String subject, Class<T> type, Function<T, String> subjectOf) {
+    return conclusions.about(subject, type, subjectOf);
+  }
+
+  boolean isFromPolicy(Conclusion conclusion) {
+    return citations.isFromPolicy(conclusion.rule());
   }
 }

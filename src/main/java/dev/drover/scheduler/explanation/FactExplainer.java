@@ -139,7 +139,7 @@ record FactExplainer(ExplanationContext context) {
         .conclusions
         .derivation(fact, source -> source.getClass() == fact.getClass())
         .stream()
-        .filter(found -> context.citations.isFromPolicy(found.rule()))
+        .filter(context::isFromPolicy)
         .findFirst()
         .or(
             () ->
@@ -171,8 +171,7 @@ record FactExplainer(ExplanationContext context) {
     if (fact instanceof Ban ban) {
       waits =
           context
-              .conclusions
-              .about(ban.node(), BanUntil.class, BanUntil::node)
+              .factsAbout(ban.node(), BanUntil.class, BanUntil::node)
               .filter(wait -> haveSameOrigin(wait, ban))
               .map(wait -> new Wait(wait.time(), wait.reason()));
     } else if (fact instanceof StartNotAllowed || fact instanceof RoleBlocked) {
@@ -388,7 +387,7 @@ record FactExplainer(ExplanationContext context) {
             .sources(score, NodeHealth.class)
             .flatMap(
                 health ->
-                    context.conclusions.about(
+                    context.factsAbout(
                         health.node(), HealthAttributeScore.class, HealthAttributeScore::node))
             .filter(part -> !part.score().equals(Score.ZERO))
             .flatMap(part -> context.conclusions.sources(part, NodeAttribute.class))

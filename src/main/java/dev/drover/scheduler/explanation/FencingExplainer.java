@@ -92,8 +92,7 @@ record FencingExplainer(ExplanationContext context) {
     String reported = String.valueOf(node.uncleanReason());
     List<Unclean> facts =
         context
-            .conclusions
-            .about(node.id(), Unclean.class, Unclean::node)
+            .factsAbout(node.id(), Unclean.class, Unclean::node)
             .filter(fact -> fact.reason().equals(reported))
             .toList();
     if (!node.hasReported() && node.kind() == NodeKind.MEMBER) {
@@ -147,8 +146,7 @@ record FencingExplainer(ExplanationContext context) {
   /** Returns whether the configuration disables fencing. */
   boolean isDisabled() {
     return context
-        .conclusions
-        .about("fencing-enabled", ClusterOption.class, ClusterOption::name)
+        .factsAbout("fencing-enabled", ClusterOption.class, ClusterOption::name)
         .noneMatch(option -> option.value().equals("true"));
   }
 
@@ -180,18 +178,12 @@ record FencingExplainer(ExplanationContext context) {
             .map(NodeAssessment::name)
             .toList();
     List<String> executors = others.isEmpty() ? List.of(node.name()) : others;
-    List<String> usable =
-        findListingDevices(node).stream()
-            .filter(
-                device ->
-                    executors.stream()
-                        .anyMatch(
-                            member ->
-                                !policy()
-                                    .deviceAccess()
-                                    .excludedDevices(member, node.name())
-                                    .contains(device)))
+    var excluded =
+        executors.stream()
+            .map(member -> policy().deviceAccess().excludedDevices(member, node.name()))
             .toList();
+    List<String> usable = new ArrayList<>(findListingDevices(node));
+    usable.removeIf(device -> excluded.stream().allMatch(each -> each.contains(device)));
     List<List<String>> levels = findLevels(node);
     return levels.isEmpty()
         ? usable

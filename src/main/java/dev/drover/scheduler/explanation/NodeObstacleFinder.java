@@ -105,8 +105,7 @@ record NodeObstacleFinder(ExplanationContext context) {
   private Optional<Reason> findEvent(NodeAssessment node) {
     if (node.online()) {
       return context
-          .conclusions
-          .about(node.id(), Standby.class, Standby::node)
+          .factsAbout(node.id(), Standby.class, Standby::node)
           .flatMap(standby -> context.facts.findFailureOnNode(standby, OnFail.STANDBY).stream())
           .findFirst()
           .map(failure -> Link.FAILED_INTO_STANDBY.to(node.name(), failure));
@@ -222,8 +221,7 @@ record NodeObstacleFinder(ExplanationContext context) {
           .orElse(lack)
           .citing(
               context
-                  .conclusions
-                  .about(node.id(), NodeCapacity.class, NodeCapacity::node)
+                  .factsAbout(node.id(), NodeCapacity.class, NodeCapacity::node)
                   .filter(limit -> shortage.missingAmounts().containsKey(limit.name()))
                   .toList());
     } else if (cause instanceof Stays && context.facts.findOwnRule(cause).isPresent()) {
@@ -278,8 +276,7 @@ record NodeObstacleFinder(ExplanationContext context) {
   /** Returns the holds of a primitive that come from users' rules, and are in force. */
   private Stream<Stays> ownHolds(String primitive) {
     return context
-        .conclusions
-        .about(primitive, Stays.class, Stays::resource)
+        .factsAbout(primitive, Stays.class, Stays::resource)
         .filter(hold -> context.facts.findOwnRule(hold).isPresent())
         .filter(
             hold -> context.conclusions.lacks(primitive, HoldLifted.class, HoldLifted::resource));

@@ -209,16 +209,13 @@ record PastEventFinder(ExplanationContext context) {
   /** Returns whether a primitive already had its role on a node when another node was fenced. */
   boolean wasThereBeforeFencing(
       ResourceAssessment primitive, Role role, String node, String other) {
-    return findLocation(primitive, role)
-        .filter(location -> location.node().equals(node))
-        .flatMap(
-            location ->
-                findFencing(other)
-                    .map(WasFenced::fencing)
-                    .filter(
-                        fencing ->
-                            fencing.returnedAt() == null && fencing.time() > location.since()))
-        .isPresent();
+    Location location = findLocation(primitive, role).orElse(null);
+    ClusterMemory.Fencing fencing = memory().fencings().get(other);
+    return location != null
+        && location.node().equals(node)
+        && fencing != null
+        && fencing.returnedAt() == null
+        && fencing.time() > location.since();
   }
 
   /**

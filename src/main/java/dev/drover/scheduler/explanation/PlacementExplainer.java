@@ -80,7 +80,7 @@ record PlacementExplainer(ExplanationContext context) {
   private Stream<Colocation> colocationsOf(ResourceAssessment primitive) {
     return context.namesInConstraints(primitive.id()).stream()
         .sorted()
-        .flatMap(name -> context.conclusions.about(name, Colocation.class, Colocation::dependent));
+        .flatMap(name -> context.factsAbout(name, Colocation.class, Colocation::dependent));
   }
 
   private Stream<ResourceAssessment> placedOn(String name, String node) {
@@ -142,8 +142,7 @@ record PlacementExplainer(ExplanationContext context) {
   /** Returns why the cluster leaves a primitive where it is; empty if it may move. */
   Optional<Reason> findStay(ResourceAssessment primitive) {
     return context
-        .conclusions
-        .about(primitive.id(), Stays.class, Stays::resource)
+        .factsAbout(primitive.id(), Stays.class, Stays::resource)
         .findFirst()
         .map(context.facts::explain);
   }

@@ -86,12 +86,8 @@ record PromotionExplainer(ExplanationContext context) {
       return Optional.empty();
     }
     StopReason missing = explainMissing(clone, new HashSet<>());
-    Answer answer =
-        Answer.of(
-            context.outermost(clone).id(),
-            missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED,
-            List.of(),
-            missing.reason());
+    State state = missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED;
+    Answer answer = Answer.of(context.outermost(clone).id(), state, List.of(), missing.reason());
     return Optional.of(
         new StoppedResource(
             clone.id(), answer.subject(), Sentences.reasonOf(answer), missing.isStarting(), true));
@@ -292,12 +288,8 @@ record PromotionExplainer(ExplanationContext context) {
         role.compareTo(instance(other).role()) <= 0
             ? TieBreak.FIRST_INSTANCE
             : role == Role.PROMOTED ? TieBreak.PROMOTED_INSTANCE : TieBreak.RUNNING_INSTANCE;
-    return new Tie(
-        Contest.PROMOTION,
-        nodeName(other),
-        chosen.score(),
-        false,
-        new Wins(tieBreak, nodeName(chosen)));
+    Reason wins = new Wins(tieBreak, nodeName(chosen));
+    return new Tie(Contest.PROMOTION, nodeName(other), chosen.score(), false, wins);
   }
 
   /** Returns what prevents a promotion on each node, first on those that run an instance. */
@@ -337,11 +329,8 @@ record PromotionExplainer(ExplanationContext context) {
         return StopReason.stopped(deadlock.get());
       }
       if (promotion.isPresent()) {
-        return StopReason.starting(
-            context
-                .fencing
-                .findAwaited(promotion.get())
-                .orElseGet(() -> explainPlanned(clone, candidate)));
+        Optional<Reason> fencing = context.fencing.findAwaited(promotion.get());
+        return StopReason.starting(fencing.orElseGet(() -> explainPlanned(clone, candidate)));
       }
     }
     if (!chosen.isEmpty()) {

@@ -70,7 +70,7 @@ record PromotionObstacleFinder(ExplanationContext context) {
         .flatMap(
             each ->
                 Stream.of(
-                    context.conclusions.about(each.id(), Stays.class, Stays::resource),
+                    context.factsAbout(each.id(), Stays.class, Stays::resource),
                     context.applyingTo(each.id(), RoleLimit.class, RoleLimit::resource),
                     context
                         .applyingTo(each.id(), Frozen.class, Frozen::resource)

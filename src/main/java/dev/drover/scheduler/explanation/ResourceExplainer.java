@@ -198,24 +198,17 @@ final class ResourceExplainer {
 
   private Reason explainLeaving(Role role, String node) {
     Reason reason = (role == Role.PROMOTED ? answer() : answer(main)).reason();
+    for (Reason each : reason.all().toList()) {
+      Reason onNode = each instanceof Each obstacles ? obstacles.byName().get(node) : null;
+      if (onNode != null) {
+        return onNode;
+      }
+    }
     return reason
         .all()
-        .flatMap(
-            each ->
-                each instanceof Each obstacles
-                    ? Stream.ofNullable(obstacles.byName().get(node))
-                    : Stream.empty())
+        .filter(
+            each -> each instanceof Together || each instanceof Outscored || each instanceof Tie)
         .findFirst()
-        .or(
-            () ->
-                reason
-                    .all()
-                    .filter(
-                        each ->
-                            each instanceof Together
-                                || each instanceof Outscored
-                                || each instanceof Tie)
-                    .findFirst())
         .orElse(reason);
   }
 

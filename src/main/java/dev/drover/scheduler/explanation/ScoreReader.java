@@ -6,6 +6,7 @@ import dev.drover.model.fact.NodeScoreForAllResources;
 import dev.drover.model.fact.StickinessOnNode;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.StateReference;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.reason.NodeScore;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
@@ -42,20 +43,15 @@ record ScoreReader(ExplanationContext context) {
   /** Returns the score with which a primitive was placed. */
   NodeScore placementScore(ResourceAssessment primitive, NodeAssessment node) {
     ScoreHistory.NodeResult result = context.scoreOf(primitive.id(), node);
-    return score(
-        primitive,
-        node.name(),
-        Objects.requireNonNullElse(result.total(), Score.MINUS_INFINITY),
-        result.terms());
+    Score total = Objects.requireNonNullElse(result.total(), Score.MINUS_INFINITY);
+    return score(primitive, node.name(), total, result.terms());
   }
 
   /** Returns the score with which an instance of a clone was considered for promotion. */
   NodeScore promotionScore(Candidate candidate) {
+    ResourceAssessment instance = context.resource(candidate.instance()).orElseThrow();
     return score(
-        context.resource(candidate.instance()).orElseThrow(),
-        context.nodeName(candidate.node()),
-        candidate.score(),
-        candidate.terms());
+        instance, context.nodeName(candidate.node()), candidate.score(), candidate.terms());
   }
 
   private NodeScore score(
@@ -138,12 +134,8 @@ record ScoreReader(ExplanationContext context) {
             : location
                 .map(AppliedLocation::condition)
                 .orElseGet(() -> context.facts.findHealth(cause));
-    return new Part(
-        new Factor(origin, name, "", List.of(), context.outermost(resource).id()),
-        key,
-        notes,
-        term.score(),
-        List.of(cause));
+    Factor factor = new Factor(origin, name, "", List.of(), context.outermost(resource).id());
+    return new Part(factor, key, notes, term.score(), List.of(cause));
   }
 
   /**
@@ -169,13 +161,9 @@ record ScoreReader(ExplanationContext context) {
     String other = follows ? colocation.primary() : colocation.dependent();
     String key = Sentences.keyOf(colocation.score(), other);
     if (sign == 0 || origins.stream().anyMatch(origin -> origin.cause() instanceof Colocation)) {
-      Factor factor =
-          new Factor(
-              Origin.COLOCATION,
-              colocation.id().startsWith("#") ? "" : colocation.id(),
-              other,
-              List.of(),
-              context.outermost(resource).id());
+      String id = colocation.id().startsWith("#") ? "" : colocation.id();
+      String unit = context.outermost(resource).id();
+      Factor factor = new Factor(Origin.COLOCATION, id, other, List.of(), unit);
       List<Part> behind = findStrongest(origins).stream().toList();
       List<Object> facts = new ArrayList<>(List.of(colocation));
       behind.forEach(part -> facts.addAll(part.facts()));
@@ -210,8 +198,7 @@ record ScoreReader(ExplanationContext context) {
         ? Optional.empty()
         : names.stream()
             .sorted()
-            .flatMap(
-                name -> context.conclusions.about(name, Colocation.class, Colocation::dependent))
+            .flatMap(name -> context.factsAbout(name, Colocation.class, Colocation::dependent))
             .filter(each -> !each.score().isInfinity())
             .findFirst();
   }
@@ -279,22 +266,18 @@ record ScoreReader(ExplanationContext context) {
 
   private Reason cite(Reason reason, Stream<Part> parts) {
     List<Object> facts = parts.flatMap(part -> part.facts().stream()).toList();
-    return new Cited(
-        reason,
-        facts,
-        facts.stream()
-            .flatMap(
-                fact ->
-                    fact instanceof Colocation colocation
-                        ? NodeObstacleFinder.referencesTo(colocation).stream()
-                        : Stream.empty())
-            .toList(),
-        facts.stream()
-            .flatMap(fact -> AppliedLocation.behind(fact, context).stream())
-            .filter(AppliedLocation::isMadeByCommand)
-            .map(
-                location ->
-                    new Remedy(Remedy.Kind.CLEAR_MOVES, location.preference().resource(), ""))
-            .toList());
+    List<StateReference> references = new ArrayList<>();
+    List<Remedy> remedies = new ArrayList<>();
+    for (Object fact : facts) {
+      if (fact instanceof Colocation colocation) {
+        references.addAll(NodeObstacleFinder.referencesTo(colocation));
+      }
+      AppliedLocation.behind(fact, context)
+          .filter(AppliedLocation::isMadeByCommand)
+          .map(
+              location -> new Remedy(Remedy.Kind.CLEAR_MOVES, location.preference().resource(), ""))
+          .ifPresent(remedies::add);
+    }
+    return new Cited(reason, facts, references, remedies);
   }
 }

@@ -245,7 +245,7 @@ record StoppedResourceExplainer(ExplanationContext context) {
     }
     Stream<Object> obstacles =
         Stream.concat(
-            context.conclusions.about(
+            context.factsAbout(
                 primitive.id(), HeldWithoutFencing.class, HeldWithoutFencing::resource),
             context.conclusions.facts(Quorum.class).stream().filter(quorum -> !quorum.held()));
     Reason reason =
@@ -269,8 +269,7 @@ record StoppedResourceExplainer(ExplanationContext context) {
                 .filter(limit -> limit.role() == Role.STOPPED),
             context.applyingTo(id, MustNotBePlaced.class, MustNotBePlaced::resource),
             context
-                .conclusions
-                .about(id, Stays.class, Stays::resource)
+                .factsAbout(id, Stays.class, Stays::resource)
                 .filter(stays -> primitive.activeOn().isEmpty()),
             context
                 .applyingTo(id, ScoreOnAllNodes.class, ScoreOnAllNodes::resource)
@@ -311,24 +310,16 @@ record StoppedResourceExplainer(ExplanationContext context) {
                     colocation.score().isPositive() && names.contains(colocation.dependent()))
             .distinct()
             .toList();
+    for (Colocation need : needs) {
+      Optional<ResourceAssessment> part = findStoppedPart(need.primary(), primitive);
+      if (part.isPresent()) {
+        List<StateReference> cited = NodeObstacleFinder.referencesTo(need);
+        return Optional.of(explainDependency(Link.PRIMARY_STOPPED, part.get(), cited, explained));
+      }
+    }
     return needs.stream()
-        .flatMap(
-            need ->
-                findStoppedPart(need.primary(), primitive).stream()
-                    .map(
-                        part ->
-                            explainDependency(
-                                Link.PRIMARY_STOPPED,
-                                part,
-                                NodeObstacleFinder.referencesTo(need),
-                                explained)))
+        .flatMap(need -> context.promotions.findMissingPrimary(need, explained).stream())
         .findFirst()
-        .or(
-            () ->
-                needs.stream()
-                    .flatMap(
-                        need -> context.promotions.findMissingPrimary(need, explained).stream())
-                    .findFirst())
         .or(() -> explainNodes(primitive, true).map(StopReason::stopped))
         .or(() -> context.blocked.findBlocker(primitive, Role.STARTED, explained))
         .or(

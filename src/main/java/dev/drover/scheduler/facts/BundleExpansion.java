@@ -134,13 +134,8 @@ final class BundleExpansion {
     if (third < 0 || last < 0 || third > MAX_OCTET || carries && third == MAX_OCTET) {
       return null;
     }
-    return octets[0]
-        + "."
-        + octets[1]
-        + "."
-        + (carries ? third + 1 : third)
-        + "."
-        + (carries ? 1 : last + 1);
+    return "%s.%s.%s.%s"
+        .formatted(octets[0], octets[1], carries ? third + 1 : third, carries ? 1 : last + 1);
   }
 
   private void addReplica(int number, Set<String> usedNames) {

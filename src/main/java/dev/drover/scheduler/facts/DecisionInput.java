@@ -92,6 +92,10 @@ public final class DecisionInput {
     return operations;
   }
 
+  void readConfiguredOperations() {
+    definitions.primitives().values().forEach(operations::addConfigured);
+  }
+
   public AgentParameterResolver parameters() {
     return new AgentParameterResolver(nodes, operations, now);
   }
@@ -211,7 +215,7 @@ public final class DecisionInput {
     cloneOptions.forEach(
         options -> optionsByClone.merge(options.resource(), options, fewerInstances));
     resources.createResources(optionsByClone);
-    definitions.primitives().values().forEach(operations::addConfigured);
+    readConfiguredOperations();
     HistoryCollector historyCollector =
         new HistoryCollector(state, nodes, definitions, resources, parameters());
     histories = historyCollector.histories();
@@ -296,10 +300,13 @@ public final class DecisionInput {
     ScheduledResource firstInstance =
         primitive.isInClone() ? resources.find(InstanceName.of(primitive.name(), 0)) : null;
 
+    ScheduledResource clone = firstInstance == null ? null : firstInstance.enclosingClone();
+    boolean promotable =
+        clone != null && clone.cloneOptions() != null && clone.cloneOptions().promotable();
     return new ConfiguredPrimitive(
         primitive.name(),
         primitive.agent().standard(),
-        firstInstance != null && firstInstance.isInPromotableClone(),
+        promotable,
         launcher(primitive) != null,
         primitive.isRemoteConnection(),
         primitive.options());

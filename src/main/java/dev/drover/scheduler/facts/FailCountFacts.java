@@ -39,14 +39,10 @@ final class FailCountFacts {
     for (NodeTable.NodeEntry node : nodes.entries()) {
       for (FailureTimes times : FailureTimes.read(node.attributes())) {
         String name = failName(times.resource(), resources);
+        String primitive = InstanceName.primitiveOf(name);
         for (long seconds : times.seconds()) {
-          facts.add(
-              new CountedFailure(
-                  name,
-                  InstanceName.primitiveOf(name),
-                  node.id(),
-                  times.operation(),
-                  lag.secondsOnPresentClock(seconds)));
+          long time = lag.secondsOnPresentClock(seconds);
+          facts.add(new CountedFailure(name, primitive, node.id(), times.operation(), time));
         }
       }
     }

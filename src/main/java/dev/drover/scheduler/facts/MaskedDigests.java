@@ -46,7 +46,7 @@ public final class MaskedDigests {
 
   private static DecisionInput read(ClusterState state, Instant now) {
     DecisionInput input = new DecisionInput(state, now, new OptionDefaults(Map.of(), Set.of()));
-    input.definitions().primitives().values().forEach(input.operations()::addConfigured);
+    input.readConfiguredOperations();
     return input;
   }
 

@@ -18,6 +18,7 @@ import dev.drover.model.status.TrackedCondition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Creates the facts about past fencings, reboots, moves and attribute values. */
@@ -54,16 +55,11 @@ public final class MemoryFacts {
       }
     }
     if (isRead.test(LastLocation.class)) {
-      memory
-          .locations()
-          .forEach(
-              (resource, last) ->
-                  facts.add(
-                      new LastLocation(
-                          resource,
-                          last.role(),
-                          id(nodes, last.node()),
-                          seconds(lag.toPresentClock(last.since())))));
+      for (Map.Entry<String, Location> each : memory.locations().entrySet()) {
+        Location last = each.getValue();
+        long since = seconds(lag.toPresentClock(last.since()));
+        facts.add(new LastLocation(each.getKey(), last.role(), id(nodes, last.node()), since));
+      }
     }
     if (isRead.test(PastMove.class)) {
       memory.locations().forEach((resource, last) -> addMoves(facts, resource, last, nodes, lag));
@@ -89,15 +85,10 @@ public final class MemoryFacts {
       List<Object> facts, String resource, Location last, NodeTable nodes, ClockLag lag) {
     int number = last.moves().size();
     for (Move move : last.moves()) {
-      facts.add(
-          new PastMove(
-              resource,
-              last.role(),
-              id(nodes, move.source()),
-              id(nodes, move.target()),
-              seconds(lag.toPresentClock(move.time())),
-              move.cause(),
-              number--));
+      String source = id(nodes, move.source());
+      String target = id(nodes, move.target());
+      long time = seconds(lag.toPresentClock(move.time()));
+      facts.add(new PastMove(resource, last.role(), source, target, time, move.cause(), number--));
     }
   }
 

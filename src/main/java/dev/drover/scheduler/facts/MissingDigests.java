@@ -21,11 +21,7 @@ public final class MissingDigests {
     this.decisionInput = decisionInput;
     this.parameters = decisionInput.parameters();
     // A digest includes the timeout and the parameters of the configured operation.
-    decisionInput
-        .definitions()
-        .primitives()
-        .values()
-        .forEach(decisionInput.operations()::addConfigured);
+    decisionInput.readConfiguredOperations();
   }
 
   /** Returns a state whose recorded operations of configured resources all have a digest. */

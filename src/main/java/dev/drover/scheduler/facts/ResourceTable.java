@@ -128,7 +128,9 @@ public final class ResourceTable {
 
   private void addGroupMemberFacts(ScheduledResource group) {
     String previous = "";
-    boolean promotable = group.isInPromotableClone();
+    ScheduledResource clone = group.enclosingClone();
+    boolean promotable =
+        clone != null && clone.cloneOptions() != null && clone.cloneOptions().promotable();
     for (int i = 0; i < group.members().size(); i++) {
       ScheduledResource member = group.members().get(i);
       newFacts.add(new GroupMember(group.id(), member.id(), previous, i, promotable));

@@ -173,7 +173,4 @@ public final class ScheduledResource {
   public String toString() {
     return id;
   }
-
-/** Whether the {@link #enclosingClone} is promotable. */
-public boolean isInPromotableClone() {ScheduledResource clone = enclosingClone();return clone != null && clone.cloneOptions != null && clone.cloneOptions.promotable();}
 }

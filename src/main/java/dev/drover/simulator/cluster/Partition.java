@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.controller.ClusterController;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.status.ClusterState;
 import java.util.List;
@@ -32,6 +33,10 @@ public final class Partition {
 
   public SimulatedLeader leader() {
     return leader;
+  }
+
+  public ClusterController controller() {
+    return leader.controller();
   }
 
   public ClusterState state() {

@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.status.OcfExitCode;
 import java.time.Instant;
@@ -23,6 +24,10 @@ public record PerformedAction(
     Instant startTime,
     Instant endTime,
     boolean isResultLost) {
+  public Action action() {
+    return executed.action();
+  }
+
   /**
    * Returns whether the action ended with the expected result, or is a probe that found a healthy
    * service.

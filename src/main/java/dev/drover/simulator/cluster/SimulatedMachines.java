@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -289,8 +290,7 @@ public final class SimulatedMachines {
             services.forEach(
                 (service, role) -> {
                   if (ServiceNames.isInstanceOf(service, name)) {
-                    rolesByMachine.merge(
-                        machine, role, (one, other) -> one.compareTo(other) > 0 ? one : other);
+                    rolesByMachine.merge(machine, role, BinaryOperator.maxBy(Role::compareTo));
                   }
                 }));
     return rolesByMachine;

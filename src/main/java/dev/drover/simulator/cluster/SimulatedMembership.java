@@ -46,11 +46,9 @@ public final class SimulatedMembership {
       StatusDraft status = new StatusDraft(initial);
       status.setQuorum(quorumCalculator.hasQuorum(members.size(), initial.status().quorate()));
       // What the state records of a member is what its running daemon has reported.
-      members.forEach(
-          member ->
-              status
-                  .node(member)
-                  .set(NodeFlag.DAEMON_START_ID, machines.machine(member).daemonStartId()));
+      for (String member : members) {
+        status.node(member).set(NodeFlag.DAEMON_START_ID, machines.machine(member).daemonStartId());
+      }
       Partition partition = new Partition(world, members, status.toState());
       // A report would make a node online whatever the state says, so only these send one.
       initial.status().nodes().stream()
@@ -99,12 +97,8 @@ public final class SimulatedMembership {
               .toList();
       if (parents.isEmpty()) {
         Partition partition = new Partition(world, List.of(), initialStateOfNewMembers);
-        updateMembers(
-            partition,
-            List.of(),
-            newMembers,
-            Map.of(),
-            quorumCalculator.hasQuorumAfterBoot(newMembers.size()));
+        boolean hasQuorum = quorumCalculator.hasQuorumAfterBoot(newMembers.size());
+        updateMembers(partition, List.of(), newMembers, Map.of(), hasQuorum);
         after.add(partition);
       } else {
         PartitionSnapshot first = parents.get(0);
@@ -119,14 +113,10 @@ public final class SimulatedMembership {
               .filter(node -> node.session() != null)
               .forEach(worker -> partition.updateState(status -> status.replaceNode(worker)));
         }
-        boolean hasQuorum =
+        boolean hadQuorum =
             parents.stream().anyMatch(snapshot -> snapshot.state.status().quorate());
-        updateMembers(
-            partition,
-            first.members,
-            newMembers,
-            nodeReports(parents),
-            quorumCalculator.hasQuorum(newMembers.size(), hasQuorum));
+        boolean hasQuorum = quorumCalculator.hasQuorum(newMembers.size(), hadQuorum);
+        updateMembers(partition, first.members, newMembers, nodeReports(parents), hasQuorum);
         after.add(partition);
       }
     }
@@ -169,7 +159,7 @@ public final class SimulatedMembership {
     }
     oldMembers.stream()
         .filter(node -> !newMembers.contains(node))
-        .forEach(node -> partition.leader().controller().nodeLost(node, now()));
+        .forEach(node -> partition.controller().nodeLost(node, now()));
     for (String node : newMembers) {
       NodeState report = reports.get(node);
       if (!oldMembers.contains(node) && report != null) {
@@ -190,7 +180,7 @@ public final class SimulatedMembership {
   public void setConfiguration(Configuration configuration) {
     initialStateOfNewMembers = new ClusterState(configuration, initialStateOfNewMembers.status());
     partitions.forEach(
-        partition -> partition.leader().controller().configurationChanged(configuration, now()));
+        partition -> partition.controller().configurationChanged(configuration, now()));
   }
 
   /** Changes the reported status in all partitions, and for members that boot later. */
@@ -211,7 +201,7 @@ public final class SimulatedMembership {
               .compute(name, (same, old) -> value.isEmpty() ? null : value);
         };
     if (isPrivate) {
-      partition.leader().controller().changeStatusWithoutPlanning(edit, now());
+      partition.controller().changeStatusWithoutPlanning(edit, now());
     } else {
       partition.updateState(edit);
     }
@@ -244,7 +234,7 @@ public final class SimulatedMembership {
   public void reportLost(String node) {
     for (Partition partition : partitions) {
       if (isMember(node) && !partition.contains(node)) {
-        partition.leader().controller().nodeLost(node, now());
+        partition.controller().nodeLost(node, now());
       }
     }
   }
@@ -256,14 +246,10 @@ public final class SimulatedMembership {
 
   /** Returns the state that a member knows before it reaches another one. */
   private static ClusterState withEmptyStatus(ClusterState state) {
+    ReportedClusterStatus old = state.status();
     ReportedClusterStatus status =
         new ReportedClusterStatus(
-            false,
-            null,
-            null,
-            List.of(),
-            state.status().tickets(),
-            state.status().fenceWithoutQuorum());
+            false, null, null, List.of(), old.tickets(), old.fenceWithoutQuorum());
     return new ClusterState(state.configuration(), status.withMemory(state.status().memory()));
   }
 }

@@ -145,12 +145,12 @@ public final class SimulatedMonitors {
    * most once.
    */
   public void failMonitorsOf(Set<String> services) {
-    for (DueMonitor dueMonitor : findActiveMonitors()) {
-      String service = dueMonitor.operation.resource();
+    for (DueMonitor due : findActiveMonitors()) {
+      String service = due.operation.resource();
       if (services.contains(service)) {
         faults
-            .useFault(service, Task.MONITOR.text(), dueMonitor.node)
-            .ifPresent(result -> reportInjectedFailure(dueMonitor, service, result));
+            .useFault(service, Task.MONITOR.text(), due.node)
+            .ifPresent(result -> reportInjectedFailure(due, service, result));
       }
     }
   }
@@ -162,42 +162,37 @@ public final class SimulatedMonitors {
    * @param node ignored if it is not a remote node, or if its connection has no monitor
    */
   public void reportLostConnection(String node) {
-    for (DueMonitor dueMonitor : findActiveMonitors()) {
-      if (dueMonitor.operation.resource().equals(node)) {
-        OperationResult result = agents.runMonitor(node, dueMonitor.node);
-        if (!result.isAsExpected(Task.MONITOR, dueMonitor.operation.exitCode())) {
-          report(dueMonitor, result);
-        }
+    for (DueMonitor due : findActiveMonitors()) {
+      if (due.operation.resource().equals(node) && hasFailed(due)) {
+        report(due, agents.runMonitor(node, due.node));
       }
     }
   }
 
-  private void reportInjectedFailure(
-      DueMonitor dueMonitor, String service, OperationResult result) {
+  private void reportInjectedFailure(DueMonitor due, String service, OperationResult result) {
     if (result.exitCode() == OcfExitCode.NOT_RUNNING) {
-      machines.setRole(
-          dueMonitor.node, service, Role.STOPPED, service + " dies on " + dueMonitor.node, false);
-    } else if (!faults.hasFault(service, Task.MONITOR.text(), dueMonitor.node)) {
+      machines.setRole(due.node, service, Role.STOPPED, service + " dies on " + due.node, false);
+    } else if (!faults.hasFault(service, Task.MONITOR.text(), due.node)) {
       long now = machines.clock().getEpochSecond();
-      passingFailures.add(new PassingFailure(dueMonitor.node, dueMonitor.operation.key(), now));
+      passingFailures.add(new PassingFailure(due.node, due.operation.key(), now));
     }
-    report(dueMonitor, result);
+    report(due, result);
   }
 
-  void report(DueMonitor dueMonitor, OperationResult result) {
-    OperationRecord monitor = dueMonitor.operation;
+  void report(DueMonitor due, OperationResult result) {
+    OperationRecord monitor = due.operation;
     String service = monitor.resource();
     OperationHistoryWriter.HistoryEntry entry =
         OperationHistoryWriter.HistoryEntry.simple(
             service,
-            dueMonitor.history.resource(),
-            dueMonitor.history.agent(),
+            due.history.resource(),
+            due.history.agent(),
             monitor.operation(),
             monitor.intervalMs(),
             monitor.exitCode());
-    dueMonitor.partition.updateState(
+    due.partition.updateState(
         (StatusDraft status) -> {
-          NodeDraft node = status.node(dueMonitor.node);
+          NodeDraft node = status.node(due.node);
           // a failure of a recurring monitor is never fatal
           FailureCounter.count(
               node,

@@ -73,8 +73,8 @@ public final class SimulatedNodes {
     String name = SimulatedAgents.operationName(started.action());
     for (AgentSetsAttribute write :
         world.faults().attributeWrites(planned.entry().resource(), name, planned.node())) {
-      operation.tasks.add(
-          world.timer().schedule(simulated.duration().dividedBy(2), () -> write(operation, write)));
+      Duration halfway = simulated.duration().dividedBy(2);
+      operation.tasks.add(world.timer().schedule(halfway, () -> write(operation, write)));
     }
     operation.tasks.add(
         world.timer().schedule(simulated.duration(), () -> complete(operation, simulated)));
@@ -83,11 +83,8 @@ public final class SimulatedNodes {
 
   private void cancel(RunningOperation operation) {
     operation.tasks.forEach(world.timer()::cancel);
-    world
-        .timer()
-        .schedule(
-            Duration.ZERO,
-            () -> complete(operation, new SimulatedOperation(Duration.ZERO, () -> CANCELLED)));
+    SimulatedOperation cancelled = new SimulatedOperation(Duration.ZERO, () -> CANCELLED);
+    world.timer().schedule(Duration.ZERO, () -> complete(operation, cancelled));
   }
 
   /** Notes that a later leader waits for a running operation. */
@@ -137,10 +134,7 @@ public final class SimulatedNodes {
             .filter(
                 each ->
                     hasDaemon(node)
-                        ? each.leader()
-                            .controller()
-                            .pendingOperations()
-                            .contains(operation.assignment)
+                        ? each.controller().pendingOperations().contains(operation.assignment)
                         : each.equals(operation.assignedBy))
             .max(Comparator.comparing(each -> each.state().status().quorate()));
   }
@@ -184,7 +178,6 @@ public final class SimulatedNodes {
 
   private void send(Partition partition, RunningOperation operation, OperationResult result) {
     partition
-        .leader()
         .controller()
         .resultReceived(
             new OperationReport(OperationReport.NO_SERIAL, false, operation.assignment, result),
@@ -203,12 +196,8 @@ public final class SimulatedNodes {
     }
     Decision decision = stop.decision().decision().decision();
     for (NodeAssessment node : decision.assessment().nodes()) {
-      if (container.equals(node.container())) {
-        machines
-            .findMachine(node.name())
-            .ifPresent(
-                guest ->
-                    machines.stopAllServices(guest.name(), stop.action().key() + " on " + host));
+      if (container.equals(node.container()) && machines.findMachine(node.name()).isPresent()) {
+        machines.stopAllServices(node.name(), stop.action().key() + " on " + host);
       }
     }
   }

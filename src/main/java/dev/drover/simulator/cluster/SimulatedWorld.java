@@ -68,7 +68,7 @@ public final class SimulatedWorld {
         };
     for (Partition partition : membership.partitions()) {
       Runnable inner = batch;
-      batch = () -> partition.leader().controller().batch(List.of(inner), machines.clock());
+      batch = () -> partition.controller().batch(List.of(inner), machines.clock());
     }
     batch.run();
     membership.partitions().forEach(partition -> partition.leader().startIfNew());
@@ -104,7 +104,7 @@ public final class SimulatedWorld {
     minimumRecheckInterval = time.dividedBy(MAX_RECHECKS);
     boolean isStretched =
         membership.partitions().stream()
-            .map(partition -> partition.leader().controller().recheckInterval())
+            .map(partition -> partition.controller().recheckInterval())
             .anyMatch(interval -> interval.compareTo(minimumRecheckInterval) < 0);
     if (isStretched) {
       log.addNote(

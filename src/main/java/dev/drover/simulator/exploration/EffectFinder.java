@@ -62,13 +62,9 @@ final class EffectFinder {
     List<String> to = servingNodes(last.servicesAfter());
     Optional<Violation> violation = violations.stream().filter(this::concernsService).findFirst();
     if (violation.isPresent()) {
+      Violation found = violation.get();
       return new Effect(
-          service.id(),
-          Kind.UNSAFE,
-          to,
-          Duration.ZERO,
-          violation.get().text(),
-          violation.get().kind().risk());
+          service.id(), Kind.UNSAFE, to, Duration.ZERO, found.text(), found.kind().risk());
     }
     if (from.isEmpty()) {
       return effect(to.isEmpty() ? Kind.NOT_RUNNING : Kind.STARTS, to, Duration.ZERO);
@@ -82,13 +78,10 @@ final class EffectFinder {
             .filter(part -> part.blocked() && part.failed())
             .findFirst();
     if (blocked.isPresent()) {
-      return new Effect(
-          service.id(),
-          Kind.BLOCKED,
-          to,
-          Duration.ZERO,
+      String reason =
           blocked.get().baseName()
-              + " has failed, and the cluster waits for an operator to stop it and clean up");
+              + " has failed, and the cluster waits for an operator to stop it and clean up";
+      return new Effect(service.id(), Kind.BLOCKED, to, Duration.ZERO, reason);
     }
     Optional<Duration> downtime = findDowntime(from);
     if (downtime.isPresent() || Collections.disjoint(from, to)) {
@@ -96,14 +89,10 @@ final class EffectFinder {
           from.containsAll(to) ? Kind.RESTARTS : Kind.MOVES, to, downtime.orElse(Duration.ZERO));
     }
     Kind kind = findInstanceChange(from, to);
-    return new Effect(
-        service.id(),
-        kind,
-        to,
-        Duration.ZERO,
-        kind == Kind.LOSES_INSTANCE
-            ? findUnnoticedDeath().map(UnnoticedDeath::sentence).orElse(null)
-            : null);
+    Optional<UnnoticedDeath> death =
+        kind == Kind.LOSES_INSTANCE ? findUnnoticedDeath() : Optional.empty();
+    String reason = death.map(UnnoticedDeath::sentence).orElse(null);
+    return new Effect(service.id(), kind, to, Duration.ZERO, reason);
   }
 
   /** Returns what has happened to the instances of a service that was available all the time. */
@@ -133,21 +122,17 @@ final class EffectFinder {
   }
 
   Optional<UnnoticedDeath> findUnnoticedDeath() {
-    return last.views().stream()
-        .flatMap(
-            view ->
-                assessedParts(view)
-                    .filter(part -> !part.failed())
-                    .flatMap(
-                        part ->
-                            part.activeOn().stream()
-                                .filter(view.members()::contains)
-                                .map(node -> describeDeath(view, part.baseName(), node))))
-        .filter(
-            death ->
-                !SimulatedMachines.rolesByMachine(last.servicesAfter(), death.primitive())
-                    .containsKey(death.node()))
-        .findFirst();
+    for (PartitionView view : last.views()) {
+      for (ResourceAssessment part : assessedParts(view).filter(each -> !each.failed()).toList()) {
+        var running = SimulatedMachines.rolesByMachine(last.servicesAfter(), part.baseName());
+        for (String node : part.activeOn()) {
+          if (view.members().contains(node) && !running.containsKey(node)) {
+            return Optional.of(describeDeath(view, part.baseName(), node));
+          }
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private static UnnoticedDeath describeDeath(PartitionView view, String primitive, String node) {
@@ -226,7 +211,7 @@ final class EffectFinder {
   }
 
   private boolean stopsService(PerformedAction performed, List<String> nodes) {
-    Action action = performed.executed().action();
+    Action action = performed.action();
     String name = performed.service();
     return action.kind() == ExecutorKind.RESOURCE
         && action.task().isStopOrDemote()

@@ -56,24 +56,20 @@ public record Exploration(
   /** Returns the result in a sentence without a full stop. */
   public String summary() {
     String sequences =
-        "%d sequence%s of up to %d fault%s"
-            .formatted(
-                coverage.sequences(),
-                coverage.sequences() == 1 ? "" : "s",
-                coverage.maxFaults(),
-                coverage.maxFaults() == 1 ? "" : "s");
+        count(coverage.sequences(), "sequence")
+            + " of up to "
+            + count(coverage.maxFaults(), "fault");
+    String gaps = coverage.isComplete() ? "" : "; the search is incomplete";
     return switch (result()) {
       case PASSED -> "No violation in " + sequences;
       case INCOMPLETE ->
           "INCOMPLETE: no violation in %s, but what was not covered may be unsafe"
               .formatted(sequences);
-      case VIOLATED ->
-          "%d violation%s in %s%s"
-              .formatted(
-                  findings.size(),
-                  findings.size() == 1 ? "" : "s",
-                  sequences,
-                  coverage.isComplete() ? "" : "; the search is incomplete");
+      case VIOLATED -> count(findings.size(), "violation") + " in " + sequences + gaps;
     };
+  }
+
+  private static String count(int number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

@@ -80,13 +80,15 @@ public final class Explorer {
       Limits limits,
       ProgressListener listener,
       FaultCatalogue catalogue,
-      Supplier<SequenceRunner> runner,
+      TransitionPlanner planner,
       List<Expectation> invariants,
       long startNanos) {
     this.limits = limits;
     this.listener = listener;
     this.catalogue = catalogue;
     this.startNanos = startNanos;
+    Supplier<SequenceRunner> runner =
+        () -> new SequenceRunner(planner, start, catalogue, invariants);
     runners = ThreadLocal.withInitial(runner);
     findings = new FindingCollector(runner.get(), start, invariants);
   }
@@ -138,31 +140,15 @@ public final class Explorer {
             .flatMap(step -> Violation.findAll(step, start.permanentExpectations()).stream())
             .toList();
     // An invariant that fails without any fault would hide what the faults do.
-    List<Expectation> invariants =
-        start.permanentExpectations().stream()
-            .filter(
-                invariant ->
-                    violations.stream()
-                        .noneMatch(
-                            violation ->
-                                violation
-                                    .key()
-                                    .equals(
-                                        new Violation.Key(
-                                            Violation.Kind.INVARIANT, invariant.description()))))
-            .toList();
+    List<Violation.Key> broken = violations.stream().map(Violation::key).toList();
+    List<Expectation> invariants = new ArrayList<>(start.permanentExpectations());
+    invariants.removeIf(
+        each -> broken.contains(new Violation.Key(Violation.Kind.INVARIANT, each.description())));
     StepReport settled = setup.get(setup.size() - 1);
     FaultCatalogue catalogue =
         new FaultCatalogue(settled.configuration(), startingPoint.attributes());
     Explorer explorer =
-        new Explorer(
-            start,
-            limits,
-            listener,
-            catalogue,
-            () -> new SequenceRunner(limited, start, catalogue, invariants),
-            invariants,
-            startNanos);
+        new Explorer(start, limits, listener, catalogue, limited, invariants, startNanos);
     explorer.gaps.addAll(startingPoint.gaps());
     explorer.findings.add(FaultSequence.EMPTY, violations);
     int completed = explorer.searchFrom(simulator, settled, isSelected);

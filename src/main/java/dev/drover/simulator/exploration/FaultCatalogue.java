@@ -83,29 +83,20 @@ final class FaultCatalogue {
     forEachService(
         machines,
         (service, node) -> {
-          faults.add(
-              serviceFailure(
-                  service, node, "%s dies on %s", new AgentEvent.ServiceDies(service, node)));
+          ScenarioEvent death = new AgentEvent.ServiceDies(service, node);
+          faults.add(serviceFailure(service, node, "%s dies on %s", death));
           if (!monitored.getOrDefault(node, Set.of()).contains(service)) {
             return;
           }
           faults.add(monitorFailure(service, node));
-          faults.add(
-              serviceFailure(
-                  service,
-                  node,
-                  "monitor of %s hangs on %s",
-                  new AgentEvent.OperationHangs(service, Task.MONITOR.text(), node, 1)));
+          ScenarioEvent hang = new AgentEvent.OperationHangs(service, Task.MONITOR.text(), node, 1);
+          faults.add(serviceFailure(service, node, "monitor of %s hangs on %s", hang));
         });
     if (!earlier.kinds().contains(Kind.PLANNED_MOVE)) {
       for (String node : machines.answering()) {
         if (!machines.services().getOrDefault(node, Map.of()).isEmpty()) {
-          faults.add(
-              Fault.of(
-                  Kind.PLANNED_MOVE,
-                  node + " enters standby",
-                  List.of(
-                      new ConfigurationChange.NodeAttributes(node, Map.of("standby", "true")))));
+          var standby = new ConfigurationChange.NodeAttributes(node, Map.of("standby", "true"));
+          faults.add(Fault.of(Kind.PLANNED_MOVE, node + " enters standby", List.of(standby)));
         }
       }
     }
@@ -158,11 +149,8 @@ final class FaultCatalogue {
         .forEach(node -> faults.add(Fault.of(Kind.DAEMON_LOSS, new NodeEvent.DaemonFails(node))));
     if (machines.network().isEmpty()) {
       for (List<List<String>> sides : NetworkSplits.of(members(machines))) {
-        faults.add(
-            Fault.of(
-                Kind.SPLIT,
-                NetworkSplits.describe(sides),
-                List.of(new ScenarioEvent.NetworkSplits(sides))));
+        ScenarioEvent split = new ScenarioEvent.NetworkSplits(sides);
+        faults.add(Fault.of(Kind.SPLIT, NetworkSplits.describe(sides), List.of(split)));
       }
     } else {
       faults.add(Fault.of(Kind.RETURN, new ScenarioEvent.NetworkHeals()));
@@ -241,17 +229,12 @@ final class FaultCatalogue {
     String operation = SimulatedAgents.operationName(action);
     String fails = "%s of %s fails on %s".formatted(operation, service, node);
     String summary = "%s of %s fails on %s".formatted(operation, outermost(service), node);
+    String hangs = "%s of %s hangs on %s".formatted(operation, service, node);
+    ScenarioEvent failure = failure(service, operation, node);
+    ScenarioEvent hang = new AgentEvent.OperationHangs(service, operation, node, 1);
     return List.of(
-        new Fault(
-            Kind.OPERATION_FAILURE,
-            List.of(summary, fails),
-            List.of(failure(service, operation, node)),
-            timing),
-        new Fault(
-            Kind.OPERATION_FAILURE,
-            List.of(summary, fails, "%s of %s hangs on %s".formatted(operation, service, node)),
-            List.of(new AgentEvent.OperationHangs(service, operation, node, 1)),
-            timing));
+        new Fault(Kind.OPERATION_FAILURE, List.of(summary, fails), List.of(failure), timing),
+        new Fault(Kind.OPERATION_FAILURE, List.of(summary, fails, hangs), List.of(hang), timing));
   }
 
   /** Returns the failure of all devices of the target, and of each one if there are several. */
@@ -350,7 +333,7 @@ final class FaultCatalogue {
             performed ->
                 performed.succeeded()
                     && performed.startTime().equals(fencing.started().startTime())
-                    && performed.executed().action().equals(fencing.started().action()));
+                    && performed.action().equals(fencing.started().action()));
   }
 
   private Duration longestRandomDelay(String node) {

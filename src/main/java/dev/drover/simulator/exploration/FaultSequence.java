@@ -57,11 +57,8 @@ public record FaultSequence(List<Fault> faults) {
       List<ScenarioEvent> events = new ArrayList<>();
       step.subList(1, step.size()).forEach(fault -> events.addAll(fault.stepEvents()));
       events.addAll(step.get(0).stepEvents());
-      steps.add(
-          new Step(
-              step.stream().map(Fault::description).collect(Collectors.joining(", and ")),
-              events,
-              List.of()));
+      String title = step.stream().map(Fault::description).collect(Collectors.joining(", and "));
+      steps.add(new Step(title, events, List.of()));
     }
     return steps;
   }

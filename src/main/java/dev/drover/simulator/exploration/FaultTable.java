@@ -77,7 +77,7 @@ public record FaultTable(List<String> services, List<Row> rows) {
           steps.stream()
               .flatMap(step -> step.performedActions().stream())
               .filter(PerformedAction::succeeded)
-              .map(performed -> performed.executed().action())
+              .map(PerformedAction::action)
               .filter(
                   action ->
                       action.kind() == ExecutorKind.FENCE && !FencingEffects.isUnfencing(action))

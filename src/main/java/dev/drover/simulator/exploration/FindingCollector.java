@@ -52,17 +52,10 @@ final class FindingCollector {
         hasOmitted = true;
         return;
       }
-      Finding finding =
-          new Finding(
-              IntStream.range(0, start.steps().size()).boxed().toList(),
-              faults,
-              firstOfEach(violations),
-              null);
-      Finding shrunk =
-          shrink(
-              finding,
-              violation.key(),
-              faults.faults().isEmpty() ? start.permanentExpectations() : invariants);
+      List<Integer> setupSteps = IntStream.range(0, start.steps().size()).boxed().toList();
+      Finding finding = new Finding(setupSteps, faults, firstOfEach(violations), null);
+      var checked = faults.faults().isEmpty() ? start.permanentExpectations() : invariants;
+      Finding shrunk = shrink(finding, violation.key(), checked);
       if (!isKnown(violation.key(), shrunk.faults())) {
         findings.add(shrunk);
         shrunk.violations().forEach(each -> addCause(each.key(), shrunk.faults()));
@@ -109,12 +102,8 @@ final class FindingCollector {
     FaultSequence faults = finding.faults();
     // The first step starts the cluster.
     for (Integer omitted : finding.setupSteps().subList(1, finding.setupSteps().size())) {
-      simpler.add(
-          new Finding(
-              finding.setupSteps().stream().filter(step -> !step.equals(omitted)).toList(),
-              faults,
-              List.of(),
-              null));
+      var others = finding.setupSteps().stream().filter(step -> !step.equals(omitted)).toList();
+      simpler.add(new Finding(others, faults, List.of(), null));
     }
     for (int i = 0; i < faults.faults().size(); i++) {
       Fault fault = faults.faults().get(i);

@@ -19,13 +19,8 @@ final class NetworkSplits {
       // The first member is never on the second side, which would repeat a split.
       for (int bits = 2; bits < 1 << size; bits += 2) {
         int chosen = bits;
-        splits.add(
-            cutOff(
-                members,
-                IntStream.range(0, size)
-                    .filter(i -> (chosen & (1 << i)) != 0)
-                    .mapToObj(members::get)
-                    .toList()));
+        IntStream side = IntStream.range(0, size).filter(i -> (chosen & (1 << i)) != 0);
+        splits.add(cutOff(members, side.mapToObj(members::get).toList()));
       }
     } else {
       members.forEach(member -> splits.add(cutOff(members, List.of(member))));

@@ -68,36 +68,21 @@ public record StartingPoint(
             .map(Map.Entry::getKey)
             .filter(primitive -> state.configuration().findResource(primitive).isPresent())
             .toList();
-    List<ScenarioEvent> events =
-        withoutScores.stream()
-            .<ScenarioEvent>map(
-                primitive ->
-                    new AgentEvent.AgentSetsAttribute(
-                        primitive,
-                        Task.START.text(),
-                        null,
-                        null,
-                        PROMOTION_SCORE_PREFIX + primitive,
-                        PROMOTION_SCORE,
-                        false))
-            .toList();
-    return new StartingPoint(
-        new Scenario(
-            name,
-            "",
-            state,
-            QuorumRule.defaultFor(state.configuration()),
-            time,
-            List.of(),
-            List.of(new Step("the cluster settles", events, List.of()))),
-        withoutScores.stream()
-            .map(
-                primitive ->
-                    "Each instance of %s gets the promotion score %s when it starts."
-                        .formatted(primitive, PROMOTION_SCORE))
-            .toList(),
-        List.of(),
-        Map.of());
+    List<ScenarioEvent> events = new ArrayList<>();
+    List<String> assumptions = new ArrayList<>();
+    for (String primitive : withoutScores) {
+      String attribute = PROMOTION_SCORE_PREFIX + primitive;
+      events.add(
+          new AgentEvent.AgentSetsAttribute(
+              primitive, Task.START.text(), null, null, attribute, PROMOTION_SCORE, false));
+      assumptions.add(
+          "Each instance of %s gets the promotion score %s when it starts."
+              .formatted(primitive, PROMOTION_SCORE));
+    }
+    QuorumRule quorum = QuorumRule.defaultFor(state.configuration());
+    List<Step> steps = List.of(new Step("the cluster settles", events, List.of()));
+    Scenario scenario = new Scenario(name, "", state, quorum, time, List.of(), steps);
+    return new StartingPoint(scenario, assumptions, List.of(), Map.of());
   }
 
   /** Whether anything is known of the nodes. */

@@ -83,7 +83,7 @@ final class OccurrenceFactory {
         period,
         from,
         to,
-        performed.executed().action(),
+        performed.action(),
         performed.service(),
         performed.succeeded()
             ? null

@@ -127,7 +127,7 @@ final class ScenarioTimeline {
       }
     }
     for (PerformedAction performed : step.performedActions()) {
-      Action action = performed.executed().action();
+      Action action = performed.action();
       String node = action.node();
       if (node != null
           && performed.succeeded()
@@ -165,7 +165,7 @@ final class ScenarioTimeline {
     }
     for (DecisionRound round : step.rounds()) {
       for (PerformedAction performed : round.performedActions()) {
-        if (performed.executed().action().kind() != ExecutorKind.PSEUDO) {
+        if (performed.action().kind() != ExecutorKind.PSEUDO) {
           found.add(
               OccurrenceFactory.ofAction(
                   period,

@@ -70,7 +70,7 @@ final class AddressReader {
     }
     if (addresses.size() > maxCount) {
       problemCollector.add(
-          value.position(), addresses.size() + " addresses", "at most " + maxCount, null);
+          value.position(), addresses.size() + " addresses", "at most " + maxCount);
     }
     return List.copyOf(addresses);
   }

@@ -33,16 +33,13 @@ final class MemberListReader {
     boolean isMap = node instanceof YamlNode.Mapping;
     if (membersReader.entries().size() > SiteConfiguration.MAX_MEMBERS) {
       problemCollector.add(
-          node.position(),
-          members.size() + " members",
-          "at most " + SiteConfiguration.MAX_MEMBERS,
-          null);
+          node.position(), members.size() + " members", "at most " + SiteConfiguration.MAX_MEMBERS);
     } else if (isMap && membersReader.entries().isEmpty()) {
-      problemCollector.add(node.position(), "no members", "at least one", null);
+      problemCollector.add(node.position(), "no members", "at least one");
     } else if (!members.isEmpty()
         && members.stream().allMatch(SiteConfiguration.Member::isWitness)) {
       problemCollector.add(
-          node.position(), "only witnesses", "at least one member that can run resources", null);
+          node.position(), "only witnesses", "at least one member that can run resources");
     }
     return members;
   }
@@ -50,7 +47,7 @@ final class MemberListReader {
   private Optional<SiteConfiguration.Member> readMember(
       MapReader membersReader, String name, YamlNode.Entry field) {
     if (!PeerIdentity.isValidName(name)) {
-      problemCollector.add(field.keyPosition(), name, PeerIdentity.NAME_RULE, null);
+      problemCollector.add(field.keyPosition(), name, PeerIdentity.NAME_RULE);
     }
     YamlNode value = field.value();
     boolean hasDetails = value instanceof YamlNode.Mapping;
@@ -74,7 +71,7 @@ final class MemberListReader {
             problemCollector);
     if (addresses.isEmpty()) {
       if (addressesNode instanceof YamlNode.Sequence list && list.items().isEmpty()) {
-        problemCollector.add(addressesNode.position(), "no addresses", "at least one", null);
+        problemCollector.add(addressesNode.position(), "no addresses", "at least one");
       }
       return Optional.empty();
     }
@@ -89,8 +86,7 @@ final class MemberListReader {
       problemCollector.add(
           hasDetails ? mapReader.valuePosition("replication") : addressesNode.position(),
           replicationAddress.toString(),
-          "different addresses for replication and messages",
-          null);
+          "different addresses for replication and messages");
     }
     ownAddresses.forEach(address -> reserveAddress(address, name, addressesNode.position()));
     return Optional.of(
@@ -108,8 +104,7 @@ final class MemberListReader {
       problemCollector.add(
           textPosition,
           address.toString(),
-          "an address that differs from those of `" + owner + "`",
-          null);
+          "an address that differs from those of `" + owner + "`");
     }
   }
 }

@@ -6,8 +6,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
@@ -93,7 +95,11 @@ public record PeerIdentity(String cluster, PeerRole role, String name) {
    * @throws CertificateParsingException if the certificate does not have exactly one identity
    */
   public static PeerIdentity of(X509Certificate certificate) throws CertificateParsingException {
-    List<String> uris = identityUris(certificate);
+    // A scheme may be in upper or lower case (RFC 3986).
+    List<String> uris =
+        alternativeNames(certificate, Set.of(URI_NAME_TYPE)).stream()
+            .filter(uri -> uri.toLowerCase(Locale.ROOT).startsWith(URI_PREFIX))
+            .toList();
     if (uris.size() != 1) {
       throw new CertificateParsingException(
           "identities in the certificate: " + uris + ", expected one");
@@ -105,16 +111,13 @@ public record PeerIdentity(String cluster, PeerRole role, String name) {
                     "`" + uris.get(0) + "` is not the identity of a node or operator"));
   }
 
-  /** Returns all URIs with Drover's scheme, in upper or lower case (RFC 3986). */
-  private static List<String> identityUris(X509Certificate certificate)
+  /** Returns the alternative names of a certificate that have one of these X.509 types. */
+  public static List<String> alternativeNames(X509Certificate certificate, Set<Integer> types)
       throws CertificateParsingException {
-    Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-    return names == null
-        ? List.of()
-        : names.stream()
-            .filter(name -> name.get(0).equals(URI_NAME_TYPE))
-            .map(name -> String.valueOf(name.get(1)))
-            .filter(uri -> uri.toLowerCase(Locale.ROOT).startsWith(PeerIdentity.URI_PREFIX))
-            .toList();
+    return Stream.ofNullable(certificate.getSubjectAlternativeNames())
+        .flatMap(Collection::stream)
+        .filter(name -> name.get(0) instanceof Integer type && types.contains(type))
+        .map(name -> String.valueOf(name.get(1)))
+        .toList();
   }
 }

@@ -1,6 +1,7 @@
 package dev.drover.transport.pki;
 
 import dev.drover.transport.peer.Address;
+import dev.drover.transport.peer.PeerIdentity;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -8,7 +9,6 @@ import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import org.bouncycastle.asn1.DEROctetString;
@@ -100,23 +100,13 @@ final class CertificateExtensions {
 
   /** Returns the URIs among a certificate's alternative names. */
   static List<String> uris(X509Certificate certificate) throws CertificateParsingException {
-    return alternativeNames(certificate, Set.of(GeneralName.uniformResourceIdentifier));
+    return PeerIdentity.alternativeNames(
+        certificate, Set.of(GeneralName.uniformResourceIdentifier));
   }
 
   /** Returns the DNS names and IP addresses among a certificate's alternative names. */
   static List<String> addresses(X509Certificate certificate) throws CertificateParsingException {
-    return alternativeNames(certificate, Set.of(GeneralName.dNSName, GeneralName.iPAddress));
-  }
-
-  private static List<String> alternativeNames(X509Certificate certificate, Set<Integer> nameTypes)
-      throws CertificateParsingException {
-    Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-    if (names == null) {
-      return List.of();
-    }
-    return names.stream()
-        .filter(name -> name.get(0) instanceof Integer nameType && nameTypes.contains(nameType))
-        .map(name -> String.valueOf(name.get(1)))
-        .toList();
+    return PeerIdentity.alternativeNames(
+        certificate, Set.of(GeneralName.dNSName, GeneralName.iPAddress));
   }
 }

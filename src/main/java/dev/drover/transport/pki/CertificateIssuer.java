@@ -73,7 +73,7 @@ public final class CertificateIssuer {
             name, createSerialNumber(), notBefore(), notAfter(validFor), name, keyPair.getPublic());
     CertificateExtensions.addForAuthority(
         certificate, keyPair.getPublic(), toUriName(PeerIdentity.URI_PREFIX + cluster));
-    return sign(certificate, keyPair, keyPair);
+    return sign(certificate, keyPair, keyPair.getPrivate());
   }
 
   /**
@@ -127,8 +127,7 @@ public final class CertificateIssuer {
             keyPair.getPublic());
     CertificateExtensions.addForNode(
         certificate, keyPair.getPublic(), authority.certificate(), names);
-    return sign(
-        certificate, keyPair, new KeyPair(authority.certificate().getPublicKey(), authority.key()));
+    return sign(certificate, keyPair, authority.key());
   }
 
   /**
@@ -175,17 +174,13 @@ public final class CertificateIssuer {
   }
 
   private Credential sign(
-      X509v3CertificateBuilder certificate, KeyPair keyPair, KeyPair signingKeyPair)
+      X509v3CertificateBuilder certificate, KeyPair keyPair, PrivateKey signingKey)
       throws GeneralSecurityException {
     try {
+      var signer = new JcaContentSignerBuilder("SHA256withECDSA").setSecureRandom(random);
+      var signed = certificate.build(signer.build(signingKey));
       return new Credential(
-          new JcaX509CertificateConverter()
-              .getCertificate(
-                  certificate.build(
-                      new JcaContentSignerBuilder("SHA256withECDSA")
-                          .setSecureRandom(random)
-                          .build(signingKeyPair.getPrivate()))),
-          keyPair.getPrivate());
+          new JcaX509CertificateConverter().getCertificate(signed), keyPair.getPrivate());
     } catch (OperatorCreationException e) {
       throw new GeneralSecurityException(e);
     }
