@@ -115,7 +115,7 @@ public final class RemovedResourceOrder {
       ClusterState state, String node, List<Action> executed) {
     NameList known = new StatusDraft(state).node(node).get(NodeFlag.CONFIGURED_AT_REMOVAL);
     if (known == null) {
-      return List.of();
+      return new ArrayList<>();
     }
     List<Action> starts = new ArrayList<>(executed);
     starts.removeIf(
