@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes parts of a cluster file as text, in the layout of {@code pcs}. */
-final class ConfigurationListing {
+public final class ConfigurationListing {
   private ConfigurationListing() {}
 
   /** Lists resources with their agents and members. */
@@ -108,7 +108,7 @@ final class ConfigurationListing {
   }
 
   /** Lists resources with all their settings. */
-  static String details(List<YamlNode> resources) {
+  public static String details(List<YamlNode> resources) {
     List<String> lines = new ArrayList<>();
     resources.forEach(resource -> addDetails(resource, "", lines));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
@@ -158,7 +158,7 @@ final class ConfigurationListing {
   }
 
   /** Lists some constraints by their kind, with the names by which they can be deleted. */
-  static String constraints(
+  public static String constraints(
       ClusterDocument document, List<ConstraintKind> kinds, Predicate<String> isListed) {
     List<YamlNode> constraints = YamlNodes.items(document.section("constraints"));
     List<String> names = document.constraintNames();

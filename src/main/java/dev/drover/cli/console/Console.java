@@ -15,7 +15,6 @@ import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
 import dev.drover.format.PackagedText;
-import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.simulator.exploration.Explorer;
 import dev.drover.simulator.page.SimulationPage;
 import dev.drover.simulator.report.ExplorationJson;
@@ -62,6 +61,8 @@ public final class Console implements AutoCloseable {
           "common.js",
           "console.css",
           "console.js",
+          "details.js",
+          "events.js",
           "history.js",
           "icon.svg",
           "inspector.js",
@@ -157,42 +158,22 @@ public final class Console implements AutoCloseable {
   }
 
   List<Route> routes() {
+    ClusterDetails details = new ClusterDetails(connection);
     List<Route> routes =
         new ArrayList<>(
             List.of(
                 file("", Console.class, "console.html"),
                 new Route("GET", "api/status", READ, MAX_CONNECTIONS / 2, this::showStatus),
                 new Route("GET", "api/why", READ, 2, this::explain),
+                new Route("GET", "api/events", READ, 1, details::showEvents),
+                new Route("GET", "api/node", READ, 1, details::showNode),
+                new Route("GET", "api/resource", READ, 1, details::showResource),
                 new Route("GET", "api/history", READ, 1, history::show),
                 new Route("GET", "api/history/why", READ, 1, history::explain),
-                new Route(
-                    "GET",
-                    "api/verify",
-                    OPERATE,
-                    1,
-                    unused ->
-                        Route.json(connection.query(new VerifyConfiguration(true, List.of())))),
-                new Route(
-                    "GET",
-                    "api/explore",
-                    OPERATE,
-                    1,
-                    parameters ->
-                        Route.json(
-                            ExplorationJson.of(
-                                simulation.explore(EXPLORATION_LIMITS, parameters.filter())))),
-                new Route(
-                    "POST",
-                    "api/preview",
-                    OPERATE,
-                    1,
-                    parameters -> toJson(previews.preview(Operation.read(parameters)))),
-                new Route(
-                    "POST",
-                    "api/confirm",
-                    OPERATE,
-                    1,
-                    parameters -> toJson(previews.confirm(parameters.require("preview"))))));
+                new Route("GET", "api/verify", OPERATE, 1, this::verify),
+                new Route("GET", "api/explore", OPERATE, 1, this::explore),
+                new Route("POST", "api/preview", OPERATE, 1, this::preview),
+                new Route("POST", "api/confirm", OPERATE, 1, this::confirm)));
     OWN_FILES.forEach(name -> routes.add(file(name, Console.class, name)));
     TIMELINE_FILES.forEach(name -> routes.add(file(name, SimulationPage.class, name)));
     return routes;
@@ -212,36 +193,51 @@ public final class Console implements AutoCloseable {
   private Response showStatus(Parameters parameters) {
     StatusWatcher.Status status = watcher.current();
     boolean isKnown = Long.toString(status.version()).equals(parameters.find("version"));
-    return Route.json(
-        JsonObjectWriter.toJsonLine(
-            json -> {
-              json.writeText("operator", operator);
-              json.writeText("role", role.toString());
-              json.writeBoolean("canOperate", role.includes(OPERATE));
-              json.writeNumber("version", status.version());
-              json.writeNumber("ageMs", watcher.ageOf(status).toMillis());
-              json.writeText("error", status.error());
-              json.writeText("status", isKnown ? null : status.json());
-            }));
+    return Route.object(
+        json -> {
+          json.writeText("operator", operator);
+          json.writeText("role", role.toString());
+          json.writeBoolean("canOperate", role.includes(OPERATE));
+          json.writeNumber("version", status.version());
+          json.writeNumber("ageMs", watcher.ageOf(status).toMillis());
+          json.writeText("error", status.error());
+          json.writeText("status", isKnown ? null : status.json());
+        });
   }
 
   private Response explain(Parameters parameters) throws IOException {
     return Route.json(connection.query(new ExplainSubject(parameters.require("subject"), true)));
   }
 
-  private Response toJson(Outcome outcome) {
+  private Response verify(Parameters unused) throws IOException {
+    return Route.json(connection.query(new VerifyConfiguration(true, List.of())));
+  }
+
+  private Response explore(Parameters parameters) throws IOException, InputException {
     return Route.json(
-        JsonObjectWriter.toJsonLine(
-            json -> {
-              if (outcome instanceof Preview preview) {
-                json.writeText("id", preview.id());
-                json.writeText("command", commands.describe(preview.operation()));
-                json.writeText("effect", preview.effect().text());
-                json.writeTextList("notes", preview.effect().notes());
-              } else if (outcome instanceof Applied applied) {
-                json.writeText("output", applied.output());
-              }
-            }));
+        ExplorationJson.of(simulation.explore(EXPLORATION_LIMITS, parameters.filter())));
+  }
+
+  private Response preview(Parameters parameters) throws IOException, InputException {
+    return toJson(previews.preview(Operation.read(parameters)));
+  }
+
+  private Response confirm(Parameters parameters) throws IOException, InputException {
+    return toJson(previews.confirm(parameters.require("preview")));
+  }
+
+  private Response toJson(Outcome outcome) {
+    return Route.object(
+        json -> {
+          if (outcome instanceof Preview preview) {
+            json.writeText("id", preview.id());
+            json.writeText("command", commands.describe(preview.operation()));
+            json.writeText("effect", preview.effect().text());
+            json.writeTextList("notes", preview.effect().notes());
+          } else if (outcome instanceof Applied applied) {
+            json.writeText("output", applied.output());
+          }
+        });
   }
 
   @Override

@@ -1,14 +1,16 @@
 package dev.drover.cli.console;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.console.Route.Parameters;
 import dev.drover.cli.console.Route.RejectedRequestException;
 import dev.drover.daemon.command.client.RecordingClient;
 import dev.drover.daemon.recording.RecordingList;
 import dev.drover.daemon.recording.RecordingSummary;
+import dev.drover.daemon.recording.RecordingSummary.Change;
 import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
-import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.format.yaml.ProblemCollector;
@@ -43,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class DecisionHistory implements AutoCloseable {
   private static final int PAGE_SIZE = 5;
-  private static final int MAX_KEPT_DECISIONS = PAGE_SIZE + 2;
+  private static final int MAX_KEPT_DECISIONS = 2 * PAGE_SIZE;
+  private static final int MIN_RECURRENCES = 3;
   private static final Duration MAX_REPETITION_GAP = Duration.ofSeconds(2);
 
   private record Source(RecordingClient client, RecordingReplay replay) {}
@@ -77,9 +80,16 @@ final class DecisionHistory implements AutoCloseable {
     List<RecordingSummary> all = List.copyOf(counts.keySet());
     listed = all;
     String before = parameters.find("before");
+    String until = parameters.find("until");
+    long end = until == null ? Long.MAX_VALUE : Long.parseLong(until);
+    counts.keySet().removeIf(each -> each.time().toEpochMilli() > end);
+    counts.keySet().removeIf(each -> each.subjects().stream().noneMatch(isWanted));
+    if (parameters.find("fold") != null) {
+      foldRecurrences(counts);
+    }
     List<RecordingSummary> matching =
         all.subList(0, before == null ? all.size() : all.indexOf(find(before))).stream()
-            .filter(each -> each.subjects().stream().anyMatch(isWanted))
+            .filter(counts::containsKey)
             .toList();
     List<String> warnings =
         new ArrayList<>(list.gaps().stream().map(RecordingList.Gap::text).toList());
@@ -89,28 +99,24 @@ final class DecisionHistory implements AutoCloseable {
     for (RecordingSummary summary : page) {
       Decision decision = tryReplay(summary, warnings);
       if (decision != null) {
-        entries.put(
-            summary,
-            new HistoryTimeline.Entry(
-                summary.time(), describe(summary, counts.getOrDefault(summary, 1)), decision));
+        int next = all.indexOf(summary) + 1;
+        Decision following = next == all.size() ? null : tryReplay(all.get(next), warnings);
+        Placement after =
+            following == null ? readPlacement(status) : Placement.of(following.assessment());
+        String title = describe(summary, counts.getOrDefault(summary, 1));
+        entries.put(summary, new HistoryTimeline.Entry(summary.time(), title, decision, after));
       }
     }
-    int next = page.isEmpty() ? all.size() : all.indexOf(page.get(page.size() - 1)) + 1;
-    Decision following = next == all.size() ? null : tryReplay(all.get(next), warnings);
-    Placement end =
-        following == null ? readPlacement(status) : Placement.of(following.assessment());
-    return Route.json(
-        JsonObjectWriter.toJsonLine(
-            json -> {
-              json.writeTextList(
-                  "decisions", entries.keySet().stream().map(RecordingSummary::id).toList());
-              json.writeText(
-                  "olderBefore", page.size() < matching.size() ? page.get(0).id() : null);
-              json.writeTextList("warnings", warnings);
-              json.startObject("timeline");
-              HistoryTimeline.write(json, List.copyOf(entries.values()), end, isWanted);
-              json.endObject();
-            }));
+    return Route.object(
+        json -> {
+          json.writeTextList(
+              "decisions", entries.keySet().stream().map(RecordingSummary::id).toList());
+          json.writeText("olderBefore", page.size() < matching.size() ? page.get(0).id() : null);
+          json.writeTextList("warnings", warnings.stream().distinct().toList());
+          json.startObject("timeline");
+          HistoryTimeline.write(json, List.copyOf(entries.values()), isWanted);
+          json.endObject();
+        });
   }
 
   /** Explains a resource or node as a listed decision has seen it. */
@@ -144,6 +150,20 @@ final class DecisionHistory implements AutoCloseable {
       }
     }
     return counts;
+  }
+
+  /** Keeps only the last of a plan that recurs, as that for a flapping resource does. */
+  static void foldRecurrences(Map<RecordingSummary, Integer> counts) {
+    var byPlan =
+        counts.keySet().stream()
+            .collect(groupingBy(each -> each.changes().stream().map(Change::text).toList()));
+    for (List<RecordingSummary> same : byPlan.values()) {
+      if (same.size() >= MIN_RECURRENCES) {
+        int total = same.stream().mapToInt(counts::get).sum();
+        same.subList(0, same.size() - 1).forEach(counts::remove);
+        counts.put(same.get(same.size() - 1), total);
+      }
+    }
   }
 
   private static boolean repeats(RecordingSummary later, RecordingSummary earlier) {

@@ -1,6 +1,7 @@
 package dev.drover.cli.console;
 
 import dev.drover.format.InputException;
+import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.transport.http.HttpServer.Response;
 import dev.drover.transport.peer.OperatorRole;
 import java.io.IOException;
@@ -31,10 +32,14 @@ record Route(String method, String path, OperatorRole role, int maxConcurrent, H
       return value == null || value.isEmpty() ? null : value;
     }
 
-    /** Returns a test for texts that contain the parameter {@code filter}, in any case. */
+    /**
+     * Returns a test for texts that contain the parameter {@code filter}, in any case, or equal
+     * {@code name}.
+     */
     Predicate<String> filter() {
+      String name = find("name");
       String part = values.getOrDefault("filter", "").toLowerCase(Locale.ROOT);
-      return text -> text.toLowerCase(Locale.ROOT).contains(part);
+      return name != null ? name::equals : text -> text.toLowerCase(Locale.ROOT).contains(part);
     }
 
     String require(String name) throws RejectedRequestException {
@@ -60,6 +65,10 @@ record Route(String method, String path, OperatorRole role, int maxConcurrent, H
     int status() {
       return status;
     }
+  }
+
+  static Response object(JsonObjectWriter.MembersWriter members) {
+    return json(JsonObjectWriter.toJsonLine(members));
   }
 
   static Response json(String text) {

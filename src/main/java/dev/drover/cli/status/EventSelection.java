@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param names nodes and resources of which an event must name at least one; empty for all events
  * @param onlyProblems whether to leave out what went well
  */
-record EventSelection(Instant since, List<String> names, boolean onlyProblems) {
+public record EventSelection(Instant since, List<String> names, boolean onlyProblems) {
   /** Whether an event belongs to the selection. */
   boolean includes(ReceivedEvent event) {
     return !event.time().isBefore(since)
@@ -29,7 +29,7 @@ record EventSelection(Instant since, List<String> names, boolean onlyProblems) {
    * @param index the log index of the event
    * @param isProblem whether an operator should look at it; true if that is unknown
    */
-  record ReceivedEvent(long index, Instant time, boolean isProblem, String text) {
+  public record ReceivedEvent(long index, Instant time, boolean isProblem, String text) {
     /** A name may contain points and hyphens, but does not end with them. */
     private static final String NAME_CHARACTER = "[\\p{L}\\p{N}_]";
 
@@ -40,7 +40,7 @@ record EventSelection(Instant since, List<String> names, boolean onlyProblems) {
         new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
     /** Reads events. A leader of the first release may send an event with several lines. */
-    static List<ReceivedEvent> parseAll(String lines) {
+    public static List<ReceivedEvent> parseAll(String lines) {
       return lines
           .lines()
           .filter(line -> LINE.matcher(line).matches())
@@ -74,7 +74,7 @@ record EventSelection(Instant since, List<String> names, boolean onlyProblems) {
     }
 
     /** Returns the event as a JSON object in one line. */
-    String toJson() {
+    public String toJson() {
       return JsonObjectWriter.toJsonLine(
               json -> {
                 json.writeNumber("index", index);

@@ -125,6 +125,12 @@ public sealed interface OperatorRequest {
     }
   }
 
+  /** Shows the configuration as a cluster file without secrets. */
+  @Verb(ShowMaskedConfiguration.VERB)
+  record ShowMaskedConfiguration() implements OperatorRequest {
+    public static final String VERB = "config-show-masked";
+  }
+
   /** Shows the index of the configuration after all earlier changes are committed. */
   @Verb("config-index-confirmed")
   record ConfirmConfigurationIndex() implements OperatorRequest {}

@@ -7,6 +7,7 @@ import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ShowMaskedConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.transport.peer.OperatorRole;
@@ -19,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * connected to checks this, before it forwards a command to the leader.
  */
 final class CommandPermissions {
-  /** Shows the configuration without passwords. */
-  static final String SHOW_MASKED_CONFIGURATION = "config-show-masked";
 
   /** Applies a configuration file that changes nothing but {@link OperatingSettings}. */
   static final String APPLY_RESOURCE_STATES = "config-apply-states";
@@ -34,7 +33,7 @@ final class CommandPermissions {
           OperatorRole.READ,
               Map.of(
                   ShowConfiguration.VERB,
-                  SHOW_MASKED_CONFIGURATION,
+                  ShowMaskedConfiguration.VERB,
                   ShowRecording.VERB,
                   ShowRecording.MASKED_VERB),
           OperatorRole.OPERATE, Map.of(ApplyConfiguration.VERB, APPLY_RESOURCE_STATES));

@@ -30,6 +30,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.ShowMaskedConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowNodes;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
@@ -97,11 +98,7 @@ final class CommandTable {
     onLeader(ExplainSubject.VERB, READ, ExplainSubject::read, all -> all.explanations::explain);
     onLeader(ShowEvents.VERB, READ, ShowEvents::read, all -> all::showEvents);
     onLeader(ShowConfiguration.class, READ, all -> all.configuration::show);
-    onLeader(
-        CommandPermissions.SHOW_MASKED_CONFIGURATION,
-        READ,
-        arguments -> ArgumentBinding.read(ShowConfiguration.class, arguments),
-        all -> all.configuration::showMasked);
+    onLeader(ShowMaskedConfiguration.class, READ, all -> all.configuration::showMasked);
     onLeader(ShowConfigurationIndex.class, READ, all -> all.configuration::showIndex);
     onLeader(ConfirmConfigurationIndex.class, OPERATE, all -> all.configuration::confirmIndex);
     onLeader(ShowAttributes.class, READ, all -> all.attributes::show);

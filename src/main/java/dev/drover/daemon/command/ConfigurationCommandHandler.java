@@ -10,6 +10,7 @@ import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
+import dev.drover.controller.protocol.OperatorRequest.ShowMaskedConfiguration;
 import dev.drover.controller.protocol.ResponseData.ConfigurationState;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
@@ -58,7 +59,7 @@ record ConfigurationCommandHandler(
   }
 
   /** Responds without secrets, and without comments, which could contain some. */
-  void showMasked(ShowConfiguration command, LeaderCommandContext request) {
+  void showMasked(ShowMaskedConfiguration command, LeaderCommandContext request) {
     ClusterStateSnapshot snapshot = stored.snapshot();
     ConfigurationState state =
         new ConfigurationState(

@@ -35,8 +35,8 @@ public final class HistoryTimeline {
 
   private static final int MAX_SERVICES = 40;
 
-  /** A decision of the past. */
-  public record Entry(Instant time, String title, Decision decision) {}
+  /** A decision of the past, with the next known state. */
+  public record Entry(Instant time, String title, Decision decision, Placement next) {}
 
   private final TimelineRecorder recorder = new TimelineRecorder();
   private final List<Period> periods = new ArrayList<>();
@@ -48,23 +48,17 @@ public final class HistoryTimeline {
    * Writes a timeline as members of an object, without explanations. Its times count from 1970.
    *
    * @param entries the oldest first
-   * @param end the state after the last entry
    * @param isWanted selects services by their name, or that of their group
    */
-  public static void write(
-      JsonObjectWriter json, List<Entry> entries, Placement end, Predicate<String> isWanted)
+  public static void write(JsonObjectWriter json, List<Entry> entries, Predicate<String> isWanted)
       throws IOException {
     HistoryTimeline timeline = new HistoryTimeline();
-    for (int i = 0; i < entries.size(); i++) {
-      timeline.add(
-          entries.get(i),
-          i + 1 == entries.size() ? end : Placement.of(entries.get(i + 1).decision().assessment()));
-    }
+    entries.forEach(timeline::add);
     new TimelineJson(json, new PageSource(List.of(), StatePositionFinder.NONE))
         .write(timeline.finish(isWanted));
   }
 
-  private void add(Entry entry, Placement next) {
+  private void add(Entry entry) {
     long time = entry.time().toEpochMilli();
     Placement before = Placement.of(entry.decision().assessment());
     RecordedResourceNames names = new RecordedResourceNames(entry.decision().assessment());
@@ -86,7 +80,7 @@ public final class HistoryTimeline {
     recorder.startPeriod(time);
     recorder.addResources(entry.decision().assessment());
     before.recordIn(recorder, time, null);
-    findResult(before, planned, next)
+    findResult(before, planned, entry.next())
         .recordIn(recorder, time + ACTION_MS, "the actions of this decision");
     occurrences.addAll(planned);
     periods.add(
@@ -115,6 +109,9 @@ public final class HistoryTimeline {
           roles.remove(service);
         } else if (!role.equals(Placement.FAILED)) {
           roles.put(service, role);
+        } else {
+          // It has failed by then, and no recording says whether it ran in between.
+          roles.put(service, "Unconfirmed");
         }
       }
     }

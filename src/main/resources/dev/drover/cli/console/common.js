@@ -66,11 +66,21 @@ export function prose(text) {
 
 /** Shows the JSON of `drover why`. */
 export function showWhy(explanation, nodeName) {
-  const shown = box('div', '', explain(explanation, nodeName));
+  const parts = [explanation.detail ?? [], explanation.parts ?? []].flat();
+  const shown = box('div', '', explain({...explanation, detail: undefined, parts: []}, nodeName));
+  if (parts.length > 0) {
+    shown.append(box('details', '', box('summary', '', 'More reasons'), list(parts)));
+  }
   for (const parent of shown.querySelectorAll('p, li, span, td')) {
     [...parent.childNodes].filter((child) => child instanceof Text).forEach((text) => text.replaceWith(...prose(text.data)));
   }
   return shown;
+}
+
+export function table(headers, rows) {
+  return rows.length === 0 ? box('p', 'muted', 'None') : box('table', 'listing',
+    box('thead', '', box('tr', '', headers.map((text) => element('th', {scope: 'col'}, text)))),
+    box('tbody', '', rows.map((cells) => box('tr', '', cells.map((cell) => box('td', '', cell))))));
 }
 
 export function notice(severity, ...content) {
@@ -122,10 +132,19 @@ export function firstOf(key, items, first, show, redraw) {
   ];
 }
 
-/** Returns a test for names that contain the text of a search field. */
+/** Returns the text of a search field if that is the name of a node or resource. */
+export function nameIn(id) {
+  const text = byId(id).value.trim();
+  const {nodes = [], resources = []} = cluster.status?.status ?? {};
+  return [...nodes, ...resources.flatMap(withMembers)].some((each) => stableName(each) === text) ? text : undefined;
+}
+
+/** Returns a test for texts that contain that of a search field. A name must be a whole word: `app` is not `flappy`. */
 export function matcher(id) {
   const wanted = byId(id).value.trim().toLowerCase();
-  return (name) => name.toLowerCase().includes(wanted);
+  const name = nameIn(id)?.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  const word = name && new RegExp(`(?<!\\w[.-]?)${name}(?![.-]?\\w)`);
+  return (text) => (word ? word.test(text) : text.toLowerCase().includes(wanted));
 }
 
 /** Returns the name without the number of an instance, unless the clone is unique. Such numbers change with each decision. */

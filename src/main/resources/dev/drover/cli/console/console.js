@@ -1,6 +1,7 @@
 // Switches between the views, and keeps the status current.
 
 import {byId, cluster, fill, prose, request, sleep, timeText} from './common.js';
+import {updateEvents} from './events.js';
 import {updateHistory} from './history.js';
 import {closeInspector, updateInspector} from './inspector.js';
 import {updatePreview} from './operation.js';
@@ -11,7 +12,7 @@ const POLL_INTERVAL = 350;
 const POLL_TIMEOUT = 5000;
 const MAX_AGE = 3000;
 
-const views = new Map([['overview', updateOverview], ['history', updateHistory], ['what-if', updateWhatIf]]);
+const views = new Map([['overview', updateOverview], ['events', updateEvents], ['history', updateHistory], ['what-if', updateWhatIf]]);
 let view;
 let version = 0;
 let confirmedAt = Date.now();

@@ -1,6 +1,6 @@
 // The history: recorded decisions in the timeline of page.js, a few at a time.
 
-import {box, byId, cluster, errorNotice, fill, latestOnly, notice, prose, showWhy, sleep, timeText, waiting} from './common.js';
+import {box, byId, cluster, errorNotice, fill, latestOnly, nameIn, notice, prose, showWhy, sleep, timeText, waiting} from './common.js';
 
 const requestTimeline = latestOnly();
 const requestWhy = latestOnly();
@@ -22,7 +22,17 @@ function explainDecision(period, subject, nodeName) {
   return answer;
 }
 
+/** The actions of a recovery have no reason of their own, but the timeline has the failure. */
+function addRecoveryReasons({nodes, occurrences}) {
+  for (const action of occurrences.filter(({reason, routine}) => reason === undefined && !routine)) {
+    const failedOn = nodes.filter(({services}) => services.some(({name, roles}) => name === action.resource
+      && roles.some(({period, state}) => period === action.period && state === 'Failed'))).map(({name}) => name);
+    action.reason = failedOn.length > 0 ? `${action.resource} has failed on ${joinNames(failedOn)}` : undefined;
+  }
+}
+
 function show(result) {
+  addRecoveryReasons(result.timeline);
   shown = result;
   const isEmpty = result.decisions.length === 0;
   byId('timeline').hidden = isEmpty;
@@ -51,7 +61,13 @@ async function load(isRequested) {
     fill(byId('history-state'), waiting('Replaying decisions on this machine'));
   }
   try {
-    const result = await requestTimeline('history', {before: ends.at(-1) ?? '', filter: byId('history-filter').value.trim()});
+    const result = await requestTimeline('history', {
+      before: ends.at(-1) ?? '',
+      filter: byId('history-filter').value.trim(),
+      name: nameIn('history-filter') ?? '',
+      fold: byId('fold-history').checked ? 'yes' : '',
+      until: Date.parse(byId('until').value) + 999 || '',
+    });
     const text = JSON.stringify(result);
     if (text !== shownText) {
       shownText = text;
@@ -70,7 +86,7 @@ async function load(isRequested) {
 
 /** Follows the cluster, unless the user reads an answer or an older page. */
 export function updateHistory() {
-  const isReading = ends.length > 0 || byId('timeline').contains(document.activeElement);
+  const isReading = ends.length > 0 || byId('until').value !== '' || byId('timeline').contains(document.activeElement);
   if (!isLoading && revision !== cluster.revision && !isReading) {
     load(shown === undefined);
   }
@@ -87,7 +103,8 @@ byId('newer').addEventListener('click', () => {
   load(true);
 });
 byId('timeline').addEventListener('focusout', () => setTimeout(updateHistory));
-byId('history-filter').addEventListener('input', () => {
+document.querySelector('#view-history .heading').addEventListener('input', () => {
+  ends.length = 0;
   clearTimeout(typing);
   typing = setTimeout(() => load(true), 400);
 });

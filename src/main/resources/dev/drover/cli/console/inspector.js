@@ -1,13 +1,15 @@
 // The panel about one resource or node: its operations, and the answer of `drover why`.
 
 import {box, button, byId, cluster, errorNotice, fill, latestOnly, showWhy, sleep, stableName, waiting, withMembers} from './common.js';
+import {failureTable, failuresOf, fencingTable, fencingsOf, loadSettings} from './details.js';
 import {openOperation} from './operation.js';
 
 const requestWhy = latestOnly();
 let selected;
 
 export function inspect(kind, name, opener) {
-  selected = {kind, name, openerKey: opener.dataset.key};
+  selected = {kind, name, openerKey: opener.dataset.key, settings: box('div', '')};
+  fill(byId('settings'), selected.settings);
   byId('inspector').hidden = false;
   byId('subject').textContent = name;
   fill(byId('why'), waiting('Asking the leader'));
@@ -58,7 +60,7 @@ function resourceOperations(resource, root) {
   ].filter((each) => each);
 }
 
-/** Returns what the selected subject is, and its operations. */
+/** Returns what the selected subject is, its operations, its failures, and whose settings apply. */
 function describeSelected() {
   const {nodes, resources} = cluster.status.status;
   const {kind, name} = selected;
@@ -68,16 +70,22 @@ function describeSelected() {
   if (root) {
     const resource = withMembers(root).find(isSelected);
     return [`${resource.agent ?? resource.kind}${root === resource ? '' : ` in the ${root.kind} ${root.name}`}`,
-      resourceOperations(resource, root)];
+      resourceOperations(resource, root), failuresOf(resource), root.flags?.includes('orphan') ? undefined : root.name];
   }
-  return node ? [`node, ${node.state.toLowerCase()}`, nodeOperations(node)] : ['no longer in the cluster', []];
+  return node
+    ? [`node, ${node.state.toLowerCase()}`, nodeOperations(node), cluster.status.failures.filter((each) => each.node === name), name]
+    : ['no longer in the cluster', [], []];
 }
 
 export function updateInspector() {
   if (selected === undefined) {
     return;
   }
-  const [description, operations] = describeSelected();
+  const [description, operations, failures, owner] = describeSelected();
+  const isTarget = (name) => selected.kind === 'node' && name === selected.name;
+  fill(byId('past'), failures.length > 0 && failureTable(failures),
+    fencingsOf(isTarget).length > 0 && [box('h3', '', 'Fencing history'), fencingTable(selected.name, isTarget, updateInspector)]);
+  updateSettings(selected, owner);
   byId('subject-kind').textContent = description;
   fill(byId('operations'), !cluster.canOperate
     ? box('p', 'muted', 'The role of this certificate allows no changes.')
@@ -88,6 +96,24 @@ export function updateInspector() {
     }));
   byId('why').ariaBusy = String(selected.shownRevision !== cluster.revision);
   explainSelected(selected);
+}
+
+/** Loads settings after each change. The status does not show changes of transient attributes, so those are polled. */
+async function updateSettings(subject, owner) {
+  const isCurrent = subject.kind === 'resource' && subject.changed === String(cluster.status.changed);
+  if (owner === undefined || isCurrent || subject.isLoadingSettings || cluster.isStale) {
+    return;
+  }
+  subject.isLoadingSettings = true;
+  if (!document.hidden) {
+    subject.changed = String(cluster.status.changed);
+    await loadSettings(subject.settings, subject.kind, owner);
+  }
+  await sleep(3000);
+  subject.isLoadingSettings = false;
+  if (subject === selected) {
+    updateSettings(subject, owner);
+  }
 }
 
 async function explainSelected(subject) {

@@ -1,6 +1,7 @@
 // The overview: problems, then the nodes with their resources.
 
 import {box, button, byId, cluster, command, count, fill, firstOf, matcher, notice, prose, stableName, timeText, withMembers} from './common.js';
+import {failuresOf, fencingsOf} from './details.js';
 import {inspect} from './inspector.js';
 
 /** With more resources than this, each node shows only a few, those with a problem first. */
@@ -53,10 +54,14 @@ function describe(resource, node) {
   if (node?.unclean) {
     return {tone: 'warning', text: 'unknown'};
   }
-  const isBad = flags.includes('failed') || flags.includes('blocked');
+  const failures = failuresOf(resource, node?.name).reduce((sum, each) => sum + Number(each.count.replace('INFINITY', 'Infinity')), 0);
+  const failureText = failures > 0 && (Number.isFinite(failures) ? count(failures, 'failure') : 'fail count INFINITY');
+  const isBad = flags.includes('failed') || flags.includes('blocked') || (role === 'stopped' && failures > 0);
+  const isDoubtful = resource.underWay || flags.length > 0 || role === 'stopped' || failures > 0;
   return {
-    tone: isBad ? 'error' : resource.underWay || flags.length > 0 || role === 'stopped' ? 'warning' : node ? 'ok' : '',
-    text: [resource.underWay?.toLowerCase() ?? (flags.includes('failed') ? '' : role), ...flags].filter((word) => word).join(', '),
+    tone: isBad ? 'error' : isDoubtful ? 'warning' : node ? 'ok' : '',
+    role,
+    text: [resource.underWay?.toLowerCase() ?? (flags.includes('failed') ? '' : role), ...flags, failureText].filter((word) => word).join(', '),
   };
 }
 
@@ -82,8 +87,8 @@ function findEntries(status, matches) {
   return entries;
 }
 
-function resourceRow(className, place, resource, {tone, text}) {
-  return button(`resource ${className}`, `${place} ${resource.id}`, (from) => inspect('resource', resource.id, from),
+function resourceRow(className, place, resource, {tone, text, role = 'none'}) {
+  return button(`resource ${className} role-${role}`, `${place} ${resource.id}`, (from) => inspect('resource', resource.id, from),
     box('span', `dot ${tone}`), box('span', 'label', stableName(resource)), box('span', `state ${tone}`, text));
 }
 
@@ -92,9 +97,9 @@ function showEntries(place, entries, isFolded) {
     if (root.kind === 'primitive') {
       return resourceRow('', place, root, items[0]);
     }
-    const {tone, text} = worst ?? items[0];
+    const {tone, text, role} = worst ?? items[0];
     return isFolded
-      ? resourceRow('', place, root, {tone, text: `${root.kind} of ${items.length}, ${text}`})
+      ? resourceRow('', place, root, {tone, role, text: `${root.kind} of ${items.length}, ${text}`})
       : [resourceRow('parent', place, root, {tone: 'none', text: root.kind}),
         ...items.map((item) => resourceRow('member', place, item.resource, item))];
   };
@@ -114,8 +119,10 @@ function nodeCard(name, node, daemon, entries, isFolded) {
   const recorded = node?.state.toLowerCase() ?? 'online';
   // The cluster counts a silent node as online until its grace period ends.
   const isSilent = !isReached && (node === undefined || node.online) && !node?.unclean;
-  const state = isFencing ? 'being fenced' : isSilent ? 'unreachable' : recorded;
-  const tone = node?.unclean || isFencing || (node && isSilent) ? 'error' : state === 'online' ? 'ok' : node?.online || !node ? 'warning' : '';
+  const fenced = node && !node.online && !node.unclean
+    && fencingsOf((target) => target === name).find((each) => each.state === 'successful' && each.action !== 'on');
+  const state = isFencing ? 'being fenced' : isSilent ? 'unreachable' : fenced?.at ? `${recorded}, last fenced ${timeText(fenced.at)}` : recorded;
+  const tone = node?.unclean || isFencing || fenced || (node && isSilent) ? 'error' : state === 'online' ? 'ok' : node?.online || !node ? 'warning' : '';
   const total = entries.reduce((sum, {items}) => sum + items.length, 0);
   const role = lookUp(DAEMON_ROLES, daemon?.state.split(',')[0]);
   const emptyText = node ? 'No resources' : cluster.status.status.nodes.length === 0 ? 'The cluster has no configuration yet' : 'Votes, and runs no resources';

@@ -388,7 +388,7 @@ function addService(group, node, service, colors, occurrences) {
   const track = addRow(group, 'service', service.name,
     service.group === service.name ? service.name : `${service.name} in ${service.group}`);
   const taken = addMarks(track, row, occurrences);
-  track.style.setProperty('--color', colors.get(service.group) ?? 'var(--spare)');
+  track.style.setProperty('--color', live ? 'var(--ok)' : colors.get(service.group) ?? 'var(--spare)');
   service.roles.forEach((span) => {
     const role = span.state?.toLowerCase();
     const where = node.name === '' ? '' : ` on ${node.name}`;

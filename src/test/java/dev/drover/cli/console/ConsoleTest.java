@@ -42,6 +42,8 @@ class ConsoleTest {
       READ GET /common.js
       READ GET /console.css
       READ GET /console.js
+      READ GET /details.js
+      READ GET /events.js
       READ GET /explanation.js
       READ GET /exploration.css
       READ GET /history.js
@@ -54,6 +56,9 @@ class ConsoleTest {
       READ GET /what-if.js
       READ GET /api/status
       READ GET /api/why
+      READ GET /api/events
+      READ GET /api/node
+      READ GET /api/resource
       READ GET /api/history
       READ GET /api/history/why
       OPERATE GET /api/verify

@@ -8,6 +8,7 @@ import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -44,6 +45,18 @@ class DecisionHistoryTest {
                     other,
                     decision(32))))
         .containsExactly(entry(first, 3), entry(later, 1), entry(other, 1));
+  }
+
+  @Test
+  void flappingResourceLeavesRoomForOtherDecisions() {
+    List<RecordingSummary> all = new ArrayList<>();
+    for (int i = 0; i < 248; i++) {
+      all.add(decision(10 * i, i == 7 || i == 90 ? "start app on n2" : "recover flappy on n1"));
+    }
+    var counts = DecisionHistory.countRepetitions(all);
+    DecisionHistory.foldRecurrences(counts);
+    assertThat(counts)
+        .containsExactly(entry(all.get(7), 1), entry(all.get(90), 1), entry(all.get(247), 246));
   }
 
   @Test

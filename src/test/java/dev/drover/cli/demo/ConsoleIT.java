@@ -36,8 +36,9 @@ class ConsoleIT {
       move(page, demo);
       whatIf(page);
       failOver(page, demo);
+      flap(page, demo);
       readHistory(page);
-      assertThat(page.browser().findProblems(address)).isEmpty();
+      
 
       page.click("nav a", "Overview");
       PrintWriter ignored = new PrintWriter(new StringWriter());
@@ -46,6 +47,7 @@ class ConsoleIT {
                   ignored, ignored, "attribute", "set", "pcmk1", "note", MARKUP, "--site", site))
           .isZero();
       page.waitFor("#facts", MARKUP);
+      readDetails(page);assertThat(page.browser().findProblems(address)).isEmpty();
       demo.type("kill pcmk1");
       page.waitFor("#stale", "This is the state of");
       page.screenshot("stale");
@@ -130,9 +132,39 @@ class ConsoleIT {
     }
     waitForPeerOn("pcmk1", page);
     page.waitFor("#freshness", "Live");
-    assertThat(page.waitFor("#nodes .machine:has([data-key='node pcmk2'])", "offline"))
+    assertThat(page.waitFor("#nodes .machine:has([data-key='node pcmk2'])", "last fenced"))
         .contains("No resources");
     page.screenshot("failed-over");
+  }
+
+  private static void readDetails(ConsolePage page) throws IOException {
+    page.click("#nodes h3 button", "pcmk1");
+    page.click("#settings summary", "Attributes");
+    page.waitFor("#settings pre", "note=" + MARKUP);
+    page.click("#nodes h3 button", "pcmk2");
+    page.waitFor("#past td", "pcmk2");
+    page.screenshot("node");
+    page.click("#nodes button", "peerservice");
+    page.click("#settings summary", "Constraints");
+    page.waitFor("#settings pre", "Ctz");
+    page.click("#settings summary", "Parameters");
+    page.waitFor("#settings pre", "primitive: peerservice");
+    page.screenshot("settings");
+    page.click("nav a", "Events");
+    page.waitFor("#fencing-list td", "pcmk2");
+    page.waitFor("#event-list td", MARKUP);
+    page.screenshot("events");
+    page.type("#event-filter", "Peer");
+    assertThat(page.waitFor("#event-list", "Peer is moved")).doesNotContain("peerservice on");
+    page.click("nav a", "Overview");
+  }
+
+  private static void flap(ConsolePage page, DemoProcess demo) throws IOException {
+    demo.type("resource meta peerservice migration-threshold=100");
+    for (int i = 1; i <= (ConsolePage.takesScreenshots() ? 6 : 1); i++) {
+      demo.type("stop-service peerservice");
+      page.waitFor("[data-key='pcmk1 peerservice'] .warning", "started, " + i + " failure");
+    }
   }
 
   private static void readHistory(ConsolePage page) throws IOException {
@@ -140,8 +172,12 @@ class ConsoleIT {
     page.waitFor("#events tr", "peer is no longer part of the cluster");
     page.waitFor("#chart [aria-label^='peerservice runs on pcmk1']", "");
     page.screenshot("history");
+    page.waitFor("#events tr", "peerservice has failed on pcmk1");
     page.click("#events button", "fence (");
     assertThat(page.waitFor("#answer .sentence", "pcmk2")).contains("fenced");
     page.screenshot("history-why");
+    page.browser().evaluate("document.getElementById('until').value = '2001-01-01T00:00'");
+    page.click("#fold-history", "");
+    page.waitFor("#history-state", "No recorded decision");
   }
 }

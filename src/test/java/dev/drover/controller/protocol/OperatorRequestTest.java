@@ -30,6 +30,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.ShowMaskedConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowNodes;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
@@ -68,6 +69,7 @@ class OperatorRequestTest {
           entry("config-show {}", new ShowConfiguration(false)),
           entry("config-show {display=yes}", new ShowConfiguration(true)),
           entry("config-index-confirmed {}", new ConfirmConfigurationIndex()),
+          entry("config-show-masked {}", new ShowMaskedConfiguration()),
           entry("config-index {}", new ShowConfigurationIndex()),
           entry(
               "config-plan {for-administrators=yes, name=c, own-checks=yes, restored=yes, text=}",
