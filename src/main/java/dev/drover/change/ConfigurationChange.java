@@ -50,6 +50,11 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
       List<String> notes,
       Set<String> subjects,
       ConfigurationText configuration) {
+    /** Returns whether something was changed, or would be without the simulation. */
+    public boolean isChange() {
+      return isApplied || message.equals(SIMULATED);
+    }
+
     Result with(Set<String> resources, ConfigurationText after) {
       return new Result(exitCode, isApplied, message, effect, preview, notes, resources, after);
     }

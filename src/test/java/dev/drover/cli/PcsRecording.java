@@ -3,7 +3,7 @@ package dev.drover.cli;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.cli.common.AgentCatalogue;
+import dev.drover.change.AgentCatalogue;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadataReader;
 import dev.drover.format.xml.InvalidMetadataException;

@@ -1,5 +1,6 @@
 package dev.drover.cli.common;
 
+import dev.drover.change.AgentCatalogue;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;

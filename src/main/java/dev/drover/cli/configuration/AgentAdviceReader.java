@@ -1,8 +1,8 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.AgentCatalogue;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.edit.AgentAdvice;
-import dev.drover.cli.common.AgentCatalogue;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ListAgents;
 import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;

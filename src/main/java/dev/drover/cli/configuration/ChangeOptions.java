@@ -1,15 +1,17 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.AgentCatalogue;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ClusterWait;
 import dev.drover.change.ConfigurationChange;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.FileStore;
+import dev.drover.change.LocalParameterCheck;
 import dev.drover.change.LocationChange;
 import dev.drover.change.NodeMode;
 import dev.drover.change.NodeModeChange;
 import dev.drover.change.edit.ConfigurationEdit;
-import dev.drover.cli.common.AgentCatalogue;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.LocalAgents;
@@ -34,7 +36,9 @@ import picocli.CommandLine.Spec;
 public final class ChangeOptions {
   @Mixin private SourceOptions source = new SourceOptions();
 
-  @Option(names = "--simulate", description = "Only show what the cluster would do.")
+  @Option(
+      names = {"--simulate", "--dry-run"},
+      description = "Only show what the cluster would do.")
   private boolean isSimulation;
 
   @Option(
@@ -99,7 +103,9 @@ public final class ChangeOptions {
           throw new UsageException(
               "`--wait` needs a running cluster, and cannot be used with `--file`");
         }
-        FileStore store = new FileStore(file, isForced ? null : new LocalParameterCheck(agents));
+        FileStore store =
+            new FileStore(
+                file, DefaultScheduler::create, isForced ? null : new LocalParameterCheck(agents));
         return printer().print(action.run(new ConfigurationChange(store, mode(false))));
       }
       try (ClusterStore store = source.openCluster(isForced)) {

@@ -1,6 +1,7 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.change.CibPush;
+import dev.drover.change.FileStore;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.DurableFiles;
@@ -103,10 +104,8 @@ public final class CibCommands {
       }
       CibPush push =
           new CibPush(
-              new FileStore(file).read(),
-              given == null
-                  ? null
-                  : new FileStore(Path.of(given.substring(ORIGINAL.length()))).read());
+              FileStore.read(file),
+              given == null ? null : FileStore.read(Path.of(given.substring(ORIGINAL.length()))));
       return change.run(each -> each.replace(push));
     }
   }

@@ -4,6 +4,8 @@ import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.FailedCommandException;
+import dev.drover.change.FileStore;
+import dev.drover.change.ObservationCollector;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.LocalAgents;
@@ -18,7 +20,6 @@ import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ClusterStateMachine;
-import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.format.InputException;
@@ -104,7 +105,7 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
 
   private int verifyFile(Path path, List<Suppression> suppressions)
       throws IOException, InputException {
-    ConfigurationText text = new FileStore(path).read();
+    ConfigurationText text = FileStore.read(path);
     List<String> mistakes = new ArrayList<>();
     ClusterState state =
         text.isCib()

@@ -3,6 +3,7 @@ package dev.drover.cli.configuration;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ClusterWait;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.change.FileStore;
 import dev.drover.change.edit.ClusterDocument;
 import dev.drover.change.edit.ResourceTree;
 import dev.drover.cli.common.ExitCode;
@@ -140,7 +141,7 @@ public final class ListOptions {
                 selection, store.read().toDocument(), FailCountListing.read(store.readStatus()));
       }
     } else {
-      ConfigurationText configuration = new FileStore(file).read();
+      ConfigurationText configuration = FileStore.read(file);
       listing =
           new FailCountListing(
               selection,

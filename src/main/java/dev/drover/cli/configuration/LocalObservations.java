@@ -1,7 +1,7 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ObservationCollector;
 import dev.drover.cli.common.LocalAgents;
-import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.xml.InvalidMetadataException;

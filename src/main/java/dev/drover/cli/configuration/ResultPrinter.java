@@ -139,8 +139,9 @@ record ResultPrinter(
             json.writeTextList("disturbed", preview.disturbed());
             json.writeTextList("warnings", preview.warnings());
           }
+          json.writeBoolean(
+              "changed", file == null ? result != null && result.isChange() : file.isChanged());
           if (file != null) {
-            json.writeBoolean("changed", file.isChanged());
             json.writeTextList("differences", file.differences());
           }
         });

@@ -3,6 +3,8 @@ package dev.drover.cli.configuration;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationStore;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.change.FileStore;
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.InputException;
@@ -35,7 +37,9 @@ final class SourceOptions {
   ConfigurationText read() throws IOException, InputException {
     Path selected = file;
     try (ConfigurationStore store =
-        selected == null ? openCluster(false) : new FileStore(selected)) {
+        selected == null
+            ? openCluster(false)
+            : new FileStore(selected, DefaultScheduler::create, null)) {
       return store.read();
     }
   }

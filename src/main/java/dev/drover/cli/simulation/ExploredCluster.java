@@ -2,6 +2,7 @@ package dev.drover.cli.simulation;
 
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.FailedCommandException;
+import dev.drover.change.ObservationCollector;
 import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
@@ -15,7 +16,6 @@ import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.protocol.OperatorRequest.ShowState;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
-import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.recording.RecordingFormat;

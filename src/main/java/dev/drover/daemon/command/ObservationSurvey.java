@@ -1,8 +1,8 @@
 package dev.drover.daemon.command;
 
+import dev.drover.change.ObservationCollector;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.command.NodeSurvey.Question;
-import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.daemon.diagnosis.SingleNodeServices;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.InstalledAgentInventory;

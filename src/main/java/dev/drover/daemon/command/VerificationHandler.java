@@ -1,6 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.change.ConfigurationTextReader;
+import dev.drover.change.ObservationCollector;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
@@ -10,7 +11,6 @@ import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.diagnosis.SingleNodeServices;
 import dev.drover.daemon.rules.ClusterRules;

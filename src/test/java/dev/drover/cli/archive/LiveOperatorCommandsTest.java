@@ -321,6 +321,7 @@ class LiveOperatorCommandsTest {
     assertFalse(plan.contains("secret-"), plan);
     assertEquals(changed, run("ann", "config show"));
 
+    assertRun(0, "\"changed\" : true", "ann", restore("--dry-run --output-as=json "));
     assertRun(0, "restored", "ann", restore(""));
     assertEquals(
         before.lines().sorted().toList(), run("ann", "config show").lines().sorted().toList());

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.change.ConfigurationChange;
 import dev.drover.change.ConfigurationChange.Mode;
+import dev.drover.change.FileStore;
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.configuration.ConfigurationWithTemplates;
@@ -81,7 +83,7 @@ class CibEditCasesTest extends FileCommandTestBase {
   }
 
   private String setProperty() throws IOException, InputException {
-    new ConfigurationChange(new FileStore(file), Mode.PLAIN)
+    new ConfigurationChange(new FileStore(file, DefaultScheduler::create, null), Mode.PLAIN)
         .run(document -> document.changeSettings("options", Map.of("batch-limit", "917")));
     return Files.readString(file);
   }

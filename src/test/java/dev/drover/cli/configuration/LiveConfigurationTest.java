@@ -138,6 +138,7 @@ class LiveConfigurationTest {
     assertOutput(0, "", "cluster cib " + cib);
     assertOutput(0, "changed", "resource meta Ctz priority=2 -f " + cib);
     assertOutput(1, "would stop or move", "node standby --all --safe");
+    assertOutput(0, "\"changed\" : true", "node standby --all --dry-run --output-as=json");
     assertOutput(1, "\"applied\" : false", "node standby --all --safe --wait --output-as=json");
     assertOutput(
         0, "is the agent `ocf:heartbeat:IPaddr2`", "resource create VIP4 IPaddr2 --simulate");

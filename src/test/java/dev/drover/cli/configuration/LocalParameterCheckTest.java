@@ -8,9 +8,12 @@ import dev.drover.change.ConfigurationChange;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationStore;
+import dev.drover.change.FileStore;
+import dev.drover.change.LocalParameterCheck;
 import dev.drover.change.edit.AgentAdvice;
 import dev.drover.change.edit.NewResource;
 import dev.drover.change.edit.WordSections;
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.daemon.TestScripts;
 import dev.drover.format.InputException;
@@ -46,7 +49,9 @@ class LocalParameterCheckTest {
 
   private Result create(String agent, String... parameters) throws IOException, InputException {
     LocalAgents agents = new LocalAgents(folder.resolve("ocf"), List.of(folder.resolve("sbin")));
-    return new ConfigurationChange(new FileStore(file, new LocalParameterCheck(agents)), Mode.PLAIN)
+    return new ConfigurationChange(
+            new FileStore(file, DefaultScheduler::create, new LocalParameterCheck(agents)),
+            Mode.PLAIN)
         .run(
             new NewResource(
                 "vip",
@@ -89,7 +94,8 @@ class LocalParameterCheckTest {
         file,
         "nodes: [n1]\nresources: [{primitive: vip, agent: 'ocf:test:ip', parameters: {ip: a, old: b}}]\n");
     LocalAgents agents = new LocalAgents(folder.resolve("ocf"), List.of());
-    FileStore store = new FileStore(file, new LocalParameterCheck(agents));
+    FileStore store =
+        new FileStore(file, DefaultScheduler::create, new LocalParameterCheck(agents));
     String changed = store.read().text().replace("ip: a", "ip: c");
     assertEquals(
         0,

@@ -38,7 +38,6 @@ class ConsoleIT {
       failOver(page, demo);
       flap(page, demo);
       readHistory(page);
-      
 
       page.click("nav a", "Overview");
       PrintWriter ignored = new PrintWriter(new StringWriter());
@@ -47,7 +46,8 @@ class ConsoleIT {
                   ignored, ignored, "attribute", "set", "pcmk1", "note", MARKUP, "--site", site))
           .isZero();
       page.waitFor("#facts", MARKUP);
-      readDetails(page);assertThat(page.browser().findProblems(address)).isEmpty();
+      readDetails(page);
+      assertThat(page.browser().findProblems(address)).isEmpty();
       demo.type("kill pcmk1");
       page.waitFor("#stale", "This is the state of");
       page.screenshot("stale");

@@ -1,4 +1,4 @@
-package dev.drover.daemon.command.check;
+package dev.drover.change;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,7 +1,5 @@
-package dev.drover.cli.configuration;
+package dev.drover.change;
 
-import dev.drover.cli.common.AgentCatalogue;
-import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.InvalidMetadataException;
@@ -21,7 +19,7 @@ import java.util.Set;
  * Checks the parameters in a changed file with the metadata of the agents on this machine. An agent
  * that is not installed here may still be on the nodes of the cluster.
  */
-record LocalParameterCheck(AgentCatalogue agents) {
+public record LocalParameterCheck(AgentCatalogue agents) {
 
   /**
    * What a check has found.

@@ -1,4 +1,4 @@
-package dev.drover.daemon.command.check;
+package dev.drover.change;
 
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.fencing.device.FencingDeviceReader;

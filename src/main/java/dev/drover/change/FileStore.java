@@ -1,8 +1,5 @@
-package dev.drover.cli.configuration;
+package dev.drover.change;
 
-import dev.drover.change.ConfigurationStore;
-import dev.drover.change.DisturbanceCheck;
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ConfigurationOverride;
@@ -25,40 +22,46 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a configuration in a file. */
-final class FileStore implements ConfigurationStore {
+public final class FileStore implements ConfigurationStore {
   private final Path file;
   private final @Nullable LocalParameterCheck parameterCheck;
+  private final Supplier<Scheduler> rules;
   private String text = "";
   private @Nullable Scheduler scheduler;
-
-  /** Creates a store that does not check parameters. */
-  FileStore(Path file) {
-    this(file, null);
-  }
 
   /**
    * Creates a store.
    *
    * @param parameterCheck checks the parameters of changed resources; null to accept them
    */
-  FileStore(Path file, @Nullable LocalParameterCheck parameterCheck) {
+  public FileStore(
+      Path file, Supplier<Scheduler> rules, @Nullable LocalParameterCheck parameterCheck) {
+    this.rules = rules;
     this.file = file;
     this.parameterCheck = parameterCheck;
   }
 
   @Override
   public ConfigurationText read() throws IOException, InputException {
-    text = readText();
+    ConfigurationText content = read(file);
+    text = content.text();
+    return content;
+  }
+
+  /** Reads a cluster file or CIB. */
+  public static ConfigurationText read(Path file) throws IOException, InputException {
+    String text = readText(file);
     if (!InputFile.isXml(text) && ScenarioReader.isScenario(text, file.toString())) {
       throw new InputException(file.toString(), "a scenario", "a cluster file or a CIB", null);
     }
     return new ConfigurationText(file.toString(), text);
   }
 
-  private String readText() throws IOException, InputException {
+  private static String readText(Path file) throws IOException, InputException {
     if (!Files.exists(file)) {
       throw new NoSuchFileException(file.toString());
     }
@@ -91,13 +94,13 @@ final class FileStore implements ConfigurationStore {
 
   private Decision decide(ClusterState state, Instant now) {
     if (scheduler == null) {
-      scheduler = DefaultScheduler.create();
+      scheduler = rules.get();
     }
     return scheduler.decide(state, now);
   }
 
   /** Returns the time that a state was recorded at, or else the present time. */
-  static Instant timeOf(ClusterState state) {
+  public static Instant timeOf(ClusterState state) {
     Long recordedTime = state.status().executionDate();
     return recordedTime == null ? Instant.now() : Instant.ofEpochSecond(recordedTime);
   }
@@ -133,7 +136,7 @@ final class FileStore implements ConfigurationStore {
   @Override
   public boolean isOutdated() throws IOException {
     try {
-      return !readText().equals(text);
+      return !readText(file).equals(text);
     } catch (InputException unreadable) {
       return true;
     }

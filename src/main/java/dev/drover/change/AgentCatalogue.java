@@ -1,4 +1,4 @@
-package dev.drover.cli.common;
+package dev.drover.change;
 
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.InvalidMetadataException;

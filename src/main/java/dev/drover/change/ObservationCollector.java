@@ -1,4 +1,4 @@
-package dev.drover.daemon.command.check;
+package dev.drover.change;
 
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Flag;
