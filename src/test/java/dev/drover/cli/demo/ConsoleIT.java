@@ -137,17 +137,23 @@ class ConsoleIT {
     page.screenshot("failed-over");
   }
 
+  /** Waits for the answer first, because the panel moves when it grows. */
+  private static void unfold(ConsolePage page, String section) throws IOException {
+    page.waitFor("#why .sentence", "");
+    page.click("#settings summary", section);
+  }
+
   private static void readDetails(ConsolePage page) throws IOException {
     page.click("#nodes h3 button", "pcmk1");
-    page.click("#settings summary", "Attributes");
+    unfold(page, "Attributes");
     page.waitFor("#settings pre", "note=" + MARKUP);
     page.click("#nodes h3 button", "pcmk2");
     page.waitFor("#past td", "pcmk2");
     page.screenshot("node");
     page.click("#nodes button", "peerservice");
-    page.click("#settings summary", "Constraints");
+    unfold(page, "Constraints");
     page.waitFor("#settings pre", "Ctz");
-    page.click("#settings summary", "Parameters");
+    unfold(page, "Parameters");
     page.waitFor("#settings pre", "primitive: peerservice");
     page.screenshot("settings");
     page.click("nav a", "Events");
