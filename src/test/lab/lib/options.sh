@@ -7,7 +7,7 @@ take_options() {
   export LAB_WORKLOAD=${STACK_WORKLOAD:-plain} LAB_WATCHDOG=${STACK_WATCHDOG-} LAB_WITNESS=''
   [[ $LAB_WORKLOAD =~ ^(plain|full)$ ]] || reject "\`workload=$LAB_WORKLOAD\`; expected \`plain\` or \`full\`"
   [[ $LAB_WATCHDOG =~ ^([1-9][0-9]{0,2})?$ ]] || reject "\`watchdog=$LAB_WATCHDOG\`; expected 1 to 999 seconds"
-  [[ $fencing =~ ^(devices|watchdog)$ ]] || reject "\`fencing=$fencing\`; expected \`devices\` or \`watchdog\`"
+  [[ $fencing =~ ^(devices|watchdog|levels)$ ]] || reject "\`fencing=$fencing\`; expected \`devices\`, \`watchdog\` or \`levels\`"
   [[ ${STACK_RECORDINGS:-on} =~ ^(on|off)$ ]] || reject "\`recordings=$STACK_RECORDINGS\`; expected \`on\` or \`off\`"
   case ${STACK_WITNESS:-no} in
     no) ;;
@@ -20,9 +20,9 @@ take_options() {
   [ -z "${STACK_FROM-}" ] || { [[ $STACK_FROM = /* ]] && [ -x "$STACK_FROM/drover" ]; } ||
     reject "\`from=$STACK_FROM\`; expected the whole path of a checkout, with the program \`drover\`"
   [ "$fencing" = devices ] || [ "$1" = drover ] ||
-    reject "\`fencing=watchdog\` needs the stack \`drover\`"
+    reject "\`fencing=$fencing\` needs the stack \`drover\`"
   [ "$fencing" = devices ] || [ -n "$LAB_WATCHDOG" ] ||
-    reject "\`fencing=watchdog\`, and no node has a watchdog; hint: add \`--option watchdog=5\`"
+    reject "\`fencing=$fencing\`, and no node has a watchdog; hint: add \`--option watchdog=5\`"
 }
 
 # reason_against SCENARIO: prints why it cannot run with these options and this number of nodes, or nothing. A scenario
@@ -39,6 +39,8 @@ reason_against() {
     echo "upgrades the Debian package; hint: use \`--stack drover-package\`"
   elif needs stack=drover "$1" && [ "$stack" != drover ]; then
     echo "needs \`--stack drover\`"
+  elif needs fencing=levels "$1" && [ "${STACK_FENCING-}" != levels ]; then
+    echo "needs \`--option fencing=levels\`"
   elif needs nodes=2 "$1" && [ "$voters" != 2 ]; then
     echo "needs \`--nodes 2\` without a witness"
   elif needs nodes=3 "$1" && [ "$nodes/$voters" != 3/3 ]; then

@@ -68,3 +68,15 @@
     - changed: {Node: {kind: REMOTE}}
     - changed: {Online: n2}
     - with: {Suspected: n1}
+
+"A node is unclean while an operator's request to fence it is pending":
+  fires:
+    given:
+      - ClusterOption: [fencing-enabled, "true"]
+      - NodeAttribute: [far, "#fencing-requested-by", ann]
+      - Node: {id: far, kind: REMOTE}
+    concludes: [{Unclean: [far, fencing was requested by ann, 0, false]}]
+  silent:
+    - changed: {NodeAttribute: [far, owner, ann]}
+    - changed: {Node: {kind: GUEST}}
+    - changed: {ClusterOption: [fencing-enabled, "false"]}

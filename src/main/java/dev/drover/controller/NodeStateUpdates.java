@@ -63,6 +63,9 @@ final class NodeStateUpdates {
       boolean hasRebooted =
           report.machineStartId() != null && recorded.has(NodeFlag.MACHINE_START_ID);
       ClaimRecorder.daemonReplaced(node, hasRebooted);
+      if (hasRebooted) {
+        node.set(NodeFlag.FENCING_REQUESTED, null);
+      }
     }
     if (isNewStart) {
       node.set(NodeFlag.DAEMON_START_ID, report.daemonStartId());

@@ -57,7 +57,8 @@ public record FencingTopology(
         .orElse(List.of());
   }
 
-  private List<FencingLevel> levelsWithSameTarget(FencingLevel first) {
+  /** Returns the levels with the target of one level, the lowest first. */
+  public List<FencingLevel> levelsWithSameTarget(FencingLevel first) {
     return levels.stream()
         .filter(level -> hasSameTarget(first, level))
         .sorted(Comparator.comparingInt(FencingLevel::index))

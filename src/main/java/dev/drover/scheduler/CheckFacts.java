@@ -20,6 +20,7 @@ import dev.drover.model.fact.LocationCondition;
 import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.fact.OverriddenAttribute;
 import dev.drover.model.fact.Voters;
+import dev.drover.model.fact.WatchdogLevel;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.constraints.ConstraintNameResolver;
@@ -139,7 +140,11 @@ final class CheckFacts {
       for (int i = 0; i < levels.size(); i++) {
         for (String name : levels.get(i)) {
           FencingTargetOptions device = devices.get(name);
-          addDevice(node, name, i + 1, device != null && device.mayFence(node.name()));
+          if (configuration.isWatchdog(name)) {
+            facts.add(new WatchdogLevel(node.id(), configuration.endsWithWatchdog(levels)));
+          } else {
+            addDevice(node, name, i + 1, device != null && device.mayFence(node.name()));
+          }
         }
       }
     }

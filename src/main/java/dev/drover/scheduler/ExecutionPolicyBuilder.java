@@ -1,5 +1,6 @@
 package dev.drover.scheduler;
 
+import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ExecutionLimit;
 import dev.drover.model.fact.ExecutionLimitKind;
 import dev.drover.model.fact.FailureIsFatal;
@@ -36,7 +37,11 @@ final class ExecutionPolicyBuilder {
   private ExecutionPolicyBuilder() {}
 
   static ExecutionPolicy build(
-      RuleSession session, NodeTable nodes, FencingDeviceAccess deviceAccess, TimedWaits waits) {
+      RuleSession session,
+      Configuration configuration,
+      NodeTable nodes,
+      FencingDeviceAccess deviceAccess,
+      TimedWaits waits) {
     Map<ExecutionLimitKind, Integer> limits = new EnumMap<>(ExecutionLimitKind.class);
     session
         .facts(ExecutionLimit.class)
@@ -49,6 +54,12 @@ final class ExecutionPolicyBuilder {
             .mapToLong(RecheckInterval::millis)
             .min()
             .orElse(0);
+    Map<String, List<List<String>>> levels = fencingLevels(session, nodes);
+    Set<String> fallbacks = new TreeSet<>(levels.keySet());
+    fallbacks.removeIf(
+        node -> !configuration.endsWithWatchdog(levels.getOrDefault(node, List.of())));
+    levels.replaceAll(
+        (node, all) -> fallbacks.contains(node) ? all.subList(0, all.size() - 1) : all);
     return new ExecutionPolicy(
         limits,
         longest(session.values(FencingTimeout.class, FencingTimeout::millis)),
@@ -60,7 +71,8 @@ final class ExecutionPolicyBuilder {
             .collect(Collectors.toUnmodifiableSet()),
         unmanagedResources(session, nodes),
         quorumLossGracePeriods(session, nodes),
-        fencingLevels(session, nodes),
+        levels,
+        fallbacks,
         deviceAccess,
         waits);
   }

@@ -274,7 +274,11 @@ public final class Scheduler {
       Supplier<ActionPlanner.Plan> planned = planActions(primitiveStates, placementResult);
       ExecutionPolicy executionPolicy =
           ExecutionPolicyBuilder.build(
-              session, decisionInput.nodes(), deviceAccess, waitFacts.toTimedWaits());
+              session,
+              state.configuration(),
+              decisionInput.nodes(),
+              deviceAccess,
+              waitFacts.toTimedWaits());
       if (isTraced) {
         conclusions = waitFacts.addTo(session.conclusions());
       }

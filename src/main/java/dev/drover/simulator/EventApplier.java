@@ -3,6 +3,7 @@ package dev.drover.simulator;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.transition.FencingEffects;
+import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.controller.transition.ResourceCleanup;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
@@ -172,6 +173,8 @@ final class EventApplier {
       membership.update();
     } else if (event instanceof NodeEvent.ShutsDown) {
       membership.setAttribute(node, "shutdown", Long.toString(machines.clock().getEpochSecond()));
+    } else if (event instanceof NodeEvent.FencingRequested) {
+      membership.setAttribute(node, RequestedFencing.ATTRIBUTE, "an operator");
     } else if (event instanceof NodeEvent.ConfirmedOff) {
       for (Partition partition : membership.partitions()) {
         if (!partition.contains(node)) {

@@ -53,6 +53,7 @@ final class RulelessScheduler implements TransitionPlanner {
           UnmanagedResources.NONE,
           Map.of(),
           Map.of(),
+          Set.of(),
           FencingDeviceAccess.UNRESTRICTED,
           TimedWaits.NONE);
 

@@ -34,6 +34,8 @@ class BuiltInChecksTest {
   private static final String NO_FENCING = "option: fencing-enabled: false";
   private static final String NO_DELAY = "delay: 15s => delay: 0";
   private static final String WATCHDOG = "option: fencing-watchdog-timeout: -1";
+  private static final String LEVELS =
+      "fencing: [{node: a, level: 1, devices: [off-a]}, {node: a, level: 2, devices: [watchdog]}]";
   private static final String IPMI = "fence_apc => fence_ipmilan";
   private static final String THIRD_NODE = "  b:\n =>   b:\n  c:\n";
   private static final String OUTLET =
@@ -142,7 +144,13 @@ class BuiltInChecksTest {
               .unless("off-a, pdu => pdu"),
           reports("fencing-shares-power", "a", IPMI, OUTLET, "fence_apc => fence_kdump")
               .unless(NO_FENCING),
-          reports("watchdog-is-no-fallback", "a", IPMI, WATCHDOG).unless(OUTLET),
+          reports("watchdog-is-no-fallback", "a", IPMI, WATCHDOG).unless(OUTLET).unless(LEVELS),
+          reports("watchdog-level-fails", "a", LEVELS).unless(WATCHDOG),
+          reports("watchdog-level-fails", "a", LEVELS, WATCHDOG, "level: 1 => level: 3")
+              .unless("level: 2 => level: 4"),
+          reports("watchdog-level-fails", "a", LEVELS, WATCHDOG, PAIR)
+              .butNot(LEVELS, WATCHDOG, WITH_WITNESS),
+          reports("watchdog-unknown", "a", LEVELS, WATCHDOG, WITH_WITNESS).butNot(LEVELS, WATCHDOG),
           reports("fencing-method-cycle", "off-a", "list: a => list: a, method: cycle")
               .fixed()
               .unless("option: fencing-action: \"off\""),

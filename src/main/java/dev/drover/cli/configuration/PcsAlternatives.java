@@ -59,7 +59,6 @@ public final class PcsAlternatives {
           Map.entry(
               "resource relocate", "`drover resource move`, and then `drover resource clear`"),
           Map.entry("resource safe-disable", "`drover resource disable --safe`"),
-          Map.entry("stonith fence", "`drover attribute set --transient` with `terminate` `true`"),
           Map.entry(
               "stonith history cleanup",
               "`drover stonith history`, whose entries cannot be removed"),

@@ -19,6 +19,7 @@ import picocli.CommandLine.Mixin;
     description = "Manage and test fencing devices, and show their history.",
     subcommands = {
       FenceConfirmCommand.class,
+      StonithFenceCommand.class,
       StonithTestCommand.class,
       CleanupCommands.FailureCleanupCommand.class,
       CleanupCommands.RefreshCommand.class,

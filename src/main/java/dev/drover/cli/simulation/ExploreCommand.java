@@ -103,6 +103,10 @@ public final class ExploreCommand implements Callable<Integer> {
   private boolean isStrict;
 
   @Mixin private SiteOption site = new SiteOption();
+
+  @Option(names = "--fencing-requests", description = "Also try `stonith fence` on each node.")
+  private boolean triesFencingRequests;
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -115,6 +119,9 @@ public final class ExploreCommand implements Callable<Integer> {
             : ExploredCluster.readFile(file, rulesFolder, err);
     if (rulesFolder != null) {
       cluster = cluster.withAttributesOf(RuleFolder.readFiles(rulesFolder));
+    }
+    if (triesFencingRequests) {
+      cluster = cluster.withFencingRequests();
     }
     if (invariantsFile != null) {
       cluster =

@@ -193,6 +193,10 @@ record ExploredCluster(
     return new ExploredCluster(planner, start.withAttributesOf(rules), writer, origin);
   }
 
+  ExploredCluster withFencingRequests() {
+    return new ExploredCluster(planner, start.withFencingRequests(), writer, origin);
+  }
+
   ExploredCluster withInvariants(InvariantsFile file) {
     return new ExploredCluster(
         planner,

@@ -51,9 +51,10 @@ public final class MessageCodec {
    * The version of this program. Version 0 is the first release, which does not report its version.
    * Since version 2, a move or ban can be limited to a role, and a cluster file can ask for the
    * power status during a fencing delay, and the list of nodes can be replicated. Since version 3,
-   * members report their health.
+   * members report their health. Since version 4, they know watchdog levels and requests for
+   * fencing.
    */
-  public static final int VERSION = 3;
+  public static final int VERSION = 4;
 
   /** The type with number 1 comes first; new types are added at the end. */
   private static final List<Class<? extends ClusterMessage>> MESSAGE_TYPES =

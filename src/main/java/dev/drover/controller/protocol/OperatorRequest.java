@@ -722,6 +722,14 @@ public sealed interface OperatorRequest {
   @Verb("state-export")
   record ExportState() implements OperatorRequest {}
 
+  /** Has a node fenced; if forced, even if the others lose quorum. */
+  @Verb("fence-node")
+  record FenceNode(String node, @StoredName("force") boolean isForced) implements OperatorRequest {}
+
+  /** Asks for the result of {@link FenceNode}, which is unavailable until there is one. */
+  @Verb("fence-result")
+  record ShowFencingResult(String node) implements OperatorRequest {}
+
   /** Asks a fencing device whether it works, from the member that receives the request. */
   @Verb(TestDevice.VERB)
   record TestDevice(String device) implements OperatorRequest {

@@ -47,5 +47,6 @@ public final class FencingEffects {
   public static void markDown(NodeDraft node) {
     node.markOffline();
     node.clear();
+    node.set(NodeFlag.FENCING_REQUESTED, null);
   }
 }

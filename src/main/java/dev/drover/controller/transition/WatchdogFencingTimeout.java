@@ -34,8 +34,7 @@ public record WatchdogFencingTimeout(Duration duration, String rejectionReason) 
   public static WatchdogFencingTimeout of(String node, long maxResetTimeMs, Duration configured) {
     if (maxResetTimeMs == 0) {
       return rejected(
-          "no fencing device can fence `%s`, and it has no known watchdog; hint: set `watchdog` in its site file"
-              .formatted(node));
+          "`%s` has no known watchdog; hint: set `watchdog` in its site file".formatted(node));
     }
     Duration minimum = MAX_STALE_LEADERSHIP.plusMillis(maxResetTimeMs);
     if (configured.isNegative()) {
@@ -52,6 +51,11 @@ public record WatchdogFencingTimeout(Duration duration, String rejectionReason) 
                   MAX_STALE_LEADERSHIP.toMillis()));
     }
     return new WatchdogFencingTimeout(configured, "");
+  }
+
+  /** Returns this timeout, or a rejection if the cluster has too few votes. */
+  public WatchdogFencingTimeout withVotes(int votes) {
+    return votes >= MIN_VOTES ? this : rejected(quorumProblem(votes));
   }
 
   /** Creates the result for a watchdog that is not relied on. */

@@ -36,6 +36,7 @@ final class CommandHandlers {
   final AttributeCommandHandler attributes;
   final TicketCommandHandler tickets;
   final NodeStopHandler nodeStops;
+  final FencingRequestHandler fencingRequests;
   final NodeChangeHandler nodeChanges;
   final FencingConfirmationHandler fencingConfirmation;
   final PowerOffConfirmation leaderlessConfirmation;
@@ -90,6 +91,7 @@ final class CommandHandlers {
     attributes = new AttributeCommandHandler(context, leadership);
     tickets = new TicketCommandHandler(context);
     nodeStops = new NodeStopHandler(dependencies);
+    fencingRequests = new FencingRequestHandler(dependencies, versions, nodeStops);
     nodeChanges = new NodeChangeHandler(dependencies);
     fencingConfirmation =
         new FencingConfirmationHandler(

@@ -17,6 +17,7 @@ import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.controller.protocol.OperatorRequest.ExportMigrationState;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
+import dev.drover.controller.protocol.OperatorRequest.FenceNode;
 import dev.drover.controller.protocol.OperatorRequest.FinishMigration;
 import dev.drover.controller.protocol.OperatorRequest.ListAgents;
 import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
@@ -30,6 +31,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.ShowFencingResult;
 import dev.drover.controller.protocol.OperatorRequest.ShowMaskedConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowNodes;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
@@ -154,6 +156,8 @@ final class CommandTable {
         SetAttribute::read,
         all -> all.attributes::set);
     onLeader(ConfirmPoweredOff.class, ADMINISTER, all -> all.fencingConfirmation::confirm);
+    onLeader(FenceNode.class, ADMINISTER, all -> all.fencingRequests::fence);
+    onLeader(ShowFencingResult.class, ADMINISTER, all -> all.fencingRequests::showResult);
     onLeader(StopNodes.VERB, ADMINISTER, StopNodes::read, all -> all.nodeStops::stop);
     onLeader(ExportMigrationState.class, ADMINISTER, all -> all.migration::export);
     onLeader(FinishMigration.class, ADMINISTER, all -> all.migration::finish);

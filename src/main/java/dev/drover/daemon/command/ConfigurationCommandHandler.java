@@ -20,6 +20,7 @@ import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.command.check.DroppedNodeCheck;
 import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.RemoteNodeCheck;
+import dev.drover.daemon.command.check.WatchdogLevelCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.format.yaml.ClusterFileWriter;
@@ -152,6 +153,8 @@ record ConfigurationCommandHandler(
     if (!file.isRestored()) {
       NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
     }
+    new WatchdogLevelCheck(context, versions)
+        .check(file.name(), configuration, present.state().configuration());
     compatibilityCheck.checkAddedAliases(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedOptions(
         file.name(),

@@ -66,7 +66,7 @@ final class NodeStopHandler {
   }
 
   /** Returns the nodes that are about to leave the cluster. */
-  private Set<String> leavingNodes(LeaderCommandContext request) {
+  Set<String> leavingNodes(LeaderCommandContext request) {
     Instant now = dependencies.context().monotonicClock().instant();
     stoppedNodes.values().removeIf(time -> time.plus(REQUEST_TIME).isBefore(now));
     Set<String> leaving = new HashSet<>(LeadershipTransfer.nodesShuttingDown(request.state()));
@@ -74,7 +74,7 @@ final class NodeStopHandler {
     return leaving;
   }
 
-  private boolean hasQuorumWithout(List<String> nodes, Set<String> leaving) {
+  boolean hasQuorumWithout(List<String> nodes, Set<String> leaving) {
     Set<String> voters =
         dependencies.membership().voters().names().stream()
             .filter(voter -> isConnected(voter) && !leaving.contains(voter))

@@ -196,7 +196,7 @@ public final class FencingService implements AutoCloseable {
    */
   public CompletableFuture<Boolean> hasDeviceFor(FencingAssignment assignment, ClusterState state) {
     if (assignment.levels() != null) {
-      return CompletableFuture.completedFuture(true);
+      return CompletableFuture.completedFuture(!assignment.levels().isEmpty());
     }
     useConfiguration(state);
     FencingRequest request = assignment.toRequest("");

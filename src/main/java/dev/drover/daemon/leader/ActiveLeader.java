@@ -14,6 +14,7 @@ import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.PauseDetector;
@@ -148,7 +149,7 @@ public final class ActiveLeader
         new StateReplicator(
             dependencies.loop(), dependencies.clock(), replica::append, state.status(), this);
     this.watchdogFencing =
-        new WatchdogFencing(dependencies, replica, clusterController, this::fencingEnded);
+        new WatchdogFencing(dependencies, replica, clusterController, this::finishFencing);
   }
 
   /**
@@ -506,9 +507,13 @@ public final class ActiveLeader
     }
   }
 
-  /** Handles the result of a fencing. */
+  /** Handles the result of the fencing devices. */
   void fencingEnded(FencingAssignment assignment, boolean succeeded, String reason) {
     fencingDispatcher.remove(assignment);
+    watchdogFencing.devicesEnded(assignment, succeeded, reason);
+  }
+
+  private void finishFencing(FencingAssignment assignment, boolean succeeded, String reason) {
     if (fencingStartTimes.remove(assignment) == null) {
       return;
     }
@@ -518,7 +523,7 @@ public final class ActiveLeader
             assignment.target(),
             assignment.action(),
             succeeded,
-            dependencies.node(),
+            RequestedFencing.operator(state(), assignment.target()).orElse(dependencies.node()),
             reason,
             now.toEpochMilli()));
     clusterController.fencingFinished(assignment, succeeded, reason, now);
@@ -537,7 +542,8 @@ public final class ActiveLeader
           }
           Instant now = dependencies.clock().instant();
           reportCollector.reported(assignment.target());
-          recordFencing(PreviousLeaderFencing.toFencingRecord(by, earlier, now));
+          String requester = RequestedFencing.operator(state(), assignment.target()).orElse(by);
+          recordFencing(PreviousLeaderFencing.toFencingRecord(requester, earlier, now));
           clusterController.nodeConfirmedOff(
               assignment.target(),
               status -> PreviousLeaderFencing.markFenced(status, earlier),

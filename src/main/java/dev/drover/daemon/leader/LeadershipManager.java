@@ -11,6 +11,7 @@ import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.controller.state.StatusPatch;
 import dev.drover.controller.transition.FencingEffects;
+import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
@@ -165,7 +166,7 @@ public final class LeadershipManager implements PausableLeadership {
             lostMember.name(),
             lostMember.action(),
             true,
-            context.node(),
+            RequestedFencing.operator(next.state(), lostMember.name()).orElse(context.node()),
             lostMember.reason(),
             context.currentTimeMillis()));
     next.clusterController()

@@ -26,9 +26,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fences a node that has no fencing device by waiting until its own watchdog has reset it. For
- * that, the leader grants leases to nodes with a watchdog, and stops renewing the lease of a node
- * to be fenced. On the event loop only.
+ * Fences a node by waiting until its own watchdog has reset it, if it has no fencing device, or as
+ * its last fencing level. For that, the leader grants leases to nodes with a watchdog, and stops
+ * renewing the lease of a node to be fenced. On the event loop only.
  */
 final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
   /** Port: receives the result of a fencing. */
@@ -54,6 +54,9 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
 
   /** The assignments for which it is unknown yet whether a device can fence the node. */
   private final Set<FencingAssignment> awaitedLookups = new HashSet<>();
+
+  /** The assignments that wait for the watchdog if their devices fail. */
+  private final Set<FencingAssignment> fallbacks = new HashSet<>();
 
   private String lastQuorumProblem = "";
   private boolean isClosed;
@@ -164,6 +167,10 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
       deviceFencing.accept(assignment);
       return;
     }
+    ExecutionPolicy policy = clusterController.executionPolicy().orElseThrow();
+    if (policy.watchdogFallbacks().contains(assignment.target())) {
+      fallbacks.add(assignment);
+    }
     awaitedLookups.add(assignment);
     var unused =
         dependencies
@@ -181,7 +188,8 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
                               if (hasDevice && !isClosed) {
                                 deviceFencing.accept(assignment);
                               } else {
-                                waitForReset(assignment);
+                                waitForReset(
+                                    assignment, "no fencing device for " + assignment.target());
                               }
                             }));
   }
@@ -192,6 +200,7 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
    * @param deviceFencing cancels a fencing by devices
    */
   void cancel(FencingAssignment assignment, Consumer<FencingAssignment> deviceFencing) {
+    fallbacks.remove(assignment);
     if (awaitedLookups.remove(assignment) | awaitedResets.remove(assignment) != null) {
       listener.fencingEnded(assignment, false, "the rules no longer request it");
     } else {
@@ -199,42 +208,56 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
     }
   }
 
-  /** Waits for the reset. The lease was not renewed since the controller requested the fencing. */
-  private void waitForReset(FencingAssignment assignment) {
+  /** Handles the result of the devices, which a member may repeat, or send after its timeout. */
+  void devicesEnded(FencingAssignment assignment, boolean succeeded, String reason) {
+    if (fallbacks.remove(assignment) && !succeeded) {
+      waitForReset(
+          assignment, "the devices of %s failed (%s)".formatted(assignment.target(), reason));
+    } else if (succeeded || !awaitedResets.containsKey(assignment)) {
+      awaitedResets.remove(assignment);
+      listener.fencingEnded(assignment, succeeded, reason);
+    }
+  }
+
+  /**
+   * Waits for the reset. The lease was not renewed since the controller requested the fencing. The
+   * time that devices took does not count, because the node's promise is only checked now.
+   */
+  private void waitForReset(FencingAssignment assignment, String cause) {
+    fallbacks.remove(assignment);
     NodeState target = nodeState(assignment.target());
     if (isClosed) {
       return;
     }
-    String quorumProblem = WatchdogFencingTimeout.quorumProblem(voteCount());
     WatchdogFencingTimeout timeout =
-        quorumProblem.isEmpty()
-            ? WatchdogFencingTimeout.of(
+        WatchdogFencingTimeout.of(
                 assignment.target(),
                 target == null ? 0 : target.selfFencingTimeMs(),
                 watchdogTime())
-            : WatchdogFencingTimeout.rejected(quorumProblem);
+            .withVotes(voteCount());
     if (target == null || !timeout.rejectionReason().isEmpty()) {
-      listener.fencingEnded(assignment, false, timeout.rejectionReason());
+      listener.fencingEnded(assignment, false, cause + ": " + timeout.rejectionReason());
       return;
     }
     dependencies
         .daemonLogger()
         .warn(
-            "no fencing device for %s: its lease is not renewed for %d ms, until its watchdog has reset it"
-                .formatted(assignment.target(), timeout.duration().toMillis()));
+            "%s: its lease is not renewed for %d ms, until its watchdog has reset it"
+                .formatted(cause, timeout.duration().toMillis()));
     awaitedResets.put(assignment, target.get(NodeFlag.DAEMON_START_ID, ""));
     dependencies
         .loop()
-        .schedule(timeout.duration(), () -> resetTimeElapsed(assignment, timeout.duration()));
+        .schedule(
+            timeout.duration(), () -> resetTimeElapsed(assignment, timeout.duration(), cause));
   }
 
-  private void resetTimeElapsed(FencingAssignment assignment, Duration resetTime) {
+  private void resetTimeElapsed(FencingAssignment assignment, Duration resetTime, String cause) {
     if (awaitedResets.remove(assignment) != null && !isClosed) {
       listener.fencingEnded(
           assignment,
           true,
-          "its watchdog has reset it: its lease was not renewed for %d ms"
-              .formatted(resetTime.toMillis()));
+          "its watchdog has reset it: its lease was not renewed for %d ms; %s"
+              .formatted(resetTime.toMillis(), cause));
     }
   }
 

@@ -31,6 +31,9 @@ public final class NodeProtocolVersions {
   /** The version since which nodes run health checks and role commands. */
   public static final int CHECKS_VERSION = 3;
 
+  /** The version since which members know watchdog levels and operators' requests for fencing. */
+  public static final int FENCING_VERSION = 4;
+
   private final String self;
   private final BooleanSupplier isNodeListReplicated;
   private final Consumer<String> warnings;

@@ -200,7 +200,8 @@ public final class KnownNames {
 
   boolean hasFenceDevice(String name) {
     ResourceConfig resource = resources.get(name);
-    return resource != null && resource.agent() != null && resource.agent().isFenceDevice();
+    return name.equals(Configuration.FencingLevel.WATCHDOG)
+        || (resource != null && resource.agent() != null && resource.agent().isFenceDevice());
   }
 
   public void checkFenceDevice(String name, TextPosition position) {

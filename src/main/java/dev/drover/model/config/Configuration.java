@@ -112,7 +112,22 @@ public record Configuration(
       @Nullable String targetAttribute,
       @Nullable String targetValue,
       int index,
-      List<String> devices) {}
+      List<String> devices) {
+    /** In place of a device, the watchdog of the fenced node. */
+    public static final String WATCHDOG = "watchdog";
+  }
+
+  /** Whether a name in a fencing level means the watchdog. A device of that name has precedence. */
+  public boolean isWatchdog(String device) {
+    return device.equals(FencingLevel.WATCHDOG)
+        && FencingTargetOptions.allOf(this).stream().noneMatch(each -> each.id().equals(device));
+  }
+
+  /** Whether the last of a node's fencing levels is its watchdog alone. */
+  public boolean endsWithWatchdog(List<List<String>> levels) {
+    List<String> last = levels.isEmpty() ? List.of() : levels.get(levels.size() - 1);
+    return last.size() == 1 && isWatchdog(last.get(0));
+  }
 
   /** Returns a copy with other nodes. */
   public Configuration withNodes(List<NodeConfig> newNodes) {

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param quorumGrace how long each node continues normally after it lost quorum, by node name
  * @param fencingLevels the devices of each fencing level that rules chose for a node, in the order
  *     in which they are tried, by node name; for other nodes, the configuration decides
+ * @param watchdogFallbacks the names of the nodes whose watchdog is the level after these
  * @param deviceAccess which fencing devices each node may use
  * @param timedWaits the times that the rules wait for
  */
@@ -35,6 +36,7 @@ public record ExecutionPolicy(
     UnmanagedResources unmanaged,
     Map<String, Duration> quorumGrace,
     Map<String, List<List<String>>> fencingLevels,
+    Set<String> watchdogFallbacks,
     FencingDeviceAccess deviceAccess,
     TimedWaits timedWaits) {
   /** The policy without any limit or timeout. */
@@ -49,6 +51,7 @@ public record ExecutionPolicy(
           UnmanagedResources.NONE,
           Map.of(),
           Map.of(),
+          Set.of(),
           FencingDeviceAccess.UNRESTRICTED,
           TimedWaits.NONE);
 
@@ -64,6 +67,7 @@ public record ExecutionPolicy(
         unmanaged,
         quorumGrace,
         fencingLevels,
+        watchdogFallbacks,
         deviceAccess,
         waits);
   }

@@ -41,6 +41,9 @@ public record NodeFlag<T>(
    */
   public static final NodeFlag<Long> SELF_FENCING_TIME = number("resets-within-ms", 9);
 
+  /** The operator who requested fencing. It outlasts a withdrawal, but no fencing or reboot. */
+  public static final NodeFlag<String> FENCING_REQUESTED = text("fencing-requested");
+
   /** The flag with the number of consecutive failures to fence the node. */
   public static final NodeFlag<Integer> FENCING_FAILURES = count("fencing-failures");
 

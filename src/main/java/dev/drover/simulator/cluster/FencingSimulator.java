@@ -76,13 +76,17 @@ final class FencingSimulator {
         new SimulatedDevices(request, world.faults()::healthOf, machines.machine(target).hasPower())
             .fence(partition.state(), machines.clock())
             .orElse(null);
-    if (result != null) {
-      return new Outcome(
-          Collections.max(List.of(result.duration(), SWITCH_DURATION)), result.hasSucceeded());
-    }
     WatchdogFencingTimeout watchdog =
-        WatchdogFencingTimeout.of(target, watchdogResetMs(target), policy.watchdogTimeout());
-    return request.action().isFencing() && watchdog.rejectionReason().isEmpty()
+        WatchdogFencingTimeout.of(target, watchdogResetMs(target), policy.watchdogTimeout())
+            .withVotes(world.quorum().votes());
+    boolean resets = request.action().isFencing() && watchdog.rejectionReason().isEmpty();
+    if (result != null) {
+      Duration time = Collections.max(List.of(result.duration(), SWITCH_DURATION));
+      return resets && !result.hasSucceeded() && policy.watchdogFallbacks().contains(target)
+          ? new Outcome(time.plus(watchdog.duration()), true)
+          : new Outcome(time, result.hasSucceeded());
+    }
+    return resets
         ? new Outcome(watchdog.duration(), true)
         : new Outcome(SWITCH_DURATION, !request.action().isFencing());
   }

@@ -1,6 +1,7 @@
 package dev.drover.simulator.exploration;
 
 import dev.drover.controller.transition.FencingEffects;
+import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.model.DurationParser;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
@@ -108,6 +109,9 @@ final class FaultCatalogue {
   }
 
   private static Fault report(String node, String name, String value) {
+    if (name.equals(RequestedFencing.ATTRIBUTE)) {
+      return Fault.of(Kind.ATTRIBUTE_CHANGE, new NodeEvent.FencingRequested(node));
+    }
     ScenarioEvent event = new NodeEvent.AttributeChanged(node, name, value);
     List<String> titles = List.of(name + " changes on " + node, event.description());
     return new Fault(Kind.ATTRIBUTE_CHANGE, titles, List.of(event), null);

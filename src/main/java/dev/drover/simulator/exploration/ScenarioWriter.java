@@ -130,6 +130,8 @@ public record ScenarioWriter(
       return map("stops-answering", loss.node());
     } else if (event instanceof NodeEvent.AttributeChanged set) {
       return entry("reports", map("node", set.node(), "name", set.name(), "value", set.value()));
+    } else if (event instanceof NodeEvent.FencingRequested request) {
+      return map("fencing-requested", request.node());
     } else if (event instanceof NodeEvent.Boots boot) {
       return map("comes-up", boot.node());
     } else if (event instanceof NodeEvent.AnswersAgain again) {

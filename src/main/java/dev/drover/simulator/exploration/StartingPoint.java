@@ -1,6 +1,7 @@
 package dev.drover.simulator.exploration;
 
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.model.NodeKind;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.plan.ResourceAssessment;
@@ -131,6 +132,13 @@ public record StartingPoint(
             .formatted(String.join(", and ", differences));
     return new StartingPoint(
         scenario, assumptions, Stream.concat(gaps.stream(), Stream.of(gap)).toList(), attributes);
+  }
+
+  /** Also varies the attribute by which an operator has a node fenced. */
+  public StartingPoint withFencingRequests() {
+    Map<String, Set<String>> all = new LinkedHashMap<>(attributes);
+    all.put(RequestedFencing.ATTRIBUTE, Set.of("an operator"));
+    return new StartingPoint(scenario, assumptions, gaps, all);
   }
 
   /** Varies the attributes that a user's rules read. */

@@ -98,7 +98,8 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
         new FencingConfiguration(renamed, FencingTopologyBuilder.build(state, time)));
     boolean hasDevice =
         request.levels() != null
-            || await(
+            ? !request.levels().isEmpty()
+            : await(
                 executor.hasDeviceFor(
                     request.node(), request.excludedDevices(), request.timeout()));
     return hasDevice ? Optional.of(await(executor.fence(request))) : Optional.empty();

@@ -32,6 +32,7 @@ final class ScenarioEventReader {
           "stops-answering",
           "answers-again",
           "shuts-down",
+          "fencing-requested",
           "confirmed-down",
           "standby",
           "unstandby",
@@ -123,6 +124,8 @@ final class ScenarioEventReader {
       case "stops-answering" -> readNodeEvents(mapReader, eventName, NodeEvent.DaemonFails::new);
       case "answers-again" -> readNodeEvents(mapReader, eventName, NodeEvent.AnswersAgain::new);
       case "shuts-down" -> readNodeEvents(mapReader, eventName, NodeEvent.ShutsDown::new);
+      case "fencing-requested" ->
+          readNodeEvents(mapReader, eventName, NodeEvent.FencingRequested::new);
       case "confirmed-down" -> readNodeEvents(mapReader, eventName, NodeEvent.ConfirmedOff::new);
       case "standby" ->
           readNodeEvents(mapReader, eventName, attributeChange(Map.of("standby", "true")));

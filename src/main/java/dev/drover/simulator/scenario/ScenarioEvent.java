@@ -210,6 +210,14 @@ public sealed interface ScenarioEvent
       }
     }
 
+    /** An operator has the node fenced. */
+    record FencingRequested(String node) implements NodeEvent {
+      @Override
+      public String description() {
+        return "an operator fences " + node;
+      }
+    }
+
     /** An operator confirms that the node is off, which has the same effect as fencing it. */
     record ConfirmedOff(String node) implements NodeEvent {
       @Override

@@ -56,6 +56,9 @@
 - event: {confirmed-down: $1}
   sentence: an operator confirms that node(s) {names} is/are off
   example: an operator confirms that node "node1" is off
+- event: {fencing-requested: $1}
+  sentence: an operator fences node(s) {names}
+  example: an operator fences node "node1"
 - event: {standby: $1}
   sentence: node(s) {names} go(es) into standby
   example: node "node1" goes into standby

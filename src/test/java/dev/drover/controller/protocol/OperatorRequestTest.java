@@ -91,6 +91,8 @@ class OperatorRequestTest {
           entry("migration-state {}", new ExportMigrationState()),
           entry("migration-finish {force=yes}", new FinishMigration(true, false)),
           entry("migration-finish {simulate=yes}", new FinishMigration(false, true)),
+          entry("fence-node {node=a}", new OperatorRequest.FenceNode("a", false)),
+          entry("fence-result {node=a}", new OperatorRequest.ShowFencingResult("a")),
           entry("skip-wait {resource=web}", new SkipWaits("web")),
           entry("fence-confirm {node=a}", new ConfirmPoweredOff("a", false)),
           entry("fence-confirm {lose=yes, node=a}", new ConfirmPoweredOff("a", true)),

@@ -36,6 +36,7 @@ class ConcurrencyLimitsTest {
             UnmanagedResources.NONE,
             Map.of(),
             Map.of(),
+            Set.of(),
             FencingDeviceAccess.UNRESTRICTED,
             TimedWaits.NONE));
   }

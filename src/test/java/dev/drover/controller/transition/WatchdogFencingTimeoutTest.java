@@ -34,8 +34,7 @@ class WatchdogFencingTimeoutTest {
   @Test
   void rejectsNodeWithoutWatchdog() {
     assertEquals(
-        "no fencing device can fence `b`, and it has no known watchdog; hint: set `watchdog` in its site file",
-        rejectionReason(0, -1));
+        "`b` has no known watchdog; hint: set `watchdog` in its site file", rejectionReason(0, -1));
   }
 
   @Test

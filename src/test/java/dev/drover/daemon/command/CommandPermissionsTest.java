@@ -40,7 +40,7 @@ class CommandPermissionsTest {
       administer: fence-confirm node-stop ticket-set policy-plan policy-apply state-export agent
       administer: policy-support
       read: nodes-show
-      administer: nodes-change nodes-cancel skip-wait
+      administer: nodes-change nodes-cancel skip-wait fence-node fence-result
       administer: migration-state migration-finish
       """;
 

@@ -74,6 +74,7 @@ class RulesComparisonTest {
             new UnmanagedResources(Set.of(), Set.of()),
             Map.of(),
             Map.of("a", List.of(devices)),
+            Set.of(),
             FencingDeviceAccess.UNRESTRICTED,
             TimedWaits.NONE);
     Decision decision =

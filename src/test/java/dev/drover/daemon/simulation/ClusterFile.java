@@ -194,9 +194,24 @@ final class ClusterFile {
 
   String text() {
     if (text.isEmpty()) {
-      text = write();
+      text = write() + (setup.has(Feature.WATCHDOG_LEVEL) ? levels() : "");
     }
     return text;
+  }
+
+  private String levels() {
+    List<String> levels = new ArrayList<>();
+    devices()
+        .forEach(
+            (device, nodes) -> {
+              String level =
+                  "{pattern: '^("
+                      + nodes.replaceAll("[ ,]+", "|")
+                      + ")$', level: %d, devices: [%s]}";
+              levels.add(level.formatted(1, device));
+              levels.add(level.formatted(2, "watchdog"));
+            });
+    return "fencing:" + sequence(levels) + "\n";
   }
 
   private String write() {
@@ -268,7 +283,9 @@ final class ClusterFile {
   /** Returns the nodes that each fencing device can fence. */
   private Map<String, String> devices() {
     Map<String, String> devices = new LinkedHashMap<>();
-    if (!setup.has(Feature.WATCHDOGS) || setup.voterNames().size() < 3) {
+    if (!setup.has(Feature.WATCHDOGS)
+        || setup.has(Feature.WATCHDOG_LEVEL)
+        || setup.voterNames().size() < 3) {
       Stream.concat(setup.nodeNames().stream(), setup.spares().stream())
           .filter(node -> !setup.isGuest(node))
           .forEach(

@@ -261,6 +261,7 @@ final class FaultInjector {
                       () -> {}));
       case SET_ATTRIBUTE -> once(() -> operator.setPermanentAttribute(node));
       case SET_TRANSIENT_ATTRIBUTE -> once(() -> operator.setTransientAttribute(node, argument));
+      case FENCE -> once(() -> operator.change("", "fence-node", Map.of("node", node), () -> {}));
       case CONFIRM_OFF -> confirmOff(machine);
       case CHANGE_NODES -> once(() -> cluster.nodes.change(argument, node));
       case CONFIGURE -> once(() -> operator.apply(node, editedFile(argument), () -> {}));

@@ -43,6 +43,9 @@ final class FencingCheck {
     }
   }
 
+  private record Request(String node, long bootMillis) {}
+
+  private final List<Request> requests = new ArrayList<>();
   private final SimulatedCluster cluster;
   private final VirtualTime time;
   private final Map<String, Long> lastCauses = new HashMap<>();
@@ -70,6 +73,7 @@ final class FencingCheck {
       boolean isBroken =
           !machine.isOn()
               || machine.services.hasFailedToStop
+              || isRequested(machine)
               || isCutOff(machine)
               || hasFailureThatFences(machine)
               || machine.cannotWork()
@@ -124,6 +128,20 @@ final class FencingCheck {
         && isCutOff(machine)
         && !hasFailureThatFences(machine)
         && time.millis() < delayEnds.getOrDefault(machine.name, 0L);
+  }
+
+  /**
+   * Notes that an operator asks for the fencing of a machine in its present boot, and returns what
+   * notes a refusal.
+   */
+  Runnable requested(String node) {
+    Request request = new Request(node, cluster.machine(node).bootMillis);
+    requests.add(request);
+    return () -> requests.remove(request);
+  }
+
+  private boolean isRequested(SimulatedMachine machine) {
+    return requests.contains(new Request(machine.name, machine.bootMillis));
   }
 
   boolean hasFailureThatFences(SimulatedMachine machine) {
@@ -248,6 +266,7 @@ final class FencingCheck {
         && !isRetry
         && machine.isOn()
         // These causes can begin after the last observation.
+        && !isRequested(machine)
         && !machine.cannotWork()
         && !hasFailureThatFences(machine)
         && !machine.services.hasFailedToStop) {

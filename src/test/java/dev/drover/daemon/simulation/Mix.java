@@ -12,6 +12,8 @@ enum Mix {
   REMOTE(RemoteMix.FEATURES),
   /** Changes of nodes: see {@link MembersMix}. */
   MEMBERS(MembersMix.FEATURES),
+  /** Watchdog levels, dead devices and requests for fencing: see {@link FencingMix}. */
+  FENCING(Set.of(Setup.Feature.WATCHDOG_LEVEL)),
   /** Health checks and role commands: see {@link SimulatedRequests}. */
   CHECKS(Set.of(Setup.Feature.CHECKS));
 

@@ -62,9 +62,20 @@ final class Operator {
       if (command.equals("fence-confirm") && arguments.containsKey("lose")) {
         cluster.changes.lossAccepted();
       }
+      Runnable onRefusal =
+          command.equals("fence-node")
+              ? cluster.fencingCheck.requested(arguments.get("node"))
+              : () -> {};
+      Consumer<CommandResponse> observed =
+          respond.andThen(
+              response -> {
+                if (response.exitCode() == CommandResponse.REJECTED) {
+                  onRefusal.run();
+                }
+              });
       CommandRequest request = new CommandRequest(1, mark, command, new TreeMap<>(arguments));
       process.networkThread.execute(
-          () -> new OperatorConnection(process, acceptor, mark, respond).open(request));
+          () -> new OperatorConnection(process, acceptor, mark, observed).open(request));
     }
   }
 

@@ -73,7 +73,9 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     /** A policy disables the safety rules that order actions. */
     NO_ORDERING_RULES,
     /** Only a health check notices a failure of {@code web}, and {@code db} has role commands. */
-    CHECKS
+    CHECKS,
+    /** With {@link #WATCHDOGS}, the device stays, and the watchdog is the second fencing level. */
+    WATCHDOG_LEVEL
   }
 
   /** Members whose names come before and after those of the others, a witness and a worker node. */

@@ -17,7 +17,8 @@ final class SetupGenerator {
     Set<Feature> features = EnumSet.noneOf(Feature.class);
     for (Feature feature : Feature.values()) {
       // A further draw would change the story of every seed.
-      if (feature != Feature.CHECKS && dice.chance(probability(feature, members, features))) {
+      if (feature.compareTo(Feature.CHECKS) < 0
+          && dice.chance(probability(feature, members, features))) {
         features.add(feature);
       }
     }

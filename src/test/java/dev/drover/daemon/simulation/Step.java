@@ -149,7 +149,9 @@ record Step(
     /** Kills the daemon, and damages the latest snapshot of its log. */
     DAMAGE_SNAPSHOT,
     /** Each daemon exits after the seconds in the argument, or after up to 3 s without one. */
-    CRASH_LOOP
+    CRASH_LOOP,
+    /** Runs {@code stonith fence}. */
+    FENCE
   }
 
   private static final Pattern FORMAT =

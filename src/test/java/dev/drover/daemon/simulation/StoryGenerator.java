@@ -37,6 +37,10 @@ final class StoryGenerator {
     if (mixes.contains(Mix.REMOTE)) {
       setup = remoteMix.addNodes(setup);
     }
+    FencingMix fencingMix = new FencingMix(seed);
+    if (mixes.contains(Mix.FENCING)) {
+      setup = fencingMix.addLevel(setup);
+    }
     if (mixes.contains(Mix.MEMBERS)) {
       setup = MembersMix.addSpares(setup);
     }
@@ -52,6 +56,9 @@ final class StoryGenerator {
       }
       if (mixes.contains(Mix.REMOTE)) {
         steps.addAll(remoteMix.steps(setup, start));
+      }
+      if (mixes.contains(Mix.FENCING)) {
+        steps.addAll(fencingMix.steps(setup, start));
       }
       if (mixes.contains(Mix.MEMBERS)) {
         steps.addAll(membersMix.steps(setup, start));

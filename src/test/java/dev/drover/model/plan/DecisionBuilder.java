@@ -28,6 +28,7 @@ public final class DecisionBuilder {
           UnmanagedResources.NONE,
           Map.of(),
           Map.of(),
+          Set.of(),
           FencingDeviceAccess.UNRESTRICTED,
           TimedWaits.NONE);
 

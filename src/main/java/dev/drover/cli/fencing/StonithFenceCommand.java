@@ -1,0 +1,65 @@
+package dev.drover.cli.fencing;
+
+import dev.drover.cli.common.CommandSender;
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.Polling;
+import dev.drover.cli.common.SiteOption;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.FenceNode;
+import dev.drover.controller.protocol.OperatorRequest.ShowFencingResult;
+import dev.drover.controller.transition.RequestedFencing;
+import dev.drover.format.InputException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code drover stonith fence}. */
+@Command(
+    name = "fence",
+    description = "Fence a node without stopping its resources first, and wait for the result.",
+    footer = "  drover stonith fence node2")
+final class StonithFenceCommand implements Callable<Integer> {
+  @Mixin private SiteOption site = new SiteOption();
+
+  @Option(names = "--force", description = "Fence the node even if the others lose quorum.")
+  private boolean isForced;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "How long to wait (default: 600).")
+  private int timeoutSeconds = 600;
+
+  @Parameters(paramLabel = "NODE", description = "The name of the node.")
+  private String node = "";
+
+  private CommandResponse response = CommandResponse.ok("");
+
+  @Override
+  public Integer call() throws IOException, InputException {
+    CommandSender sender = site.createSender();
+    response = sender.send(new FenceNode(node, isForced));
+    if (response.succeeded()
+        && !Polling.await(Duration.ofSeconds(timeoutSeconds), () -> fetchResult(sender))) {
+      String text =
+          "%s is not known to be fenced: %s%n%s"
+              .formatted(node, response.text(), RequestedFencing.withdrawalHint(node));
+      response = CommandResponse.of(ExitCode.TIMED_OUT.number(), text);
+    }
+    return sender.print(response);
+  }
+
+  /** Connects again each time, because the fenced node may be the one that answered. */
+  private boolean fetchResult(CommandSender sender) {
+    try {
+      response = sender.send(new ShowFencingResult(node));
+    } catch (IOException unreachable) {
+      response = CommandResponse.of(CommandResponse.UNAVAILABLE, unreachable.getMessage());
+    }
+    return response.exitCode() != CommandResponse.UNAVAILABLE;
+  }
+}

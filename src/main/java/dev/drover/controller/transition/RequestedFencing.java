@@ -1,0 +1,31 @@
+package dev.drover.controller.transition;
+
+import dev.drover.controller.state.NodeDraft;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
+import java.util.Optional;
+
+/** Keeps an operator's request to fence a node in the status, so that it outlasts the leader. */
+public final class RequestedFencing {
+  /** The transient attribute with the operator's name. A rule has its node fenced. */
+  public static final String ATTRIBUTE = "#fencing-requested-by";
+
+  private RequestedFencing() {}
+
+  /** Records a request. */
+  public static void add(NodeDraft node, String operator) {
+    node.attributes().put(ATTRIBUTE, operator);
+    node.set(NodeFlag.FENCING_REQUESTED, operator);
+  }
+
+  /** Returns the hint for a request that is still pending. */
+  public static String withdrawalHint(String node) {
+    return "hint: the cluster keeps trying; to withdraw the request, run `drover attribute unset --transient %s '%s'`"
+        .formatted(node, ATTRIBUTE);
+  }
+
+  /** Returns the operator whose request to fence a node is pending. */
+  public static Optional<String> operator(ClusterState state, String node) {
+    return state.status().findNode(node).map(found -> found.attributes().get(ATTRIBUTE));
+  }
+}

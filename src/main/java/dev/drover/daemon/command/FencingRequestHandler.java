@@ -1,0 +1,107 @@
+package dev.drover.daemon.command;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.FenceNode;
+import dev.drover.controller.protocol.OperatorRequest.ShowFencingResult;
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.FencingEffects;
+import dev.drover.controller.transition.FencingRetry;
+import dev.drover.controller.transition.RequestedFencing;
+import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.model.NodeKind;
+import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeState;
+import java.util.List;
+
+/** Has a node fenced for an operator, and reports the result. On the event loop only. */
+record FencingRequestHandler(
+    CommandDependencies dependencies, NodeProtocolVersions versions, NodeStopHandler nodeStops) {
+
+  /** Records the request, unless it would take effect only at some later time. */
+  void fence(FenceNode command, LeaderCommandContext request) {
+    String node = command.node();
+    NameCheck.checkNode(request.state().configuration(), node);
+    String obstacle = findObstacle(command, request);
+    if (!obstacle.isEmpty()) {
+      request.reject(node + " is not fenced: " + obstacle);
+      return;
+    }
+    request.changeStatus(
+        status -> RequestedFencing.add(status.node(node), request.requestedBy()),
+        "%s: requested the fencing of %s".formatted(request.requestedBy(), node),
+        dependencies.context().clock().instant());
+    request.respondOnceCommitted("");
+  }
+
+  private String findObstacle(FenceNode command, LeaderCommandContext request) {
+    String node = command.node();
+    for (String member : dependencies.context().site().memberNames()) {
+      if (versions.hasReportedOlder(member, NodeProtocolVersions.FENCING_VERSION)) {
+        return member + " runs an older release\nhint: upgrade every member first";
+      }
+    }
+    NodeAssessment target = decide(request.state()).assessment().findNode(node).orElse(null);
+    if (target == null || request.state().status().findNode(node).isEmpty()) {
+      return "it has never joined the cluster";
+    } else if (target.kind() == NodeKind.GUEST) {
+      return "it is a guest node\nhint: restart the resource that hosts it";
+    } else if (!target.online() && target.uncleanReason() == null) {
+      return "it is offline already";
+    } else if (!command.isForced()
+        && !nodeStops.hasQuorumWithout(List.of(node), nodeStops.leavingNodes(request))) {
+      return "the cluster would have no quorum without it\nhint: use `--force` to fence it anyway";
+    }
+    StatusDraft requested = new StatusDraft(request.state());
+    RequestedFencing.add(requested.node(node), request.requestedBy());
+    return decide(requested.toState()).transition().executedActions().stream()
+            .filter(action -> action.kind() == ExecutorKind.FENCE && node.equals(action.node()))
+            .allMatch(FencingEffects::isUnfencing)
+        ? "the rules do not allow it\nhint: fencing needs `fencing-enabled`, a device or watchdog, and a managed resource; a copy of older rules needs `drover policy upgrade`"
+        : "";
+  }
+
+  private Decision decide(ClusterState state) {
+    return dependencies
+        .rules()
+        .planner()
+        .plan(state, dependencies.context().clock().instant())
+        .decision();
+  }
+
+  /** Reports what is committed. Fencing counts as failed once each member may have tried it. */
+  void showResult(ShowFencingResult command, LeaderCommandContext request) {
+    String name = command.node();
+    var committed = dependencies.replicatedState().current();
+    NodeState node =
+        committed
+            .state()
+            .status()
+            .findNode(name)
+            .orElseThrow(() -> new IllegalArgumentException(name + " is not in the cluster"));
+    String latest =
+        committed.snapshot().fencingRecords().stream()
+            .filter(record -> record.target().equals(name))
+            .map(record -> record.reason())
+            .reduce("", (earlier, later) -> later);
+    int members = dependencies.context().site().memberNames().size();
+    if (!node.has(NodeFlag.FENCING_REQUESTED)) {
+      request.respondOnceCommitted(
+          name + (node.shouldBeUp() ? " has rebooted" : " was fenced: " + latest));
+    } else if (!node.attributes().containsKey(RequestedFencing.ATTRIBUTE)) {
+      request.reject(
+          name + " was not fenced: the request was withdrawn, or the node has shut down");
+    } else if (FencingRetry.failures(committed.state(), name, "off") >= members) {
+      request.reject(
+          "fencing %s failed: %s%n%s"
+              .formatted(name, latest, RequestedFencing.withdrawalHint(name)));
+    } else {
+      request.respond(CommandResponse.unavailable("fencing has not ended"));
+    }
+  }
+}

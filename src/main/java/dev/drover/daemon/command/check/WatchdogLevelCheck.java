@@ -1,0 +1,55 @@
+package dev.drover.daemon.command.check;
+
+import dev.drover.controller.transition.WatchdogFencingTimeout;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.fencing.FencingTopology;
+import dev.drover.model.DurationParser;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.Configuration.FencingLevel;
+import dev.drover.scheduler.conditions.ConditionContext;
+import dev.drover.scheduler.conditions.SettingResolver;
+import java.util.List;
+import java.util.Map;
+
+/** Rejects a new fencing level with the watchdog if the cluster could not rely on it. */
+public record WatchdogLevelCheck(NodeContext context, NodeProtocolVersions versions) {
+
+  /**
+   * Checks the levels that a file adds, and throws {@link IllegalArgumentException} with the cause.
+   */
+  public void check(String file, Configuration next, Configuration present) {
+    for (FencingLevel level : next.fencingLevels()) {
+      boolean isStored =
+          present.fencingLevels().contains(level) && present.isWatchdog(FencingLevel.WATCHDOG);
+      String problem =
+          !isStored && level.devices().stream().anyMatch(next::isWatchdog)
+              ? findProblem(level, next)
+              : "";
+      if (!problem.isEmpty()) {
+        throw new IllegalArgumentException(
+            "%s: found `watchdog` in fencing level %d, but %s"
+                .formatted(file, level.index(), problem));
+      }
+    }
+  }
+
+  private String findProblem(FencingLevel level, Configuration next) {
+    List<FencingLevel> levels =
+        new FencingTopology(next.fencingLevels(), Map.of()).levelsWithSameTarget(level);
+    List<String> older =
+        versions.nodesBefore(NodeProtocolVersions.FENCING_VERSION, context.site().memberNames());
+    if (level.devices().size() > 1 || levels.indexOf(level) < levels.size() - 1) {
+      return "it must be alone in the last level";
+    } else if (!older.isEmpty()) {
+      return String.join(", ", older)
+          + " runs an older release, or has not reported its release yet\nhint: start or upgrade every member first";
+    }
+    String timeout =
+        SettingResolver.resolve(next.options(), ConditionContext.atTime(context.clock().instant()))
+            .getOrDefault("fencing-watchdog-timeout", "0");
+    return timeout.startsWith("-") || DurationParser.parseMillisOrZero(timeout) > 0
+        ? WatchdogFencingTimeout.quorumProblem(context.site().members().size())
+        : "`fencing-watchdog-timeout` is 0\nhint: set it to `-1` first";
+  }
+}
