@@ -1,8 +1,8 @@
 package dev.drover.cli.fencing;
 
+import dev.drover.change.Polling;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.Polling;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.FenceNode;

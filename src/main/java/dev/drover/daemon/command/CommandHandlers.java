@@ -8,6 +8,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.protocol.OperatorRequest.TestDevice;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
+import dev.drover.daemon.command.check.WatchdogLevelCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.LeadershipManager;
@@ -72,6 +73,7 @@ final class CommandHandlers {
             context,
             stored,
             new ClusterFileCompatibilityCheck(() -> context.site().memberNames(), versions),
+            new WatchdogLevelCheck(context, versions),
             privateParameters,
             verification,
             locations,

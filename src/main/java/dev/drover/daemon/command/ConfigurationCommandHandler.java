@@ -39,6 +39,7 @@ record ConfigurationCommandHandler(
     NodeContext context,
     StoredConfiguration stored,
     ClusterFileCompatibilityCheck compatibilityCheck,
+    WatchdogLevelCheck watchdogLevelCheck,
     PrivateParameterSurvey privateParameters,
     VerificationHandler verification,
     LocationCommandHandler locations,
@@ -153,8 +154,7 @@ record ConfigurationCommandHandler(
     if (!file.isRestored()) {
       NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
     }
-    new WatchdogLevelCheck(context, versions)
-        .check(file.name(), configuration, present.state().configuration());
+    watchdogLevelCheck.check(file.name(), configuration, present.state().configuration());
     compatibilityCheck.checkAddedAliases(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedOptions(
         file.name(),
