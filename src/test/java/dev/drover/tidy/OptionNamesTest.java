@@ -58,6 +58,8 @@ class OptionNamesTest {
           // a migration reads and writes Pacemaker's options, and previews the end of maintenance
           "cli/migration/",
           "daemon/command/MigrationHandler.java",
+          // a new watchdog level is rejected before the rules see its configuration
+          "daemon/command/check/WatchdogLevelCheck.java",
           // without fencing, a new node needs no device
           "daemon/command/FenceabilityCheck.java");
 
