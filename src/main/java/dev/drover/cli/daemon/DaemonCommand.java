@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Implements {@code drover daemon}, which runs a member or a witness. */
 @Command(
@@ -34,10 +35,16 @@ public final class DaemonCommand implements Callable<Integer> {
 
   @Mixin private ShutdownTimeoutOption shutdown = new ShutdownTimeoutOption();
 
+  @Option(names = "--check", description = "Only check the site file, and start nothing.")
+  private boolean isCheck;
+
   @Override
   public Integer call() throws IOException, InputException, InterruptedException {
     LogOutput.enable();
     SiteConfiguration configuration = site.readSite();
+    if (isCheck) {
+      return ExitCode.OK.number();
+    }
     if (configuration.role() != PeerRole.MEMBER && configuration.role() != PeerRole.WITNESS) {
       throw new UsageException(
           "found the role `%s` in the site file, expected `member` or `witness`"

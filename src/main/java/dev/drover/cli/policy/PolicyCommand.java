@@ -3,7 +3,8 @@ package dev.drover.cli.policy;
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
-import dev.drover.cli.common.RuleWarnings;
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.cli.simulation.PolicyDiffCommand;
@@ -11,6 +12,7 @@ import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.format.InputException;
+import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.StoredRules;
@@ -54,7 +56,10 @@ public final class PolicyCommand extends CommandWithSubcommands {
               names = {"--built-in", "--shipped"},
               description = "Restore the built-in rules.")
           boolean shipped,
+      @Option(names = "--if-changed", description = "Do nothing if the cluster has these rules.")
+          boolean skipsSame,
       @Mixin RulesDeployment deployment,
+      @Mixin OutputOption output,
       @Parameters(
               paramLabel = "DIR",
               arity = "0..1",
@@ -64,23 +69,36 @@ public final class PolicyCommand extends CommandWithSubcommands {
     if (shipped == (folder != null)) {
       throw new UsageException("expected either a directory of rules or `--built-in`");
     }
-    if (folder == null) {
-      return deployment.run(
-          site.createSender(), new StoredRules(Map.of()), RulesDeployment.ANY_INDEX, () -> {});
-    }
+    PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
-    Optional<Policy> policy = Policy.read(folder);
-    StoredRules rules =
-        policy.isPresent() ? StoredRules.of(policy.get()) : new StoredRules(readRuleFiles(folder));
-    RuleWarnings.printIfManifestIsMissing(folder, err);
-    if (policy.isPresent()) {
-      deployment.checkNames(site.createSender(), folder, err);
+    StoredRules rules = folder == null ? new StoredRules(Map.of()) : readRules(folder);
+    CommandSender sender = site.createSender(output.isJson() ? err : out, err);
+    boolean isSame =
+        (skipsSame || output.isJson()) && rules.entries().equals(fetchState(sender).rules());
+    boolean isSkipped = isSame && skipsSame;
+    int exitCode =
+        isSkipped
+            ? sender.print("The rules do not change.")
+            : deployment.run(sender, rules, folder);
+    if (output.isJson()) {
+      boolean isApplied = exitCode == ExitCode.OK.number() && !isSkipped && !deployment.isDryRun();
+      out.print(
+          JsonObjectWriter.toJsonWithInlineLists(
+              json -> {
+                json.writeNumber("format", PolicySummary.FORMAT);
+                json.writeBoolean("changed", !isSame);
+                json.writeBoolean("applied", isApplied);
+              }));
+      out.flush();
     }
-    return deployment.run(
-        site.createSender(),
-        rules,
-        RulesDeployment.ANY_INDEX,
-        () -> RuleWarnings.print(folder, err));
+    return exitCode;
+  }
+
+  private StoredRules readRules(Path folder) throws IOException {
+    Optional<Policy> policy = Policy.read(folder);
+    return policy.isPresent()
+        ? StoredRules.of(policy.get())
+        : new StoredRules(readRuleFiles(folder));
   }
 
   @Command(
@@ -88,9 +106,10 @@ public final class PolicyCommand extends CommandWithSubcommands {
       description =
           "Print which rules a running cluster uses, and how they differ from the built-in ones.",
       footer = "  drover policy show")
-  int show(@Mixin SiteOption site) throws IOException, InputException {
+  int show(@Mixin SiteOption site, @Mixin OutputOption output) throws IOException, InputException {
     CommandSender sender = site.createSender();
-    return sender.print(PolicySummary.of(new StoredRules(fetchState(sender).rules())));
+    StoredRules rules = new StoredRules(fetchState(sender).rules());
+    return sender.print(output.isJson() ? PolicySummary.toJson(rules) : PolicySummary.of(rules));
   }
 
   @Command(

@@ -1,6 +1,7 @@
 package dev.drover.cli.policy;
 
 import dev.drover.format.PrintableText;
+import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.Policy;
@@ -15,7 +16,21 @@ import java.util.Optional;
 
 /** Describes how a user's rules differ from the built-in ones. */
 final class PolicySummary {
+  /** The version of the JSON output. */
+  static final int FORMAT = 1;
+
   private PolicySummary() {}
+
+  /** Returns the kind and the files of stored rules as JSON. */
+  static String toJson(StoredRules rules) {
+    String ownKind = rules.isPolicy() ? "policy" : "copy";
+    return JsonObjectWriter.toJsonWithInlineLists(
+        json -> {
+          json.writeNumber("format", FORMAT);
+          json.writeText("kind", rules.isBuiltIn() ? "built-in" : ownKind);
+          json.writeTexts("files", rules.toFiles());
+        });
+  }
 
   /** Describes the rules that a cluster has stored. */
   static String of(StoredRules rules) {

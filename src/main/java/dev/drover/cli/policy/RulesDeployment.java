@@ -13,15 +13,15 @@ import dev.drover.daemon.rules.RulesTrial;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Previews and applies rules in a running cluster, as the options of a command say. */
 final class RulesDeployment {
   /** Applies the rules whatever other changes came first. */
-  static final long ANY_INDEX = -1;
+  private static final long ANY_INDEX = -1;
 
   @Option(
       names = "--skip-missing",
@@ -38,9 +38,9 @@ final class RulesDeployment {
   private boolean isForced;
 
   /** Rejects a policy that names what the cluster lacks, unless the operator accepts that. */
-  void checkNames(CommandSender sender, Path policy, PrintWriter err) throws IOException {
+  private void checkNames(CommandSender sender, Path policy) throws IOException {
     ClusterState state = RulesTrial.readState(PolicyCommand.fetchState(sender));
-    int unknown = RuleWarnings.printUnknownNames(policy, List.of(state), err);
+    int unknown = RuleWarnings.printUnknownNames(policy, List.of(state), sender.err());
     // A policy may be applied before the first configuration.
     if (unknown > 0 && !isForced && !isDryRun && !state.configuration().resources().isEmpty()) {
       FailedCommandException.requireSuccess(
@@ -51,6 +51,18 @@ final class RulesDeployment {
 
   boolean isDryRun() {
     return isDryRun;
+  }
+
+  /** Applies the rules of a directory, with its warnings, or else the built-in rules. */
+  int run(CommandSender sender, StoredRules rules, @Nullable Path folder) throws IOException {
+    if (folder == null) {
+      return run(sender, rules, ANY_INDEX, () -> {});
+    }
+    RuleWarnings.printIfManifestIsMissing(folder, sender.err());
+    if (rules.isPolicy()) {
+      checkNames(sender, folder);
+    }
+    return run(sender, rules, ANY_INDEX, () -> RuleWarnings.print(folder, sender.err()));
   }
 
   /**

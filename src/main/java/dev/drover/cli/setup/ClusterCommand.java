@@ -17,6 +17,7 @@ import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.LinkedHashMap;
@@ -128,6 +129,11 @@ public final class ClusterCommand extends CommandWithSubcommands {
             "Copy the directory of each member and witness to its machine, and start Drover there. Other machines are reached by SSH as root.")
     private boolean isInstalled;
 
+    @Option(
+        names = "--if-missing",
+        description = "Do nothing if the directory exists, and has this cluster with these nodes.")
+    private boolean acceptsExisting;
+
     @Spec private CommandSpec spec;
 
     @Override
@@ -135,6 +141,9 @@ public final class ClusterCommand extends CommandWithSubcommands {
       if (isInstalled && !workers.isEmpty()) {
         throw new UsageException(
             "found `--agent` with `--install`, expected only members and witnesses\nhint: install worker nodes manually, as docs/worker-nodes.md describes");
+      }
+      if (isInstalled && acceptsExisting) {
+        throw new UsageException("expected either `--install` or `--if-missing`");
       }
       NewClusterNodes clusterNodes;
       try {
@@ -148,7 +157,10 @@ public final class ClusterCommand extends CommandWithSubcommands {
       }
       ClusterFolder folder =
           new ClusterFolder(outputFolder == null ? Path.of(cluster) : outputFolder);
-      if (isInstalled) {
+      if (acceptsExisting && Files.exists(folder.path())) {
+        folder.requireNodes(clusterNodes);
+        print("%s has this cluster already.%n".formatted(folder.path()));
+      } else if (isInstalled) {
         install(clusterNodes, folder);
       } else {
         folder.create(clusterNodes, dataFolder, days.get());

@@ -32,6 +32,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Creates the directory with a new cluster's certificates and site files, and adds operators to it.
@@ -80,6 +82,35 @@ public record ClusterFolder(Path path) {
     } finally {
       DurableFiles.deleteWithoutSync(temporaryFolder);
     }
+  }
+
+  /** Checks that the directory has this cluster, and its nodes with their roles and addresses. */
+  void requireNodes(NewClusterNodes expected) throws InputException {
+    // The site file of an operator lists no worker nodes.
+    String voter = readOperatorSite().memberNames().get(0);
+    SiteConfiguration site = SiteFile.in(nodeFolder(voter)).read();
+    String found = describe(site);
+    String wanted = describe(expected.createSiteConfigurations(path).values().iterator().next());
+    if (!found.equals(wanted)) {
+      String hint = "use `drover cluster node` to change the nodes of an existing cluster";
+      throw new InputException(path.toString(), found, "`" + wanted + "`", hint);
+    }
+  }
+
+  private static String describe(SiteConfiguration site) {
+    return Stream.concat(
+            site.members().stream().map(it -> it.role().text() + " " + it.name() + it.addresses()),
+            site.workerNodes().stream().map(name -> "agent " + name))
+        .sorted()
+        .collect(Collectors.joining(", ", site.cluster() + ": ", ""));
+  }
+
+  /** Returns whether an operator has a directory, with a certificate for this role. */
+  boolean hasOperator(String name, OperatorRole role) throws IOException, GeneralSecurityException {
+    PemFiles files = new PemFiles(operatorFolder(name));
+    return Files.exists(files.folder())
+        && PeerIdentity.of(files.readCertificate(NewClusterNodes.OPERATOR)).role()
+            == role.certificateRole();
   }
 
   private static void writeFiles(

@@ -44,6 +44,8 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
                   "What the operator may do: `read` shows everything but passwords, `operate` also decides where services run and sees the passwords of agents, `administer` also changes the configuration.")
           OperatorRole role,
       @Mixin DaysOption days,
+      @Option(names = "--if-missing", description = "Do nothing if it exists with this role.")
+          boolean acceptsExisting,
       @Parameters(index = "0", paramLabel = "NAME", description = "The name of the operator.")
           String name,
       @Parameters(
@@ -55,7 +57,12 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
     ClusterFolder clusterFolder = new ClusterFolder(folderPath);
     checkName(clusterFolder, name);
     X509Certificate certificate;
+    PrintWriter out = spec.commandLine().getOut();
     try {
+      if (acceptsExisting && clusterFolder.hasOperator(name, role)) {
+        out.printf("%s has this operator already.%n", folderPath);
+        return ExitCode.OK.number();
+      }
       certificate = clusterFolder.addOperator(name, role, days.get());
     } catch (GeneralSecurityException unusable) {
       throw new InputException(
@@ -67,7 +74,6 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
       throw new UsageException(invalid);
     }
     Path folder = clusterFolder.operatorFolder(name);
-    PrintWriter out = spec.commandLine().getOut();
     out.printf(
         "Created %s for `%s` with the role `%s`, valid until %s.%n",
         folder, name, role, certificate.getNotAfter().toInstant());

@@ -247,6 +247,18 @@ class LiveOperatorCommandsTest {
 
   @Test
   @Order(3)
+  void policyIsAppliedOnlyIfItChanges() throws Exception {
+    String apply = "policy apply --if-changed --output-as=json ";
+    assertRun(0, "\"changed\" : false,\n  \"applied\" : false", "ann", apply + "--built-in");
+    Path policy = Files.createDirectories(path("empty-policy"));
+    Files.writeString(policy.resolve("policy.yaml"), "");
+    assertRun(
+        0, "\"changed\" : true,\n  \"applied\" : false", "ann", apply + "--dry-run " + policy);
+    assertRun(0, "\"kind\" : \"built-in\"", "ann", "policy show --output-as=json");
+  }
+
+  @Test
+  @Order(3)
   void shortCommandsShowOnePartOfTheState() {
     assertRun(0, "with quorum (1 of 1 vote)", "rita", "quorum status");
     assertRun(0, "No node has been fenced.", "rita", "stonith history");

@@ -176,6 +176,33 @@ class ClusterCommandTest extends ClusterCommandTestBase {
     assertArrayEquals(key, Files.readAllBytes(shop.resolve("authority.key")));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "30, 60, 0",
+    "shop, staging, 65",
+    "bob=127.0.0.1:7802, bob=127.0.0.1:7804, 65",
+    "--witness, --member, 65",
+    "box=box.example, crate=box.example, 65"
+  })
+  void ifMissingAcceptsOnlyTheSameNodes(String before, String after, int exitCode)
+      throws IOException {
+    Path shop = createCluster();
+    byte[] key = Files.readAllBytes(shop.resolve("authority.key"));
+    List<String> arguments = new ArrayList<>(List.of(initArguments(shop)));
+    arguments.set(arguments.indexOf(before), after);
+    arguments.add("--if-missing");
+    assertEquals(exitCode, run(arguments.toArray(String[]::new)), this::allOutput);
+    assertArrayEquals(key, Files.readAllBytes(shop.resolve("authority.key")));
+  }
+
+  @Test
+  void daemonChecksASiteFile() throws IOException {
+    Path site = createCluster().resolve("box/site.yaml");
+    assertEquals(0, run("daemon", "--check", "--site", site.toString()), this::allOutput);
+    Files.writeString(site, Files.readString(site) + "wachdog: none\n");
+    assertEquals(65, run("daemon", "--check", "--site", site.toString()), this::allOutput);
+  }
+
   @Test
   void printsTheNextSteps() throws IOException {
     Path shop = createCluster();

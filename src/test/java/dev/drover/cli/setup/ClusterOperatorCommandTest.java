@@ -9,6 +9,7 @@ import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -64,6 +65,18 @@ class ClusterOperatorCommandTest extends ClusterCommandTestBase {
     Path shop = createCluster();
     assertEquals(0, add(shop, "ann", "read"), this::allOutput);
     assertEquals(73, add(shop, "ann", "administer"), this::allOutput);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"read, 0", "administer, 73"})
+  void ifMissingAcceptsOnlyTheSameRole(String role, int exitCode) throws IOException {
+    String shop = createCluster().toString();
+    assertEquals(0, run("cluster", "operator", "add", "--if-missing", "--role=read", "ann", shop));
+    Path file = Path.of(shop, "operator-ann/operator.key");
+    String key = Files.readString(file);
+    assertEquals(
+        exitCode, run("cluster", "operator", "add", "--if-missing", "--role=" + role, "ann", shop));
+    assertEquals(key, Files.readString(file));
   }
 
   @Test
