@@ -850,7 +850,7 @@
                     <data>
                       <src>${project.build.directory}/drover-${project.version}.tar.gz</src>
                       <type>archive</type>
-                      <includes>drover-*/README.md,drover-*/NOTICE,drover-*/CHANGELOG.md,drover-*/docs/**,drover-*/packaging/*.json,drover-*/packaging/*.yaml</includes>
+                      <includes>drover-*/README.md,drover-*/NOTICE,drover-*/CHANGELOG.md,drover-*/docs/**,drover-*/packaging/ansible/**,drover-*/packaging/*.json,drover-*/packaging/*.yaml</includes>
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/share/doc/drover</prefix>
@@ -1071,6 +1071,7 @@ and fence agents.</description>
                           <include>NOTICE</include>
                           <include>docs/**</include>
                           <include>packaging</include>
+                          <include>packaging/ansible/**</include>
                           <include>packaging/*.json</include>
                           <include>packaging/*.yaml</include>
                         </includes>

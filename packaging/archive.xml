@@ -42,6 +42,7 @@
         <include>features/**</include>
         <include>rules/**</include>
         <include>scenarios/**</include>
+        <include>packaging/ansible/**</include>
         <include>packaging/drover.service</include>
         <include>packaging/podman-scope.conf</include>
         <include>packaging/default</include>

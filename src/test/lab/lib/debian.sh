@@ -1,4 +1,4 @@
-# A fresh Debian 12 for machines of the lab: sourced by `fresh-debian`, outside the lab, because it needs the network.
+# A fresh Debian 12 for machines of the lab: sourced by `fresh-debian` and `ansible`, outside the lab, because it needs the network.
 # shellcheck shell=bash
 
 # Prints what is missing to create a Debian, or nothing.
@@ -52,3 +52,22 @@ create_debian() (
   cp "$root/root/.ssh/id_ed25519.pub" "$root/root/.ssh/authorized_keys"
   sed 's/^/* /' "$root/etc/ssh/ssh_host_ed25519_key.pub" >"$root/root/.ssh/known_hosts"
 )
+
+# on_fresh_machines COUNT PART…: runs these parts of `lib/fresh-debian` in a new lab, or exits if that is impossible here.
+on_fresh_machines() {
+  local reason
+  export LAB_NODES=$1 LAB_NODE_PREFIX=pcmk LAB_STACK=fresh-debian
+  PATH=$PATH:/usr/sbin:/sbin
+  reason=$(reason_to_skip fresh-debian)
+  if [ -n "$reason" ]; then
+    echo "skipped: $reason"
+    exit 0
+  fi
+  . "$LAB/stack/fresh-debian/settings.sh"
+  LAB_DEBIAN=$(fresh_debian "$PACKAGE") || {
+    echo "skipped: no Debian could be created"
+    exit 0
+  }
+  export LAB_DEBIAN
+  enclose "$LAB/lib/fresh-debian" "${@:2}"
+}

@@ -1,8 +1,6 @@
 # Tests Drover's service under systemd, after the page was followed: sourced by `fresh-debian`.
 # shellcheck shell=bash
 
-drover_on() { in_node "$1" drover "${@:2}"; }
-main_pid() { in_node "$1" systemctl show --property=MainPID --value "$2"; }
 runs_on() { in_node "$1" systemctl --quiet is-active validator; }
 only_on() { runs_on "$1" && ! runs_on "$2"; }
 changed_pid() { [ "$(main_pid "$1" drover)" -ne "$2" ] && in_node "$1" systemctl --quiet is-active drover; }
@@ -10,7 +8,6 @@ both_online() { drover_on "$1" status | grep -q "Online: .*${LAB_NODE_PREFIX}1.*
 worker_pid() { in_node "$active" pgrep -x sleep; }
 listens() { in_node "$1" ss -Hltn 'sport = :7800' | grep -q 7800; }
 score() { in_node "$1" cat "/proc/$2/oom_score_adj"; }
-is() { [ "$1" = "$2" ] || { echo "found \`$1\`, expected \`$2\`" && return 1; }; }
 
 # keeps_services COMMAND…: fails if the command fences a node, or if a service on $active restarts or ends meanwhile.
 keeps_services() {
