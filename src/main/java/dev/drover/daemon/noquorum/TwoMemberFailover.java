@@ -201,7 +201,7 @@ public final class TwoMemberFailover {
     RaftReplica replica = logSelection.replica();
     return state instanceof PairState.Together
         && replica != null
-        && replica.continueAloneProblem().isEmpty();
+        && replica.takeVoteProblem().isEmpty();
   }
 
   /** Returns whether the other member would win a race of fencings by its priority. */

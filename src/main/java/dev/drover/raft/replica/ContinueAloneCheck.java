@@ -40,18 +40,25 @@ final class ContinueAloneCheck {
     if (!group.voters().contains(self)) {
       return Optional.of("`%s` was removed from the members".formatted(self.name()));
     }
-    if (!group.previousVoters().isEmpty() && !group.previousVoters().contains(self)) {
-      // A leader sends an entry before its own disk has it, and may lose it in a crash.
-      return Optional.of(
-          "`%s` was still being added, so `%s` may have continued alone"
-              .formatted(self.name(), otherMember(group, self).name()));
-    }
     if (!hadContact) {
       return Optional.of(
           "no contact with `%s` since this machine booted, so it may have continued alone before"
               .formatted(otherMember(group, self).name()));
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns a problem if this member is still being added to a pair. A leader sends an entry before
+   * its own disk has it, so it may lose the addition in a crash, and then commit alone.
+   */
+  static Optional<String> additionProblem(GroupView group, RaftMember self) {
+    List<RaftMember> previous = group.previousVoters();
+    return previous.isEmpty() || previous.contains(self)
+        ? Optional.empty()
+        : Optional.of(
+            "`%s` was still being added, so `%s` may have continued alone"
+                .formatted(self.name(), previous.get(0).name()));
   }
 
   /** Returns why this member may not continue alone, even if entries may be lost. */

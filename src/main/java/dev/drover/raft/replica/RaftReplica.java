@@ -373,6 +373,19 @@ public final class RaftReplica implements AutoCloseable {
    * @return the reason if it may not, otherwise empty
    */
   public Optional<String> continueAloneProblem() {
+    return takeVoteProblem()
+        .or(
+            () ->
+                Optional.ofNullable(group())
+                    .flatMap(
+                        open ->
+                            ContinueAloneCheck.additionProblem(open, replicaDependencies.self())));
+  }
+
+  /**
+   * Checks the same if the other member gives up its vote, and so confirms that they are a pair.
+   */
+  public Optional<String> takeVoteProblem() {
     GroupView openGroup = group();
     if (openGroup == null) {
       return Optional.of(CLOSED_MESSAGE);
@@ -395,7 +408,7 @@ public final class RaftReplica implements AutoCloseable {
    * @param isLossAccepted whether to continue even if the other member may have continued alone
    *     before; its entries since then are lost
    * @return identity of the new log
-   * @throws IllegalStateException if {@link #continueAloneProblem()} has a reason
+   * @throws IllegalStateException if {@link #takeVoteProblem()} has a reason
    * @throws IOException if the disk fails; replication has ended on this member then
    */
   public synchronized LogIdentity continueAlone(String fenced, boolean isLossAccepted, Instant now)
@@ -403,7 +416,7 @@ public final class RaftReplica implements AutoCloseable {
     logSwitchLock.writeLock().lock();
     try {
       GroupView previousGroup = group();
-      Optional<String> problem = continueAloneProblem();
+      Optional<String> problem = takeVoteProblem();
       boolean isAnyOtherAccepted = isLossAccepted && (isOnlyVoter() || isChangingPairWith(fenced));
       if (isAnyOtherAccepted) {
         problem = Optional.empty();
