@@ -32,7 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -63,8 +63,11 @@ public final class FencingService implements AutoCloseable {
   private final InstantSource monotonicClock;
   private final FencingPermit permit;
 
-  /** The nodes that this member of a pair is fencing by its own decision. */
-  private final Set<String> ownTargets = ConcurrentHashMap.newKeySet();
+  /**
+   * The nodes that this member of a pair is fencing by its own decision, each with the mark of its
+   * request.
+   */
+  private final Map<String, Object> ownTargets = new ConcurrentHashMap<>();
 
   public FencingService(FenceAgent agents, NodeContext context) {
     Machine machine = context.machine();
@@ -145,13 +148,14 @@ public final class FencingService implements AutoCloseable {
     useConfiguration(state);
     FencingRequest request = assignment.toRequest(requester);
     boolean isDecidedHere = assignment.token().equals(LeaderToken.NONE);
+    Object mark = new Object();
     if (isDecidedHere) {
-      ownTargets.add(assignment.target());
+      ownTargets.put(assignment.target(), mark);
     }
     var unused =
         fencingExecutor
             .fence(request, permit.forRequest(assignment.target(), arrival, isDecidedHere))
-            .whenComplete((result, error) -> ownTargets.remove(assignment.target()))
+            .whenComplete((result, error) -> ownTargets.remove(assignment.target(), mark))
             .thenAccept(
                 result ->
                     listener.fencingFinished(
@@ -232,7 +236,7 @@ public final class FencingService implements AutoCloseable {
 
   /** Cancels what a leader has assigned, unless that has only joined this member's own request. */
   void cancelForLeader(String node, String reason) {
-    if (!ownTargets.contains(node)) {
+    if (!ownTargets.containsKey(node)) {
       cancelFencing(node, reason);
     }
   }
