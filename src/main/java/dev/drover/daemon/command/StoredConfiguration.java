@@ -23,7 +23,7 @@ record StoredConfiguration(
     LogEntryAppender appender,
     NodeProtocolVersions versions) {
   /** The version of the protocol since which the entry of a file can remove overrides. */
-  private static final int REMOVALS_VERSION = 3;
+  private static final int REMOVALS_VERSION = 4;
 
   ClusterStateSnapshot snapshot() {
     return replicatedState.current().snapshot();
