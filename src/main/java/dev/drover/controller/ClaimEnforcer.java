@@ -92,7 +92,7 @@ public final class ClaimEnforcer {
     current.edit(
         status ->
             ClaimRecorder.nodeReported(status.node(report.node()), report, isFirst, limits, now));
-    if (isFirst && LostChanges.hasAny(current.state()) && !limits.primitives().isEmpty()) {
+    if (isFirst && LostChanges.hasAny(current.state())) {
       recordLostResources(report, now);
     }
   }
@@ -264,8 +264,26 @@ public final class ClaimEnforcer {
   /** Shows the rules the claims behind refusals; returns whether any was missing. */
   boolean restoreObstacles(Decision decision, Instant now) {
     boolean isRestored = restore(obstacles, decision, true, now);
+    if (isRestored) {
+      restore(unrecordedNeighbours(), decision, false, now);
+    }
     obstacles.clear();
     return isRestored;
+  }
+
+  /** Returns the services without a history that may have to stop before an obstacle does. */
+  private Map<Instance, Claim> unrecordedNeighbours() {
+    Map<Instance, Claim> neighbours = new LinkedHashMap<>();
+    for (Instance obstacle : obstacles.keySet()) {
+      NodeState node = NodeStateUpdates.findNode(current.state(), obstacle.node());
+      if (node != null && node.belongsToCluster()) {
+        node.claims(limits::isConfigured).stream()
+            .filter(claim -> claim.evidence() == Evidence.UNVERIFIED)
+            .filter(claim -> node.findHistory(claim.resource()).isEmpty())
+            .forEach(claim -> neighbours.put(new Instance(claim.resource(), node.name()), claim));
+      }
+    }
+    return neighbours;
   }
 
   private boolean restore(

@@ -1,6 +1,7 @@
 package dev.drover.controller;
 
 import dev.drover.controller.OperationTracker.PendingOperation;
+import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.NodeReport;
@@ -388,7 +389,7 @@ public final class ClusterController {
         status ->
             NodeStateUpdates.markOnline(
                 status, recorded, report, isNewStart, claims::isRemoved, now));
-    claims.nodeReported(report, recorded == null || !recorded.has(NodeFlag.DAEMON_START_ID), now);
+    claims.nodeReported(report, recorded == null || LostChanges.awaitsFirstReport(recorded), now);
     stateChangedSince(before);
     ClusterState beforeResults = state();
     for (OperationReport operationReport : report.unconfirmedResults()) {

@@ -61,7 +61,7 @@ public final class ActivationLimits {
   }
 
   /** Returns the names of all configured primitives, without the parts of bundles. */
-  public Set<String> primitives() {
+  Set<String> primitives() {
     return new TreeSet<>(paths.keySet());
   }
 

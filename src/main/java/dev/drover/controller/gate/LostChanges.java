@@ -56,6 +56,12 @@ public final class LostChanges {
     return status.toState();
   }
 
+  /** Whether the state cannot know what a node has started, until that node reports. */
+  public static boolean awaitsFirstReport(NodeState node) {
+    return !node.has(NodeFlag.DAEMON_START_ID)
+        || NameList.NONE.equals(node.get(NodeFlag.CONFIGURED_AT_SHUTDOWN));
+  }
+
   /** Whether an operator has ever accepted a loss of changes. */
   public static boolean hasAny(ClusterState state) {
     return state.status().nodes().stream().anyMatch(node -> node.get(NodeFlag.LOSSES, 0L) > 0);

@@ -120,7 +120,7 @@ public final class RemovedResourceOrder {
     List<Action> starts = new ArrayList<>(executed);
     starts.removeIf(
         action ->
-            action.task() != Task.START
+            !action.task().isStartOrPromote()
                 || action.kind() != ExecutorKind.RESOURCE
                 || (!node.equals(action.node())
                     && known.contains(
