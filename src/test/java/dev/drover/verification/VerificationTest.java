@@ -148,9 +148,11 @@ class VerificationTest {
 
   @Test
   void onlyStrictChangesTheExitCode() throws Exception {
-    Path file =
-        Files.writeString(
-            folder.resolve("c.yaml"), SafeCluster.with(List.of("option: maintenance-mode: true")));
+    // The metadata of fence agents that this machine has would add findings.
+    String text =
+        SafeCluster.with(List.of("option: maintenance-mode: true"))
+            .replace("stonith:fence_", "stonith:fence_test_");
+    Path file = Files.writeString(folder.resolve("c.yaml"), text);
     assertThat(run(0, "cluster", "verify", file.toString()))
         .contains(
             "warning: maintenance-mode is on: no failure is noticed",
