@@ -1,5 +1,6 @@
 package dev.drover.transport;
 
+import dev.drover.format.DurationFormat;
 import dev.drover.transport.Connection.ConnectionListener;
 import dev.drover.transport.Disconnection.DisconnectReason;
 import dev.drover.transport.peer.PeerIdentity;
@@ -110,7 +111,9 @@ final class ConnectionChannelHandler extends SimpleChannelInboundHandler<Frame> 
           "closed before authentication to make room for a newer connection");
     } else if (event instanceof IdleStateEvent) {
       disconnect(
-          context, DisconnectReason.IDLE_TIMEOUT, "no complete frame for " + limits.idleTimeout());
+          context,
+          DisconnectReason.IDLE_TIMEOUT,
+          "no complete frame for " + DurationFormat.format(limits.idleTimeout()));
     }
   }
 
