@@ -41,6 +41,8 @@ reason_against() {
     echo "needs \`--stack drover\`"
   elif needs fencing=levels "$1" && [ "${STACK_FENCING-}" != levels ]; then
     echo "needs \`--option fencing=levels\`"
+  elif needs node_timeout=20s "$1" && [ "${STACK_NODE_TIMEOUT-}" != 20s ]; then
+    echo "needs \`--option node_timeout=20s\`"
   elif needs nodes=2 "$1" && [ "$voters" != 2 ]; then
     echo "needs \`--nodes 2\` without a witness"
   elif needs nodes=3 "$1" && [ "$nodes/$voters" != 3/3 ]; then

@@ -30,6 +30,7 @@ cluster:
   fence-remote-without-quorum: {type: boolean, default: "false", meaning: "In Pacemaker: whether remote nodes are fenced without quorum; Drover ignores it."}
   priority-fencing-delay: {type: duration, default: "0", meaning: "How long to wait before fencing the node whose resources have the highest priority, so that it wins when the cluster splits."}
   priority-fencing-power-check: {type: boolean, default: "false", meaning: "Ask the fencing devices for the power status during priority-fencing-delay, and skip the rest of that delay if the node is off."}
+  node-timeout: {type: duration, default: "0", meaning: "How long a node may be silent before it is lost, at most 10 minutes; 0 for the periods of the site file."}
   node-pending-timeout: {type: duration, default: "0", meaning: "How long a node may take from joining the membership to being ready before it is fenced; 0 for no limit."}
   node-return-timeout: {type: duration, default: 5s, meaning: "How long a node that left with running services may take to return, once the cluster may act on them again, before it is fenced; daemons use restart of grace-periods in their site file instead."}
   pacemaker-migration: {type: choice, values: [none, started, finished], default: none, meaning: "The phase of a migration from or to Pacemaker; the cluster manages nothing while it is started, or while Pacemaker runs after it."}

@@ -103,6 +103,7 @@ final class MemberParts {
     membership =
         Membership.create(
             context,
+            replicatedState,
             new LogStore(
                 environment.raftEngine(),
                 StartupLogSelection.replicaDependencies(
@@ -119,6 +120,7 @@ final class MemberParts {
     failureDetector =
         new FailureDetector(
             context::site,
+            membership.nodeTimeout(),
             context.loop(),
             context.pauses(),
             environment.hostProbe(),
@@ -156,6 +158,7 @@ final class MemberParts {
     leaderLossHandler =
         new LeaderLossHandler(
             context,
+            membership.nodeTimeout(),
             replicatedState,
             rules,
             log,

@@ -163,13 +163,17 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
    */
   public TestCluster withoutRestarts() {
     SiteConfiguration.Timeouts usual = SiteConfiguration.Timeouts.DEFAULT;
-    timeouts = new SiteConfiguration.Timeouts(Duration.ZERO, usual.unresponsive(), usual.boot());
+    timeouts =
+        new SiteConfiguration.Timeouts(
+            Duration.ZERO, usual.unresponsive(), usual.boot(), Duration.ZERO);
     return this;
   }
 
   /** Changes how long daemons that are started from now on wait for a machine to boot. */
   TestCluster withBootTimeout(Duration boot) {
-    timeouts = new SiteConfiguration.Timeouts(timeouts.restart(), timeouts.unresponsive(), boot);
+    timeouts =
+        new SiteConfiguration.Timeouts(
+            timeouts.restart(), timeouts.unresponsive(), boot, Duration.ZERO);
     return this;
   }
 

@@ -136,6 +136,7 @@ final class PrepareCommand implements Callable<Integer> {
                     .getOrDefault(Configuration.CLUSTER_NAME, "cluster")
                 : corosync.name();
     NewClusterNodes clusterNodes = createNodes(name, nodes);
+    clusterNodes.setNodeTimeout(corosync.token());
     String clusterFile = export.clusterFile();
     ClusterFileReader.readStored(clusterFile, "the cluster file of " + cibFile, mistake -> {});
     Verification found = check.run(export, err, nodes.voters());

@@ -13,6 +13,7 @@ import dev.drover.cli.configuration.ClusterVerifyCommand;
 import dev.drover.cli.configuration.ClusterWaitCommand;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
+import dev.drover.model.DurationParser;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +110,13 @@ public final class ClusterCommand extends CommandWithSubcommands {
     private int replicationPort;
 
     @Option(
+        names = "--node-timeout",
+        paramLabel = "DURATION",
+        description =
+            "How long a machine may not answer before it is fenced, from 1s to 10min (default: 1s).")
+    private String nodeTimeout = "1s";
+
+    @Option(
         names = "--data",
         paramLabel = "DIR",
         description =
@@ -152,6 +161,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
         witnesses.forEach(text -> clusterNodes.add(text, PeerRole.WITNESS));
         workers.forEach(text -> clusterNodes.add(text, PeerRole.WORKER));
         networkChecks.forEach(clusterNodes::addNetworkCheck);
+        clusterNodes.setNodeTimeout(readNodeTimeout());
       } catch (IllegalArgumentException invalid) {
         throw new UsageException(invalid);
       }
@@ -167,6 +177,17 @@ public final class ClusterCommand extends CommandWithSubcommands {
         print(describe(clusterNodes, folder, days.get()));
       }
       return ExitCode.OK.number();
+    }
+
+    private Duration readNodeTimeout() {
+      return DurationParser.parse(nodeTimeout)
+          .filter(
+              time -> time.toSeconds() >= 1 && time.compareTo(SiteConfiguration.Timeouts.MAX) <= 0)
+          .orElseThrow(
+              () ->
+                  new IllegalArgumentException(
+                      "found `--node-timeout %s`, expected a time from 1s to 10min"
+                          .formatted(nodeTimeout)));
     }
 
     private void install(NewClusterNodes clusterNodes, ClusterFolder folder)

@@ -5,7 +5,9 @@ import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.transport.peer.SitePeriods;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -55,6 +57,7 @@ public final class NewClusterNodes {
   private final Map<String, NewNode> nodes = new LinkedHashMap<>();
   private final Set<Address> usedAddresses = new HashSet<>();
   private final List<Address> networkCheckAddresses = new ArrayList<>();
+  private SitePeriods periods = SitePeriods.DEFAULT;
 
   /**
    * Creates a cluster without nodes.
@@ -72,6 +75,11 @@ public final class NewClusterNodes {
     }
     this.cluster = cluster;
     this.replicationPort = replicationPort;
+  }
+
+  /** Sets how long a node may be silent. */
+  public void setNodeTimeout(Duration timeout) {
+    periods = SitePeriods.of(timeout);
   }
 
   String cluster() {
@@ -257,9 +265,9 @@ public final class NewClusterNodes {
         dataFolder,
         members,
         tlsFiles(credentialFileName),
-        SiteConfiguration.Heartbeat.DEFAULT,
-        SiteConfiguration.ElectionTimeout.DEFAULT,
-        SiteConfiguration.Timeouts.DEFAULT,
+        periods.heartbeat(),
+        periods.election(),
+        periods.grace(),
         SiteConfiguration.ResourceAgents.DEFAULT,
         role == PeerRole.MEMBER ? networkCheckAddresses : List.of(),
         null,

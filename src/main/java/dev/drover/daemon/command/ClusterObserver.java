@@ -146,6 +146,7 @@ public final class ClusterObserver {
     ReplicationState replication = replication(activeLeader != null);
     List<ClusterProblem> otherProblems = new ArrayList<>();
     dependencies.nodeListUpdater().describeChange().ifPresent(otherProblems::add);
+    dependencies.membership().nodeTimeout().advice().ifPresent(otherProblems::add);
     otherProblems.addAll(
         HealthProblems.find(context.site(), dependencies.health(), activeLeader != null));
     return decision -> {

@@ -340,7 +340,7 @@ public final class LeadershipManager implements PausableLeadership {
               lossConfirmation,
               context.site().heartbeat().timeout(),
               reportTimeout(),
-              context.site().timeouts().boot(),
+              lossConfirmation.bootTimeout(),
               context.clock(),
               context.pauses(),
               leaseClock,

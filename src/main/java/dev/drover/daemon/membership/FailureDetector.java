@@ -8,11 +8,14 @@ import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * connection to the address from which it connected. If the machine answers, only the daemon is
  * missing, and it has some time to return: see {@link UnreachableDaemonState}. The probe starts
  * before the heartbeat timeout ends, so that a machine without power is lost as soon as the timeout
- * ends.
+ * ends. No node is lost before its {@link NodeTimeout}.
  *
  * <p>Only the probes run outside the event loop.
  */
@@ -38,6 +41,7 @@ public final class FailureDetector {
   private static final int MAX_HOSTS = 4;
 
   private final Supplier<SiteConfiguration> site;
+  private final NodeTimeout nodeTimeout;
   private final NodeEventLoop loop;
   private final PauseDetector pauses;
   private final HostProbe hostProbe;
@@ -61,6 +65,12 @@ public final class FailureDetector {
    */
   private final Set<PeerIdentity> endedDaemons = new HashSet<>();
 
+  /** The running time of the last heartbeat before each node's latest absence. */
+  private final Map<PeerIdentity, Instant> silentSince = new HashMap<>();
+
+  /** For how long the machines of silent nodes have not answered. */
+  private final Map<PeerIdentity, Duration> unanswered = new HashMap<>();
+
   private boolean isClosed;
 
   /**
@@ -71,6 +81,7 @@ public final class FailureDetector {
    */
   public FailureDetector(
       Supplier<SiteConfiguration> site,
+      NodeTimeout nodeTimeout,
       NodeEventLoop loop,
       PauseDetector pauses,
       HostProbe hostProbe,
@@ -79,6 +90,7 @@ public final class FailureDetector {
       Consumer<PeerIdentity> onLost) {
     this.isFaulty = isFaulty;
     this.site = site;
+    this.nodeTimeout = nodeTimeout;
     this.loop = loop;
     this.pauses = pauses;
     this.hostProbe = hostProbe;
@@ -98,10 +110,15 @@ public final class FailureDetector {
         site.get().heartbeat().interval(),
         () -> {
           for (PeerIdentity peer : reachable) {
-            if (timeSinceLastMessage.apply(peer).compareTo(heartbeatTimeout.dividedBy(2)) >= 0) {
-              probe(peer);
-            } else {
+            Duration silence = timeSinceLastMessage.apply(peer);
+            if (silence.compareTo(heartbeatTimeout.dividedBy(2)) < 0) {
               probes.remove(peer);
+              Optional.ofNullable(unanswered.remove(peer))
+                  .ifPresent(time -> nodeTimeout.returned(peer.name(), time));
+            } else if (!probes.containsKey(peer)) {
+              probe(peer);
+            } else if (!probe(peer).isDone()) {
+              unanswered.put(peer, silence);
             }
           }
         });
@@ -139,6 +156,7 @@ public final class FailureDetector {
         // The node is given its time again, so an earlier probe does not count.
         probes.remove(peer);
       }
+      silentSince.put(peer, pauses.runningTime().minus(heartbeatTimeout));
       int absence = absences.merge(peer, 1, Integer::sum);
       awaitReturn(peer, absence, Duration.ZERO, null);
     }
@@ -198,14 +216,24 @@ public final class FailureDetector {
     }
     Duration waited = daemon.hasReplacedHungOne(previous) ? Duration.ZERO : waitedBefore;
     Duration returnTimeout = daemon.returnTimeout(site.get().timeouts());
-    if (waited.compareTo(returnTimeout) >= 0 || isFaulty.test(peer)) {
+    Instant now = pauses.runningTime();
+    Duration silence =
+        Collections.max(
+            List.of(heartbeatTimeout, Duration.between(silentSince.getOrDefault(peer, now), now)));
+    Duration left =
+        Collections.max(List.of(returnTimeout.minus(waited), nodeTimeout.get().minus(silence)));
+    if (left.isNegative() || left.isZero() || isFaulty.test(peer)) {
+      unanswered.remove(peer);
       onLost.accept(peer);
       return;
     }
+    if (daemon == UnreachableDaemonState.UNREACHABLE) {
+      unanswered.put(peer, silence);
+    }
     if (daemon != previous) {
       daemonLogger.log(
-          "%s: the machine answers, its daemon %s and has %d s to return"
-              .formatted(peer.name(), daemon.description, returnTimeout.minus(waited).toSeconds()));
+          "%s: the machine %s and has %d s to return"
+              .formatted(peer.name(), daemon.description, left.toSeconds()));
     }
     UnreachableDaemonState latest = daemon;
     loop.schedule(
@@ -246,13 +274,13 @@ public final class FailureDetector {
   /** The state of an unreachable daemon, as far as its machine's response shows. */
   enum UnreachableDaemonState {
     /** The machine has no power, or there is no route to it. */
-    UNREACHABLE("is unreachable"),
+    UNREACHABLE("does not answer"),
     /** No program listens on the port. */
-    ENDED("has exited"),
+    ENDED("answers, its daemon has exited"),
     /** A new daemon listens, but sends no heartbeats yet. */
-    STARTING("is starting"),
+    STARTING("answers, its daemon is starting"),
     /** The daemon listens, but sends no heartbeats. */
-    HUNG("does not respond");
+    HUNG("answers, its daemon does not respond");
 
     final String description;
 

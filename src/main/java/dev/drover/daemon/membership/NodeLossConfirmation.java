@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Decides whether an unreachable node is really lost. It is lost if this member has reached a
@@ -34,7 +35,7 @@ public final class NodeLossConfirmation {
 
   private final String self;
   private final Voters voters;
-  private final Duration bootTimeout;
+  private final Supplier<Duration> bootTimeout;
   private final InstantSource clock;
   private final PauseDetector pauses;
 
@@ -54,13 +55,22 @@ public final class NodeLossConfirmation {
    * @param clock a clock that never jumps
    */
   public NodeLossConfirmation(
-      String self, Voters voters, Duration bootTimeout, InstantSource clock, PauseDetector pauses) {
+      String self,
+      Voters voters,
+      Supplier<Duration> bootTimeout,
+      InstantSource clock,
+      PauseDetector pauses) {
     this.self = self;
     this.voters = voters;
     this.bootTimeout = bootTimeout;
     this.clock = clock;
     this.pauses = pauses;
     this.startedAt = pauses.runningTime();
+  }
+
+  /** Returns how long a node may take until its first heartbeat. */
+  public Duration bootTimeout() {
+    return bootTimeout.get();
   }
 
   /** Handles that heartbeats of a node arrive. */
@@ -84,7 +94,7 @@ public final class NodeLossConfirmation {
    */
   public boolean hadTimeToConnect(String node) {
     return firstReachable.containsKey(node)
-        || Duration.between(startedAt, pauses.runningTime()).compareTo(bootTimeout) >= 0;
+        || Duration.between(startedAt, pauses.runningTime()).compareTo(bootTimeout.get()) >= 0;
   }
 
   /** Returns whether an unreachable node is lost for the majority as well. */
@@ -94,7 +104,7 @@ public final class NodeLossConfirmation {
     }
     Instant first = firstReachable.get(node);
     if (first == null) {
-      return hadTimeToConnect(node) && hadMajorityFor(bootTimeout);
+      return hadTimeToConnect(node) && hadMajorityFor(bootTimeout.get());
     }
     Instant now = clock.instant();
     return !now.isBefore(first.plus(LINK_SETUP_TIME))

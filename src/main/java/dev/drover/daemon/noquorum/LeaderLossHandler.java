@@ -5,6 +5,7 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.membership.NodeTimeout;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
@@ -34,6 +35,7 @@ public final class LeaderLossHandler {
   private static final Duration SHUTDOWN_WAIT = Duration.ofSeconds(10);
 
   private final NodeContext context;
+  private final NodeTimeout nodeTimeout;
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
   private final OpenLog log;
@@ -62,6 +64,7 @@ public final class LeaderLossHandler {
    */
   public LeaderLossHandler(
       NodeContext context,
+      NodeTimeout nodeTimeout,
       ReplicatedState replicatedState,
       ClusterRules rules,
       OpenLog log,
@@ -70,6 +73,7 @@ public final class LeaderLossHandler {
       Consumer<String> rebootOrPowerOff,
       BooleanSupplier isClosed) {
     this.context = context;
+    this.nodeTimeout = nodeTimeout;
     this.replicatedState = replicatedState;
     this.rules = rules;
     this.log = log;
@@ -206,7 +210,9 @@ public final class LeaderLossHandler {
             .decision()
             .executionPolicy()
             .quorumGrace()
-            .getOrDefault(context.node(), Duration.ZERO);
+            .getOrDefault(context.node(), Duration.ZERO)
+            // The majority waits that much longer, too.
+            .plus(nodeTimeout.get().minus(context.site().heartbeat().timeout()));
     if (!context.monotonicClock().instant().isBefore(leaderlessSince.plus(gracePeriod))) {
       state =
           new FollowerState.WithoutQuorum(

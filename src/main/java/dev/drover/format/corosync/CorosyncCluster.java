@@ -1,7 +1,9 @@
 package dev.drover.format.corosync;
 
+import dev.drover.format.DurationFormat;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,10 +19,11 @@ import java.util.stream.Stream;
  * @param name empty if the file has none
  * @param nodes empty if the nodes find each other by multicast
  * @param witnessHost the host of the quorum device if a witness should replace it; otherwise empty
+ * @param token how long a node may be silent; zero if the file does not say
  * @param differences a sentence for each setting that has another effect in Drover, or none
  */
 public record CorosyncCluster(
-    String name, List<Node> nodes, String witnessHost, List<String> differences) {
+    String name, List<Node> nodes, String witnessHost, Duration token, List<String> differences) {
   /** The name of the witness that replaces a quorum device. */
   public static final String WITNESS = "witness";
 
@@ -71,11 +74,6 @@ public record CorosyncCluster(
     String witnessHost = readDevice(root.child("quorum"), voters, differences);
     describeVotes(root.child("quorum"), nodes, voters, !witnessHost.isEmpty(), differences);
     describeRings(totem, nodes, differences);
-    if (!totem.get("token").isEmpty()) {
-      differences.add(
-          "`token: %s`: Drover suspects a node after 1 s; if your network needs longer, raise `heartbeat` in each site.yaml"
-              .formatted(totem.get("token")));
-    }
     if (totem.all("interface").stream()
         .anyMatch(link -> !link.get("knet_link_priority").isEmpty())) {
       differences.add(
@@ -84,7 +82,29 @@ public record CorosyncCluster(
     if (!root.all("nozzle").isEmpty()) {
       differences.add("`nozzle`: this network device disappears when Corosync stops");
     }
-    return new CorosyncCluster(totem.get("cluster_name"), nodes, witnessHost, differences);
+    return new CorosyncCluster(
+        totem.get("cluster_name"),
+        nodes,
+        witnessHost,
+        readToken(totem, nodes.size(), file),
+        differences);
+  }
+
+  /** As corosync.conf(5) says, each node beyond the second one adds {@code token_coefficient}. */
+  private static Duration readToken(CorosyncSection totem, int nodes, String file)
+      throws InputException {
+    String token = totem.get("token");
+    String coefficient = totem.values().getOrDefault("token_coefficient", "650");
+    if (token.isEmpty()) {
+      return Duration.ZERO;
+    }
+    for (String value : List.of(token, coefficient)) {
+      if (!value.matches("\\d{1,9}")) {
+        throw totem.problem(file, "`" + value + "` in a setting of the token", "milliseconds");
+      }
+    }
+    return Duration.ofMillis(
+        Long.parseLong(token) + Math.max(0, nodes - 2) * Long.parseLong(coefficient));
   }
 
   /** Names the rings for which the node list has no addresses. */
@@ -227,6 +247,9 @@ public record CorosyncCluster(
     }
     if (!witnessHost.isEmpty()) {
       words.addAll(List.of("--witness", WITNESS + "=" + witnessHost));
+    }
+    if (token.toMillis() > 1000) {
+      words.addAll(List.of("--node-timeout", DurationFormat.format(token)));
     }
     return words.stream().map(ShellCommand::quote).collect(Collectors.joining(" "));
   }

@@ -37,6 +37,9 @@ public record Configuration(
   /** The option with the name of the cluster. */
   public static final String CLUSTER_NAME = "cluster-name";
 
+  /** The option with the time for which a node may be silent. */
+  public static final String NODE_TIMEOUT = "node-timeout";
+
   /** Returns all resources with their descendants, parents first. */
   public Stream<ResourceConfig> allResources() {
     return resources.stream().flatMap(ResourceConfig::selfAndDescendants);

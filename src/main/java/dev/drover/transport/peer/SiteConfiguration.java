@@ -155,13 +155,17 @@ public record SiteConfiguration(
    * @param restart time for a daemon that has exited to start again
    * @param unresponsive time for a daemon that does not respond although its machine does
    * @param boot time after this node's start for another one to send its first message
+   * @param machine time since its last heartbeat for a machine that does not answer
    */
-  public record Timeouts(Duration restart, Duration unresponsive, Duration boot) {
+  public record Timeouts(Duration restart, Duration unresponsive, Duration boot, Duration machine) {
+    public static final Duration MAX = Duration.ofMinutes(10);
+
     /**
      * Systemd restarts a daemon within 5 s. The live migration of a virtual machine can take 45 s.
      */
     public static final Timeouts DEFAULT =
-        new Timeouts(Duration.ofSeconds(5), Duration.ofSeconds(45), Duration.ofSeconds(20));
+        new Timeouts(
+            Duration.ofSeconds(5), Duration.ofSeconds(45), Duration.ofSeconds(20), Duration.ZERO);
   }
 
   /**

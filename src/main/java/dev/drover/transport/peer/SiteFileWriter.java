@@ -51,12 +51,15 @@ public final class SiteFileWriter {
     // Release 0.2.0 must be able to read the file, so renamed keys have their former names.
     // They are omitted while they have their defaults.
     if (!site.timeouts().equals(SiteConfiguration.Timeouts.DEFAULT)) {
-      fields.put(
-          "patience",
+      Map<String, Object> periods =
           orderedMap(
               entry("restart", DurationFormat.format(site.timeouts().restart())),
               entry("standstill", DurationFormat.format(site.timeouts().unresponsive())),
-              entry("boot", DurationFormat.format(site.timeouts().boot()))));
+              entry("boot", DurationFormat.format(site.timeouts().boot())));
+      if (!site.timeouts().machine().isZero()) {
+        periods.put("machine", DurationFormat.format(site.timeouts().machine()));
+      }
+      fields.put("patience", periods);
     }
     putUnlessEmpty(fields, "reach", site.networkCheckAddresses());
     if (site.watchdogDevice() != null) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SitePathAndTimeoutReader(ProblemCollector problemCollector, Path folder) {
   private static final int MAX_FOLDERS = 16;
-  private static final int MAX_TIMEOUT_MS = 600_000;
+  private static final int MAX_TIMEOUT_MS = (int) SiteConfiguration.Timeouts.MAX.toMillis();
   private static final Duration MIN_PROCESS_CHECK_INTERVAL = Duration.ofMillis(10);
 
   SiteConfiguration.TlsFiles readTlsFiles(@Nullable YamlNode node) {
@@ -54,12 +54,14 @@ record SitePathAndTimeoutReader(ProblemCollector problemCollector, Path folder) 
   }
 
   SiteConfiguration.Timeouts readTimeouts(@Nullable YamlNode node) {
-    MapReader mapReader = open(node, "grace-periods", List.of("restart", "hang", "boot"));
+    MapReader mapReader =
+        open(node, "grace-periods", List.of("restart", "hang", "boot", "machine"));
     SiteConfiguration.Timeouts defaults = SiteConfiguration.Timeouts.DEFAULT;
     return new SiteConfiguration.Timeouts(
         readDuration(mapReader, "restart", 0, MAX_TIMEOUT_MS, defaults.restart()),
         readDuration(mapReader, "hang", 0, MAX_TIMEOUT_MS, defaults.unresponsive()),
-        readDuration(mapReader, "boot", 1_000, MAX_TIMEOUT_MS, defaults.boot()));
+        readDuration(mapReader, "boot", 1_000, MAX_TIMEOUT_MS, defaults.boot()),
+        readDuration(mapReader, "machine", 0, MAX_TIMEOUT_MS, defaults.machine()));
   }
 
   SiteConfiguration.ResourceAgents readResourceAgents(@Nullable YamlNode node) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.cli.Drover;
 import dev.drover.daemon.TestCluster;
 import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.transport.peer.SiteFileReader;
 import dev.drover.transport.peer.SiteFileWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -157,6 +159,22 @@ class MigrateCommandTest {
         .asString()
         .contains(folder + "/drover", "DROVER_AGENT_VARIABLES=\"https_proxy AWS_PROFILE\"")
         .doesNotContain("hunter2");
+  }
+
+  @Test
+  void tokenBecomesTheNodeTimeout() throws Exception {
+    Path file = folder.resolve("made/a/site.yaml");
+    String corosync =
+        "totem {\ntoken: 30000\n}\nnodelist {\n" + NODE_A.replace(';', '\n') + "\n}\n";
+    Files.writeString(folder.resolve("cib.xml"), CIB);
+    Files.writeString(folder.resolve("corosync.conf"), corosync);
+
+    assertThat(run("migrate prepare /cib.xml /corosync.conf --output /made")).startsWith("0\n");
+
+    SiteConfiguration site = SiteFileReader.read(file);
+    assertThat(site.timeouts().machine()).hasSeconds(30);
+    assertThat(site.heartbeat().timeout()).hasSeconds(2);
+    assertThat(site.electionTimeout().max()).hasSeconds(2);
   }
 
   @Test

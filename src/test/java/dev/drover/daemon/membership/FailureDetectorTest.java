@@ -2,12 +2,12 @@ package dev.drover.daemon.membership;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.base.Suppliers;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.PauseDetector;
 import dev.drover.format.DaemonThreads;
+import dev.drover.model.config.Configuration;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -35,11 +35,13 @@ class FailureDetectorTest {
   void shortReturnBeginsNewWait() throws Exception {
     StringWriter log = new StringWriter();
     DaemonLogger daemonLogger = new DaemonLogger(new PrintWriter(log));
+    SiteConfiguration site = site();
     CountDownLatch losses = new CountDownLatch(1);
     try (NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("a"), daemonLogger)) {
       FailureDetector detector =
           new FailureDetector(
-              Suppliers.ofInstance(site()),
+              () -> site,
+              new NodeTimeout(() -> site, () -> Configuration.EMPTY, InstantSource.system()),
               loop,
               new PauseDetector(InstantSource.fixed(Instant.EPOCH)),
               (address, timeout) -> CompletableFuture.completedFuture(HostProbe.Result.REFUSED),
@@ -70,7 +72,7 @@ class FailureDetectorTest {
         site.tls(),
         site.heartbeat(),
         site.electionTimeout(),
-        new SiteConfiguration.Timeouts(RESTART, RESTART, RESTART),
+        new SiteConfiguration.Timeouts(RESTART, RESTART, RESTART, Duration.ZERO),
         site.resourceAgents(),
         site.networkCheckAddresses(),
         site.watchdogDevice(),

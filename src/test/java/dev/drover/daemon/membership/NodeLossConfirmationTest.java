@@ -42,7 +42,7 @@ class NodeLossConfirmationTest {
               return Duration.ofMillis(now - reachableSince.getOrDefault(voter, now));
             }
           },
-          Duration.ofSeconds(20),
+          () -> Duration.ofSeconds(20),
           clock,
           pauses);
 

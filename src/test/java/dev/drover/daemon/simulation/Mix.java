@@ -14,6 +14,8 @@ enum Mix {
   MEMBERS(MembersMix.FEATURES),
   /** Watchdog levels, dead devices and requests for fencing: see {@link FencingMix}. */
   FENCING(Set.of(Setup.Feature.WATCHDOG_LEVEL)),
+  /** A node timeout of 20 s. */
+  PATIENCE(Set.of(Setup.Feature.NODE_TIMEOUT)),
   /** Health checks and role commands: see {@link SimulatedRequests}. */
   CHECKS(Set.of(Setup.Feature.CHECKS));
 

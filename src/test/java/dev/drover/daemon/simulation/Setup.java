@@ -3,6 +3,7 @@ package dev.drover.daemon.simulation;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.transport.peer.SitePeriods;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +76,9 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     /** Only a health check notices a failure of {@code web}, and {@code db} has role commands. */
     CHECKS,
     /** With {@link #WATCHDOGS}, the device stays, and the watchdog is the second fencing level. */
-    WATCHDOG_LEVEL
+    WATCHDOG_LEVEL,
+    /** The sites are those of {@code cluster init --node-timeout 20s}. */
+    NODE_TIMEOUT
   }
 
   /** Members whose names come before and after those of the others, a witness and a worker node. */
@@ -208,6 +211,7 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
             ? PeerRole.WITNESS
             : name.matches("[mnp]\\d+") ? PeerRole.MEMBER : PeerRole.WORKER;
     SiteConfiguration.ResourceAgents agents = SiteConfiguration.ResourceAgents.DEFAULT;
+    SitePeriods periods = SitePeriods.of(Duration.ofSeconds(has(Feature.NODE_TIMEOUT) ? 20 : 1));
     return new SiteConfiguration(
         "ring",
         name,
@@ -215,9 +219,9 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
         data,
         voterNames().stream().map(voter -> member(voter, 0)).toList(),
         new SiteConfiguration.TlsFiles(data, data, data),
-        SiteConfiguration.Heartbeat.DEFAULT,
-        SiteConfiguration.ElectionTimeout.DEFAULT,
-        SiteConfiguration.Timeouts.DEFAULT,
+        periods.heartbeat(),
+        periods.election(),
+        periods.grace(),
         new SiteConfiguration.ResourceAgents(
             data, data, List.of(), agents.maxConcurrent(), Duration.ZERO),
         has(Feature.NETWORK_CHECK) ? List.of(POWER_SWITCH) : List.of(),

@@ -44,6 +44,9 @@ final class StoryGenerator {
     if (mixes.contains(Mix.MEMBERS)) {
       setup = MembersMix.addSpares(setup);
     }
+    if (mixes.contains(Mix.PATIENCE)) {
+      setup = setup.with(Feature.NODE_TIMEOUT);
+    }
     if (mixes.contains(Mix.CHECKS)) {
       setup = setup.with(Feature.CHECKS);
     }

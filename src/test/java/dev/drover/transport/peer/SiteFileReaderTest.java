@@ -68,7 +68,7 @@ class SiteFileReaderTest {
           new SiteConfiguration.Heartbeat(Duration.ofMillis(100), 5),
           new SiteConfiguration.ElectionTimeout(Duration.ofSeconds(1), Duration.ofMillis(2500)),
           new SiteConfiguration.Timeouts(
-              Duration.ZERO, Duration.ofMinutes(2), Duration.ofSeconds(30)),
+              Duration.ZERO, Duration.ofMinutes(2), Duration.ofSeconds(30), Duration.ZERO),
           new SiteConfiguration.ResourceAgents(
               Path.of("/opt/ocf"),
               Path.of("/opt/init.d"),
@@ -170,7 +170,10 @@ class SiteFileReaderTest {
             new SiteConfiguration.Heartbeat(Duration.ofMillis(250), 4),
             new SiteConfiguration.ElectionTimeout(Duration.ofMillis(500), Duration.ofSeconds(1)),
             new SiteConfiguration.Timeouts(
-                Duration.ofSeconds(5), Duration.ofSeconds(45), Duration.ofSeconds(20)),
+                Duration.ofSeconds(5),
+                Duration.ofSeconds(45),
+                Duration.ofSeconds(20),
+                Duration.ZERO),
             new SiteConfiguration.ResourceAgents(
                 Path.of("/usr/lib/ocf"),
                 Path.of("/etc/init.d"),

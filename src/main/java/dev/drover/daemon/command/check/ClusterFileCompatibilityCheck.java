@@ -14,8 +14,10 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,11 +28,16 @@ import java.util.stream.Stream;
  */
 public final class ClusterFileCompatibilityCheck {
 
-  /** Options that members read from a cluster file only since the following version. */
-  private static final List<String> NEW_OPTIONS =
-      List.of("priority-fencing-power-check", MigrationPhase.OPTION);
-
-  private static final int NEW_OPTIONS_PROTOCOL_VERSION = 2;
+  /** The versions since which members read options from a cluster file. */
+  private static final Map<String, Integer> NEW_OPTIONS =
+      new TreeMap<>(
+          Map.of(
+              "priority-fencing-power-check",
+              2,
+              MigrationPhase.OPTION,
+              2,
+              Configuration.NODE_TIMEOUT,
+              4));
 
   private static final int SCALAR_ALIAS_PROTOCOL_VERSION = 2;
 
@@ -69,8 +76,9 @@ public final class ClusterFileCompatibilityCheck {
   public void checkAddedOptions(
       String name, Configuration configuration, String presentName, Configuration present) {
     checkHealthChecks(name, configuration, present);
-    List<String> formerMembers = membersBefore(NEW_OPTIONS_PROTOCOL_VERSION);
-    for (String option : NEW_OPTIONS) {
+    for (var since : NEW_OPTIONS.entrySet()) {
+      String option = since.getKey();
+      List<String> formerMembers = membersBefore(since.getValue());
       if (!formerMembers.isEmpty()
           && isClusterFileWith(option, name, configuration)
           && !isClusterFileWith(option, presentName, present)) {
