@@ -210,9 +210,11 @@ public final class LeaderLossHandler {
             .decision()
             .executionPolicy()
             .quorumGrace()
-            .getOrDefault(context.node(), Duration.ZERO)
-            // The majority waits that much longer, too.
-            .plus(nodeTimeout.get().minus(context.site().heartbeat().timeout()));
+            .getOrDefault(context.node(), Duration.ZERO);
+    if (!gracePeriod.isZero()) {
+      // The rules grant time only where fencing ends this node. The majority waits longer, too.
+      gracePeriod = gracePeriod.plus(nodeTimeout.get()).minus(context.site().heartbeat().timeout());
+    }
     if (!context.monotonicClock().instant().isBefore(leaderlessSince.plus(gracePeriod))) {
       state =
           new FollowerState.WithoutQuorum(

@@ -383,7 +383,8 @@ public final class RaftReplica implements AutoCloseable {
   }
 
   /**
-   * Checks the same if the other member gives up its vote, and so confirms that they are a pair.
+   * Checks the same if the other member gives up its vote. If this one still follows it, that
+   * confirms an addition which has not ended.
    */
   public Optional<String> takeVoteProblem() {
     GroupView openGroup = group();
@@ -393,7 +394,12 @@ public final class RaftReplica implements AutoCloseable {
     try {
       return ContinueAloneCheck.problem(
               openGroup, replicaDependencies.self(), hadContact(openGroup))
-          .or(() -> obstacle.apply(logIdentity));
+          .or(() -> obstacle.apply(logIdentity))
+          .or(
+              () ->
+                  openGroup.leader() != null && openGroup.hasAllCommittedEntries()
+                      ? Optional.empty()
+                      : ContinueAloneCheck.additionProblem(openGroup, replicaDependencies.self()));
     } catch (IOException e) {
       return Optional.of("the log directory cannot be read: " + e.getMessage());
     }
