@@ -143,7 +143,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
 
   @Test
   void unknownOptionOfConstraintChangesNothing() throws IOException {
-    assertEquals(64, run("constraint colocation remove web ip --dry-run"), out::toString);
+    assertEquals(64, run("constraint colocation remove web ip --pretend"), out::toString);
     assertEquals(PAIR, Files.readString(file));
   }
 
