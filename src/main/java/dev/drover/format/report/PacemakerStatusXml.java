@@ -1,6 +1,5 @@
 package dev.drover.format.report;
 
-
 import dev.drover.format.NodeNumber;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlWriter;
