@@ -58,7 +58,7 @@ class InvalidMessagesTest {
 
   @BeforeAll
   void start() throws Exception {
-    cluster = new TestCluster(folder, "a", "b", "agent1");
+    cluster = new TestCluster(folder, "a", "b", "agent1").withSlowFailureDetection();
     cluster.start("a", "b").applyConfiguration(TestScripts.TWO_NODE_CONFIGURATION);
     cluster.waitUntil(
         "web is monitored", () -> cluster.log().contains("web on a: monitor succeeded"));
