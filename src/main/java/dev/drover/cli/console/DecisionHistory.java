@@ -1,14 +1,12 @@
 package dev.drover.cli.console;
 
-import static java.util.stream.Collectors.groupingBy;
-
+import dev.drover.cli.common.DecisionFolding;
 import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.console.Route.Parameters;
 import dev.drover.cli.console.Route.RejectedRequestException;
 import dev.drover.daemon.command.client.RecordingClient;
 import dev.drover.daemon.recording.RecordingList;
 import dev.drover.daemon.recording.RecordingSummary;
-import dev.drover.daemon.recording.RecordingSummary.Change;
 import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.format.report.SubjectExplanationReport;
@@ -26,7 +24,6 @@ import dev.drover.simulator.page.Placement;
 import dev.drover.transport.http.HttpServer.Response;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,8 +43,6 @@ import org.jspecify.annotations.Nullable;
 final class DecisionHistory implements AutoCloseable {
   private static final int PAGE_SIZE = 5;
   private static final int MAX_KEPT_DECISIONS = 2 * PAGE_SIZE;
-  private static final int MIN_RECURRENCES = 3;
-  private static final Duration MAX_REPETITION_GAP = Duration.ofSeconds(2);
 
   private record Source(RecordingClient client, RecordingReplay replay) {}
 
@@ -76,7 +71,8 @@ final class DecisionHistory implements AutoCloseable {
             Objects.requireNonNullElse(watcher.current().json(), "{}"),
             new ProblemCollector("the status"));
     RecordingList list = source().client().list(Instant.EPOCH, findUnreachable(status));
-    Map<RecordingSummary, Integer> counts = countRepetitions(list.recordings());
+    Map<RecordingSummary, Integer> counts = DecisionFolding.countRepetitions(list.recordings());
+    counts.keySet().removeIf(each -> each.changeCount() == 0);
     List<RecordingSummary> all = List.copyOf(counts.keySet());
     listed = all;
     String before = parameters.find("before");
@@ -85,7 +81,7 @@ final class DecisionHistory implements AutoCloseable {
     counts.keySet().removeIf(each -> each.time().toEpochMilli() > end);
     counts.keySet().removeIf(each -> each.subjects().stream().noneMatch(isWanted));
     if (parameters.find("fold") != null) {
-      foldRecurrences(counts);
+      DecisionFolding.foldRecurrences(counts);
     }
     List<RecordingSummary> matching =
         all.subList(0, before == null ? all.size() : all.indexOf(find(before))).stream()
@@ -132,45 +128,6 @@ final class DecisionHistory implements AutoCloseable {
                         404, "the cluster did not know `" + subject + "` at this time"));
     return Route.json(
         SubjectExplanationReport.of(explanation, StatePositionFinder.NONE, ReportForm.JSON));
-  }
-
-  /**
-   * Returns the decisions with changes, and how often each was made in a row. The leader plans
-   * again whenever an agent sets an attribute, so that one failover could fill the page.
-   */
-  static Map<RecordingSummary, Integer> countRepetitions(List<RecordingSummary> recordings) {
-    Map<RecordingSummary, Integer> counts = new LinkedHashMap<>();
-    int first = 0;
-    for (int i = 0; i < recordings.size(); i++) {
-      if (i == 0 || !repeats(recordings.get(i), recordings.get(i - 1))) {
-        first = i;
-      }
-      if (recordings.get(first).changeCount() > 0) {
-        counts.merge(recordings.get(first), 1, Integer::sum);
-      }
-    }
-    return counts;
-  }
-
-  /** Keeps only the last of a plan that recurs, as that for a flapping resource does. */
-  static void foldRecurrences(Map<RecordingSummary, Integer> counts) {
-    var byPlan =
-        counts.keySet().stream()
-            .collect(groupingBy(each -> each.changes().stream().map(Change::text).toList()));
-    for (List<RecordingSummary> same : byPlan.values()) {
-      if (same.size() >= MIN_RECURRENCES) {
-        int total = same.stream().mapToInt(counts::get).sum();
-        same.subList(0, same.size() - 1).forEach(counts::remove);
-        counts.put(same.get(same.size() - 1), total);
-      }
-    }
-  }
-
-  private static boolean repeats(RecordingSummary later, RecordingSummary earlier) {
-    return later.node().equals(earlier.node())
-        && later.changeCount() == earlier.changeCount()
-        && later.changes().equals(earlier.changes())
-        && !later.time().isAfter(earlier.time().plus(MAX_REPETITION_GAP));
   }
 
   private static String describe(RecordingSummary summary, int count) {

@@ -1,11 +1,14 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.DecisionFolding;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.HistoryReport;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.daemon.recording.RecordingList;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.InputException;
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.report.JsonObjectWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,6 +18,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -31,6 +35,9 @@ public final class HistoryCommand implements Callable<Integer> {
 
   @Mixin private OutputOption output = new OutputOption();
 
+  @Option(names = "--all", description = "Do not fold repetitions; implied by JSON.")
+  private boolean showsAll;
+
   @Parameters(
       paramLabel = "NAME",
       arity = "0..*",
@@ -43,7 +50,7 @@ public final class HistoryCommand implements Callable<Integer> {
   public Integer call() throws IOException, InputException {
     Instant since = history.since();
     try (OpenHistory recordings = history.open()) {
-      RecordingList list = recordings.list(since);
+      RecordingList list = recordings.listWithDeletions(since);
       List<RecordingSummary> selected =
           list.recordings().stream()
               .filter(
@@ -65,12 +72,38 @@ public final class HistoryCommand implements Callable<Integer> {
             names.isEmpty() && since.equals(Instant.MIN)
                 ? "No decision is recorded."
                 : "No recorded decision matches.");
-      } else {
+      } else if (showsAll) {
         selected.forEach(summary -> out.print(HistoryReport.toText(summary)));
+      } else {
+        printFolded(selected, out);
       }
       out.flush();
       recordings.warnAbout(list.gaps());
+      suggestNames(list);
     }
     return ExitCode.OK.number();
+  }
+
+  private static void printFolded(List<RecordingSummary> decisions, PrintWriter out) {
+    var counts = DecisionFolding.countRepetitions(decisions);
+    DecisionFolding.foldRecurrences(counts);
+    counts.forEach(
+        (summary, count) -> {
+          out.print(HistoryReport.toText(summary));
+          if (count > 1) {
+            out.println("  planned " + count + " times; `--all` lists each");
+          }
+        });
+  }
+
+  private void suggestNames(RecordingList list) {
+    List<String> known =
+        list.recordings().stream().flatMap(each -> each.subjects().stream()).distinct().toList();
+    for (String name : names) {
+      String hint = SpellingSuggestion.hintLine(name, known);
+      if (!known.contains(name) && !hint.isEmpty()) {
+        Diagnostics.warning(spec.commandLine().getErr(), "no decision names `" + name + "`" + hint);
+      }
+    }
   }
 }

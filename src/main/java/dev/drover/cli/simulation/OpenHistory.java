@@ -97,6 +97,14 @@ final class OpenHistory implements AutoCloseable {
             .toList());
   }
 
+  /** Lists the recordings, with further gaps for those that no longer exist. */
+  RecordingList listWithDeletions(Instant since) throws IOException {
+    RecordingList list = list(since).withDeletedRepetitions();
+    return source instanceof RecordingClient client
+        ? list.withFormerNodes(client.nodes(), since)
+        : list;
+  }
+
   String withArchiveNames(String text) {
     return archives.withArchiveNames(text);
   }
@@ -120,7 +128,7 @@ final class OpenHistory implements AutoCloseable {
           "found `%s` after `--at`, expected a time such as `03:12`, `'2026-01-31 03:12 Europe/Berlin'` or `2h`, or an id from `drover history`"
               .formatted(at));
     }
-    RecordingList list = list(Instant.MIN);
+    RecordingList list = listWithDeletions(Instant.MIN);
     warnAbout(list.gaps());
     List<RecordingSummary> all = list.recordings();
     int count = all.size();

@@ -1,9 +1,12 @@
 package dev.drover.cli.status;
 
+import dev.drover.controller.state.EventRetention;
+import dev.drover.daemon.recording.Recurrences;
 import dev.drover.format.report.JsonObjectWriter;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -16,6 +19,26 @@ import java.util.regex.Pattern;
  * @param onlyProblems whether to leave out what went well
  */
 public record EventSelection(Instant since, List<String> names, boolean onlyProblems) {
+  private static final int MIN_FOLDED = 10;
+
+  /** Keeps only the first and the last event of each long series. The last one has the count. */
+  static List<ReceivedEvent> fold(List<ReceivedEvent> events) {
+    List<ReceivedEvent> kept = new ArrayList<>(events);
+    for (var series :
+        Recurrences.findSeries(
+            events, event -> EventRetention.patternOf(event.text), ReceivedEvent::time)) {
+      if (series.size() >= MIN_FOLDED) {
+        ReceivedEvent last = series.get(series.size() - 1);
+        String text =
+            "%s (%d times since %s)".formatted(last.text, series.size(), series.get(0).time);
+        kept.set(
+            kept.lastIndexOf(last), new ReceivedEvent(last.index, last.time, last.isProblem, text));
+        series.subList(1, series.size() - 1).forEach(kept::remove);
+      }
+    }
+    return kept;
+  }
+
   /** Whether an event belongs to the selection. */
   boolean includes(ReceivedEvent event) {
     return !event.time().isBefore(since)

@@ -51,6 +51,9 @@ public final class EventsCommand implements Callable<Integer> {
   @Option(names = "--problems", description = "Show only problems.")
   private boolean onlyProblems;
 
+  @Option(names = "--all", description = "Do not fold repetitions; implied by JSON and --follow.")
+  private boolean showsAll;
+
   @Mixin private OutputOption output = new OutputOption();
 
   @Parameters(
@@ -93,7 +96,9 @@ public final class EventsCommand implements Callable<Integer> {
         }
         if (response.exitCode() == ExitCode.OK.number() && !response.text().isEmpty()) {
           List<ReceivedEvent> events = ReceivedEvent.parseAll(response.text());
-          events.stream().filter(selection::includes).forEach(this::print);
+          List<ReceivedEvent> selected = events.stream().filter(selection::includes).toList();
+          boolean isFolded = !showsAll && !follow && !output.isJson();
+          (isFolded ? EventSelection.fold(selected) : selected).forEach(this::print);
           lastIndex = events.isEmpty() ? lastIndex : events.get(events.size() - 1).index();
         }
       } catch (IOException unreachable) {

@@ -8,10 +8,7 @@ import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.model.StoredName;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,12 +33,6 @@ public final class ClusterStateMachine {
       return new EntryResult(false, index, reason);
     }
   }
-
-  /** The number of events that are kept. */
-  public static final int MAX_EVENTS = 1000;
-
-  /** The number of earlier events that are kept for each kind of change. */
-  static final int MAX_EARLIER_CHANGES = 200;
 
   /** The number of fencing records that are kept. */
   static final int MAX_FENCING_RECORDS = 100;
@@ -222,18 +213,8 @@ public final class ClusterStateMachine {
     return append(lines.stream().map(line -> new ClusterEvent(index, time, line, false, kind)));
   }
 
-  /** Returns the latest events, after the latest changes among the earlier ones. */
   private List<ClusterEvent> append(Stream<ClusterEvent> added) {
-    List<ClusterEvent> all = new ArrayList<>(snapshot.events());
-    added.forEach(all::add);
-    Map<Change, Integer> counts = new EnumMap<>(Change.class);
-    for (int i = all.size() - MAX_EVENTS - 1; i >= 0; i--) {
-      Change kind = all.get(i).change();
-      if (kind == null || counts.merge(kind, 1, Integer::sum) > MAX_EARLIER_CHANGES) {
-        all.remove(i);
-      }
-    }
-    return List.copyOf(all);
+    return EventRetention.retain(Stream.concat(snapshot.events().stream(), added).toList());
   }
 
   private List<FencingRecord> appendFencingRecords(List<FencingRecord> added) {

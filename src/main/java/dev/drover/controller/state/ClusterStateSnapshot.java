@@ -159,13 +159,31 @@ public record ClusterStateSnapshot(
    * @param problem whether an operator should look at it; null if a member of an older release
    *     recorded the event
    * @param change what a command has changed; null for other events
+   * @param repetition the events that this one stands for; null among the latest events
    */
   public record ClusterEvent(
       long index,
       @StoredName("at") long time,
       @StoredName("line") String text,
       @Nullable Boolean problem,
-      @Nullable Change change) {
+      @Nullable Change change,
+      @Nullable Repetition repetition) {
+    public ClusterEvent(
+        long index, long time, String text, @Nullable Boolean problem, @Nullable Change change) {
+      this(index, time, text, problem, change, null);
+    }
+
+    ClusterEvent with(Repetition folded) {
+      return new ClusterEvent(index, time, text, problem, change, folded);
+    }
+
+    /** Counts the events with the same {@link EventRetention#patternOf pattern} since a time. */
+    public record Repetition(String pattern, long count, long since) {
+      Repetition plus(Repetition later) {
+        return new Repetition(pattern, count + later.count, since);
+      }
+    }
+
     /** The kinds of change. Agents set overrides too, which must not displace the others. */
     public enum Change {
       /** A new configuration file, policy or list of nodes. */

@@ -1,7 +1,7 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
+import dev.drover.controller.state.EventRetention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +20,11 @@ final class EventFormatter {
    */
   static String formatSince(List<ClusterEvent> kept, long index, boolean isMarked) {
     List<ClusterEvent> events = new ArrayList<>(kept);
-    int cut = kept.size() - ClusterStateMachine.MAX_EVENTS;
+    int cut = kept.size() - EventRetention.MAX_EVENTS;
     if (cut >= 0) {
       String notice =
           "earlier events were missed: only the last %d are kept"
-              .formatted(ClusterStateMachine.MAX_EVENTS);
+              .formatted(EventRetention.MAX_EVENTS);
       events.add(
           cut, new ClusterEvent(kept.get(cut).index(), kept.get(cut).time(), notice, true, null));
     }
@@ -37,11 +37,16 @@ final class EventFormatter {
   /** An event of an older release counts as a problem, because it may be one. */
   private static String format(ClusterEvent event, boolean isMarked) {
     String mark = Boolean.FALSE.equals(event.problem()) ? "- " : "! ";
+    ClusterEvent.Repetition folded = event.repetition();
     return event.index()
         + " "
         + Instant.ofEpochMilli(event.time())
         + " "
         + (isMarked ? mark : "")
-        + event.text().replaceAll("\\s*\n\\s*", "; ");
+        + event.text().replaceAll("\\s*\n\\s*", "; ")
+        + (folded == null || folded.count() == 1
+            ? ""
+            : " (%d times since %s)"
+                .formatted(folded.count(), Instant.ofEpochMilli(folded.since())));
   }
 }

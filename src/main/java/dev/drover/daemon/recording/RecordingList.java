@@ -1,6 +1,13 @@
 package dev.drover.daemon.recording;
 
+import dev.drover.transport.peer.NodeList;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +32,11 @@ public record RecordingList(List<RecordingSummary> recordings, List<Gap> gaps) {
       /** The member could not save decisions. */
       LOST,
       /** A file is damaged, or has a later format. */
-      UNREADABLE
+      UNREADABLE,
+      /**
+       * Repetitions have made room, or a node has left with its recordings. Only clients add it.
+       */
+      DELETED
     }
   }
 
@@ -36,6 +47,44 @@ public record RecordingList(List<RecordingSummary> recordings, List<Gap> gaps) {
   /** Creates a list without recordings. */
   public static RecordingList ofGap(Gap.Kind kind, String node, String text) {
     return new RecordingList(List.of(), List.of(new Gap(kind, node, text)));
+  }
+
+  /** Adds a gap for each member whose numbers have holes that no damaged file explains. */
+  public RecordingList withDeletedRepetitions() {
+    Map<String, Long> numbers = new TreeMap<>();
+    Map<String, Gap> found = new TreeMap<>();
+    for (RecordingSummary each : recordings) {
+      Long previous = numbers.put(each.node(), each.number());
+      if (previous != null && each.number() > previous + 1) {
+        String text =
+            "%s has deleted repeated decisions before %s".formatted(each.node(), each.time());
+        found.put(each.node(), new Gap(Gap.Kind.DELETED, each.node(), text));
+      }
+    }
+    return gaps.stream().anyMatch(gap -> gap.kind == Gap.Kind.UNREADABLE)
+        ? this
+        : with(found.values());
+  }
+
+  /** Adds a gap for each node that may have taken decisions since a time out of the cluster. */
+  public RecordingList withFormerNodes(NodeList nodes, Instant since) {
+    List<Gap> found = new ArrayList<>();
+    for (String node : nodes.certifiedSince().keySet()) {
+      Instant joined = Instant.ofEpochMilli(nodes.certifiedSince().get(node));
+      if (nodes.wasRemoved(node)) {
+        String text =
+            " was removed, so any decisions that it made are missing\nhint: read its data directory with `drover history --from DIR`";
+        found.add(new Gap(Gap.Kind.DELETED, node, node + text));
+      } else if (nodes.member(node).isPresent() && joined.isAfter(since)) {
+        String text = " was added or replaced, and has no decisions before " + joined;
+        found.add(new Gap(Gap.Kind.DELETED, node, node + text));
+      }
+    }
+    return with(found);
+  }
+
+  private RecordingList with(Collection<Gap> more) {
+    return new RecordingList(recordings, Stream.concat(gaps.stream(), more.stream()).toList());
   }
 
   public static RecordingList merge(List<RecordingList> lists) {

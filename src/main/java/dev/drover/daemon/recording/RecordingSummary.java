@@ -65,6 +65,12 @@ public record RecordingSummary(
     return node + "-" + number;
   }
 
+  /** Returns what a decision has in common with its recurrences. */
+  public List<Object> content() {
+    return List.of(
+        changes.isEmpty() ? actions : changes.stream().map(Change::text).toList(), subjects);
+  }
+
   static RecordingSummary of(
       String node, long number, DecisionRecorder.MadeDecision made, RecordedPlan plan) {
     Decision decision = made.decision().decision();

@@ -12,19 +12,24 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
- * Adds files to a member's directory of recordings, and deletes the oldest ones to keep its limits.
- * Not thread-safe.
+ * Adds files to a member's directory of recordings, and deletes others to keep its limits. Not
+ * thread-safe.
  */
 final class RecordingWriter {
   /** Recordings leave so much space to the replicated log, or a twentieth of a smaller disk. */
@@ -32,6 +37,9 @@ final class RecordingWriter {
 
   private static final Pattern NUMBER = Pattern.compile("-(\\d{1,18})\\.recording\\.gz$");
   private static final String TEMPORARY_FILE = ".new";
+
+  /** So many decisions at each end of a series are kept as long as any other decision. */
+  private static final int KEPT_AT_ENDS = 5;
 
   private record SavedFile(Path file, long size) {}
 
@@ -43,12 +51,14 @@ final class RecordingWriter {
   private final Map<Path, Long> lastUses = new HashMap<>();
 
   private final Set<String> checkedRules = new HashSet<>();
+  private final RecordingFolder reader;
   private long lastNumber;
 
   /** Finds the files of earlier daemons. */
   RecordingWriter(Path folder, SiteConfiguration.RecordingLimits limits) throws IOException {
     this.folder = folder;
     this.limits = limits;
+    this.reader = new RecordingFolder(folder);
     List<Path> files = RecordingFolder.listFiles(folder);
     for (Path file : files) {
       Matcher number = NUMBER.matcher(file.toString());
@@ -113,7 +123,7 @@ final class RecordingWriter {
       return Files.exists(file);
     }
     try {
-      var unused = new RecordingFolder(folder).readRules(version);
+      var unused = reader.readRules(version);
       checkedRules.add(version);
       return true;
     } catch (InputException missingOrDamaged) {
@@ -134,11 +144,34 @@ final class RecordingWriter {
     used -= deleteUnusedRules();
     while (!recordings.isEmpty()
         && (recordings.size() >= limits.maxCount() || used + size > limits.maxBytes())) {
-      SavedFile oldest = recordings.firstEntry().getValue();
-      Files.deleteIfExists(oldest.file);
-      recordings.pollFirstEntry();
-      used -= oldest.size + deleteUnusedRules();
+      long number = findDispensable();
+      SavedFile deleted = Objects.requireNonNull(recordings.get(number));
+      Files.deleteIfExists(deleted.file);
+      recordings.remove(number);
+      used -= deleted.size + deleteUnusedRules();
     }
+  }
+
+  /** Returns the number of a recording from the middle of a long series, or else the oldest. */
+  private long findDispensable() throws IOException {
+    List<RecordingSummary> all = reader.list(Instant.MIN).recordings();
+    return Recurrences.findSeries(all, RecordingSummary::content, RecordingSummary::time).stream()
+        .filter(series -> series.size() > 2 * KEPT_AT_ENDS)
+        .max(Comparator.comparingInt(List::size))
+        .map(RecordingWriter::findDensest)
+        .filter(recordings::containsKey)
+        .orElse(recordings.firstKey());
+  }
+
+  /**
+   * Thins a series evenly, because a long hole would divide it into two that both keep their ends.
+   */
+  private static long findDensest(List<RecordingSummary> series) {
+    Comparator<Integer> byHole =
+        Comparator.comparing(
+            i -> Duration.between(series.get(i - 1).time(), series.get(i + 1).time()));
+    var middle = IntStream.range(KEPT_AT_ENDS, series.size() - KEPT_AT_ENDS).boxed();
+    return series.get(middle.min(byHole).orElseThrow()).number();
   }
 
   /** Deletes the rules that no recording needs, and returns their size. */

@@ -3,6 +3,7 @@ package dev.drover.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import dev.drover.cli.common.DecisionFolding;
 import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.yaml.ProblemCollector;
@@ -36,7 +37,7 @@ class DecisionHistoryTest {
     RecordingSummary other = decision(31, "stop web on n2");
 
     assertThat(
-            DecisionHistory.countRepetitions(
+            DecisionFolding.countRepetitions(
                 List.of(
                     first,
                     decision(2, "start web on n2"),
@@ -44,7 +45,7 @@ class DecisionHistoryTest {
                     later,
                     other,
                     decision(32))))
-        .containsExactly(entry(first, 3), entry(later, 1), entry(other, 1));
+        .containsExactly(entry(first, 3), entry(later, 1), entry(other, 1), entry(decision(32), 1));
   }
 
   @Test
@@ -53,8 +54,8 @@ class DecisionHistoryTest {
     for (int i = 0; i < 248; i++) {
       all.add(decision(10 * i, i == 7 || i == 90 ? "start app on n2" : "recover flappy on n1"));
     }
-    var counts = DecisionHistory.countRepetitions(all);
-    DecisionHistory.foldRecurrences(counts);
+    var counts = DecisionFolding.countRepetitions(all);
+    DecisionFolding.foldRecurrences(counts);
     assertThat(counts)
         .containsExactly(entry(all.get(7), 1), entry(all.get(90), 1), entry(all.get(247), 246));
   }

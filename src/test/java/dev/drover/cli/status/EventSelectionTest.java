@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.cli.status.EventSelection.ReceivedEvent;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -56,5 +57,18 @@ class EventSelectionTest {
     assertEquals(
         "{\"index\":2,\"time\":\"2026-03-01T03:00:01.000Z\",\"problem\":true,\"text\":\"web on pcmk1: start failed (exit 1, port 80 is in use)\"}",
         event.toJson());
+  }
+
+  @Test
+  void foldsASeriesButNotALaterIncident() {
+    List<ReceivedEvent> events = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      events.add(
+          new ReceivedEvent(
+              i, Instant.ofEpochSecond(i == 19 ? 7200 : i), true, i == 5 ? "lost" : "pid " + i));
+    }
+    assertEquals(
+        List.of("pid 0", "lost", "pid 18 (18 times since 1970-01-01T00:00:00Z)", "pid 19"),
+        EventSelection.fold(events).stream().map(ReceivedEvent::text).toList());
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.controller.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -226,14 +227,14 @@ class ClusterStateMachineTest {
 
   @Test
   void keepsLatestEvents() {
-    for (int i = 1; i <= ClusterStateMachine.MAX_EVENTS + 5; i++) {
+    for (int i = 1; i <= EventRetention.MAX_EVENTS + EventRetention.MAX_EARLIER + 5; i++) {
       StatusPatch nothing =
           StatusPatch.between(stateMachine.snapshot().status(), stateMachine.snapshot().status());
-      stateMachine.apply(i, new LogEntry.StatusChange(nothing, List.of("line " + i), 1000L * i));
+      stateMachine.apply(i, new LogEntry.StatusChange(nothing, List.of("node-" + i), 1000L * i));
     }
     List<ClusterEvent> clusterEvent = stateMachine.snapshot().events();
-    assertEquals(ClusterStateMachine.MAX_EVENTS, clusterEvent.size());
-    assertEquals(new ClusterEvent(6, 6000, "line 6", false, null), clusterEvent.get(0));
+    assertEquals(EventRetention.MAX_EVENTS + EventRetention.MAX_EARLIER, clusterEvent.size());
+    assertEquals("node-6", clusterEvent.get(0).text());
   }
 
   @Test
@@ -242,14 +243,19 @@ class ClusterStateMachineTest {
     StatusPatch nothing =
         StatusPatch.between(stateMachine.snapshot().status(), stateMachine.snapshot().status());
     for (int i = 2; i < 10_002; i++) {
-      stateMachine.apply(2L * i, new LogEntry.StatusChange(nothing, List.of("web failed"), i));
+      stateMachine.apply(
+          2L * i,
+          new LogEntry.StatusChange(
+              nothing, List.of(i == 2 ? "n2: lost" : "web failed (pid " + i + ")"), i));
       setStandby(2 * i + 1, "on");
     }
     List<ClusterEvent> events = stateMachine.snapshot().events();
     assertEquals("ann: applied the configuration `a.yaml`", events.get(0).text());
-    assertEquals(
-        1 + ClusterStateMachine.MAX_EARLIER_CHANGES + ClusterStateMachine.MAX_EVENTS,
-        events.size());
+    assertEquals("n2: lost", events.get(1).text());
+    assertThat(events)
+        .extracting(ClusterEvent::repetition)
+        .contains(new ClusterEvent.Repetition("web failed (pid 0)", 9499, 3));
+    assertEquals(3 + EventRetention.MAX_EARLIER + EventRetention.MAX_EVENTS, events.size());
   }
 
   @Test

@@ -2,8 +2,8 @@ package dev.drover.daemon.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
+import dev.drover.controller.state.EventRetention;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -22,13 +22,13 @@ class EventFormatterTest {
 
   @Test
   void missedEventsAreReported() {
-    List<ClusterEvent> full = events(5000, ClusterStateMachine.MAX_EVENTS);
+    List<ClusterEvent> full = events(5000, EventRetention.MAX_EVENTS);
     List<String> lines = formatSince(4000, full);
     assertEquals(
         "5000 1970-01-01T00:00:00Z earlier events were missed: only the last 1000 are kept",
         lines.get(0));
     assertEquals("5000 1970-01-01T00:00:00Z line 5000", lines.get(1));
-    assertEquals(ClusterStateMachine.MAX_EVENTS + 1, lines.size());
+    assertEquals(EventRetention.MAX_EVENTS + 1, lines.size());
     assertEquals(
         lines.get(0),
         formatSince(0, events(4998, full.size() + 2)).get(2),
@@ -37,7 +37,7 @@ class EventFormatterTest {
 
   @Test
   void completeEventsHaveNoNotice() {
-    List<ClusterEvent> full = events(5000, ClusterStateMachine.MAX_EVENTS);
+    List<ClusterEvent> full = events(5000, EventRetention.MAX_EVENTS);
     assertEquals(
         List.of("5999 1970-01-01T00:00:00Z line 5999"),
         formatSince(5998, full),
@@ -58,5 +58,14 @@ class EventFormatterTest {
         2 1970-01-01T00:00:00Z ! web on a: start failed
         3 1970-01-01T00:00:00Z ! of an older release""",
         EventFormatter.formatSince(kept, 0, true));
+  }
+
+  @Test
+  void foldedEventHasItsCount() {
+    var folded =
+        new ClusterEvent(7, 9000, "lost", true, null, new ClusterEvent.Repetition("lost", 3, 0));
+    assertEquals(
+        List.of("7 1970-01-01T00:00:09Z lost (3 times since 1970-01-01T00:00:00Z)"),
+        formatSince(0, List.of(folded)));
   }
 }

@@ -7,6 +7,7 @@ import com.google.common.jimfs.Jimfs;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration.RecordingLimits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ class RecordingWriterTest {
                   .build())
           .getPath("/recordings");
 
-  private void write(RecordingWriter writer, RecordedRules rules, int kilobytes)
+  private void write(RecordingWriter writer, RecordedRules rules, int kilobytes, String... actions)
       throws IOException {
     byte[] noise = new byte[kilobytes << 10];
     random.nextBytes(noise);
@@ -41,13 +42,13 @@ class RecordingWriterTest {
         new RecordingSummary(
             "n1",
             writer.nextNumber(),
-            Instant.parse("2026-01-05T08:00:00Z"),
+            Instant.parse("2026-01-05T08:00:00Z").plusSeconds(60 * writer.nextNumber()),
             Decider.LEADER,
             null,
             List.of(),
             0,
-            List.of(),
-            0,
+            List.of(actions),
+            actions.length,
             List.of());
     writer.write(
         new Recording(
@@ -120,5 +121,39 @@ class RecordingWriterTest {
 
     assertThatThrownBy(() -> write(writer, OLD_RULES, 0)).hasMessage("the disk is almost full");
     assertThat(names()).contains("n1-1.recording.gz");
+  }
+
+  @Test
+  void hoursOfFlappingDoNotDisplaceOtherDecisions() throws IOException {
+    RecordingLimits limits = new RecordingLimits(60, 1);
+    write(new RecordingWriter(folder, limits), OLD_RULES, 0, "fence n2");
+    for (int restart = 0; restart < 2; restart++) {
+      RecordingWriter writer = new RecordingWriter(folder, limits);
+      for (int i = 0; i < 150; i++) {
+        write(writer, NEW_RULES, 0, i % 2 == 0 ? "stop flappy" : "start flappy");
+      }
+    }
+    assertThat(names())
+        .hasSize(62)
+        .contains(
+            "n1-1.recording.gz",
+            "n1-2.recording.gz",
+            "n1-301.recording.gz",
+            OLD_RULES.version() + ".rules.gz");
+    assertThat(new RecordingFolder(folder).list(Instant.MIN).withDeletedRepetitions().gaps())
+        .singleElement()
+        .asString()
+        .contains("n1 has deleted repeated decisions");
+  }
+
+  @Test
+  void removedNodeLeavesAGap() {
+    NodeList nodes = new NodeList(1, List.of(), List.of("n1", "n2"), Map.of(), null);
+    RecordingList none = RecordingList.merge(List.of());
+    assertThat(none.withFormerNodes(nodes, Instant.MIN).gaps()).isEmpty();
+    assertThat(none.withFormerNodes(nodes.without("n1"), Instant.MIN).gaps())
+        .singleElement()
+        .asString()
+        .contains("n1 was removed");
   }
 }

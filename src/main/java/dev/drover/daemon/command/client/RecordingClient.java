@@ -14,6 +14,7 @@ import dev.drover.daemon.recording.RecordingSource;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 /**
@@ -40,6 +42,7 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
 
   private final Map<String, CommandSession> sessions = new LinkedHashMap<>();
   private final boolean masksSecrets;
+  private final AtomicReference<NodeList> nodes;
 
   /**
    * Starts to connect to all members.
@@ -50,9 +53,11 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
    */
   public RecordingClient(SiteConfiguration site, boolean masksSecrets) throws IOException {
     this.masksSecrets = masksSecrets;
+    this.nodes = new AtomicReference<>(site.nodeList());
     for (SiteConfiguration.Member member : site.members()) {
       if (!member.isWitness()) {
-        sessions.put(member.name(), new CommandClient(site.withOnlyMember(member)).open());
+        sessions.put(
+            member.name(), new CommandClient(site.withOnlyMember(member), null, nodes::set).open());
       }
     }
   }
@@ -109,6 +114,11 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
                       "\nhint: check that the daemons are running; without them, use `drover history --from DIR` with the data directory of a member")));
     }
     return all;
+  }
+
+  /** Returns the nodes of the site file, or later ones that a member has reported. */
+  public NodeList nodes() {
+    return Objects.requireNonNull(nodes.get());
   }
 
   private static RecordingList noAnswer(String member, String reason) {
