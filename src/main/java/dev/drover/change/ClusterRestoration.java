@@ -100,6 +100,8 @@ public record ClusterRestoration(ClusterStore store, ClusterBackup backup, Consu
   private CommandResponse run(ClusterBackup present, RestorePlan plan, ConfigurationFile file)
       throws IOException {
     ConfigurationOverride formerMaintenance = maintenanceIn(present);
+    InterruptionNotice.set(
+        "the restore is incomplete, and the cluster may stay in maintenance mode\nhint: run the command again");
     long index = commit(new OverrideConfiguration(MAINTENANCE));
     try {
       if (!isUnchanged(present)) {
@@ -137,6 +139,7 @@ public record ClusterRestoration(ClusterStore store, ClusterBackup backup, Consu
           "%s%nThe restore is incomplete. The cluster stays in maintenance mode, so that nothing starts in the wrong place%nhint: run the command again, or leave maintenance mode with `drover property unset maintenance-mode`"
               .formatted(failure.getMessage()));
     }
+    InterruptionNotice.set(null);
     return CommandResponse.ok("restored");
   }
 

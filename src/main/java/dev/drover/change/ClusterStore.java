@@ -62,6 +62,10 @@ public final class ClusterStore implements ConfigurationStore {
     return site.cluster();
   }
 
+  boolean wasRemoved(String node) {
+    return site.nodeList().wasRemoved(node);
+  }
+
   boolean isForced() {
     return isForced;
   }

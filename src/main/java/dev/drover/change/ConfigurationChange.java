@@ -91,7 +91,11 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
 
   /** Applies an edit. Starts again if the configuration changes concurrently. */
   public Result run(ConfigurationEdit edit) throws IOException, InputException {
-    return repeat(before -> edit(before, edit));
+    try {
+      return repeat(before -> edit(before, edit));
+    } catch (InputException invalid) {
+      throw store instanceof ClusterStore ? invalid.withSource("the configuration") : invalid;
+    }
   }
 
   /** Computes a whole text from the present one. */

@@ -60,6 +60,14 @@ public record FileApplication(
       }
       notes.add("warning: " + problem);
     }
+    after.nodes().stream()
+        .map(node -> node.name())
+        .filter(store::wasRemoved)
+        .forEach(
+            node ->
+                notes.add(
+                    "warning: the cluster ignores `%s`, which was removed from it"
+                        .formatted(node)));
     List<String> differences = isFirst ? List.of() : present.differences(wanted, store::request);
     boolean isStored = expectedIndex == null && text.text().equals(present.text());
     var preview =

@@ -56,7 +56,8 @@ public final class FileStore implements ConfigurationStore {
   public static ConfigurationText read(Path file) throws IOException, InputException {
     String text = readText(file);
     if (!InputFile.isXml(text) && ScenarioReader.isScenario(text, file.toString())) {
-      throw new InputException(file.toString(), "a scenario", "a cluster file or a CIB", null);
+      throw InputException.described(
+          file.toString(), "a scenario", "a cluster file or a CIB", null);
     }
     return new ConfigurationText(file.toString(), text);
   }

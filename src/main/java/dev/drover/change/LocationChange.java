@@ -11,6 +11,7 @@ import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.DurationFormat;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.model.Role;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Moves or bans a resource, or clears that: by constraints in a file, by overrides in a running
@@ -61,7 +63,8 @@ public record LocationChange(LocationRequest request) {
     ConfigurationText present = store.read();
     Set<String> subjects = subjects(present);
     ConfigurationChange change = new ConfigurationChange(store, mode);
-    Target target = new Target(present, subjects, List.of());
+    var expiry = Stream.ofNullable(request.duration()).map(DurationFormat::format);
+    Target target = new Target(present, subjects, expiry.map("expires after "::concat).toList());
     if (!subjects.isEmpty() && isInEffect(store.overrides(), present.readState().configuration())) {
       return change.unchanged(target);
     }

@@ -1,6 +1,8 @@
 package dev.drover.cli;
 
+import dev.drover.change.InterruptionNotice;
 import dev.drover.cli.common.ColorWriter;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.UsageException;
 import dev.drover.cli.configuration.AlertCommand;
@@ -35,6 +37,7 @@ import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete.GenerateCompletion;
@@ -100,7 +103,8 @@ import picocli.CommandLine.Spec;
       "70:internal error",
       "73:a file cannot be created",
       "74:a file cannot be read or written",
-      "75:--wait timed out"
+      "75:--wait timed out",
+      "78:the node of a daemon was removed"
     })
 public final class Drover implements Runnable {
   private static final Set<Class<?>> COMMANDS_ABOUT_OTHERS =
@@ -127,7 +131,18 @@ public final class Drover implements Runnable {
     System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
     PrintWriter out = ColorWriter.open(System.out, 1);
     PrintWriter err = ColorWriter.open(System.err, 2);
-    System.exit(run(out, err, args));
+    AtomicBoolean isEndExpected =
+        new AtomicBoolean(args.length > 0 && JsonEnvelope.SERVERS.contains(args[0]));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> reportEnd(isEndExpected.get(), err)));
+    int exitCode = run(out, err, args);
+    isEndExpected.set(true);
+    System.exit(exitCode);
+  }
+
+  private static void reportEnd(boolean isExpected, PrintWriter err) {
+    if (!isExpected) {
+      InterruptionNotice.find().ifPresent(text -> Diagnostics.error(err, "interrupted: " + text));
+    }
   }
 
   /** Runs one command, and returns its exit code. */
@@ -155,6 +170,7 @@ public final class Drover implements Runnable {
   static int execute(
       CommandLine command, PrintWriter out, PrintWriter err, String[] args, int skipped) {
     boolean isSimulation = args.length > 0 && args[0].equals("simulate");
+    JsonEnvelope.addOption(command);
     command
         .setOut(out)
         .setErr(err)
@@ -168,7 +184,10 @@ public final class Drover implements Runnable {
             !isSimulation && PacemakerArguments.containNegativeScore(args))
         .setUsageHelpAutoWidth(System.console() != null);
     try {
-      return command.execute(Arrays.copyOfRange(args, skipped, args.length));
+      String[] own = Arrays.copyOfRange(args, skipped, args.length);
+      return JsonEnvelope.isRequested(own)
+          ? new JsonEnvelope().execute(command, own)
+          : command.execute(own);
     } catch (Error error) {
       return ErrorReporter.report(error, command.getErr());
     } finally {

@@ -10,6 +10,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.task.Task;
@@ -25,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds out why a decision takes a resource off its node. */
-final class MoveCauseFinder {
+public final class MoveCauseFinder {
   private final ClusterState state;
   private final ExecutableDecision decision;
 
@@ -35,7 +36,7 @@ final class MoveCauseFinder {
   private final Map<String, NodeAssessment> nodes = new HashMap<>();
   private final Set<String> lostNodes = new HashSet<>();
 
-  MoveCauseFinder(ClusterState state, ExecutableDecision decision) {
+  public MoveCauseFinder(ClusterState state, ExecutableDecision decision) {
     for (NodeAssessment node : decision.decision().assessment().nodes()) {
       nodes.put(node.name(), node);
       if (!node.online() && node.uncleanReason() != null) {
@@ -91,6 +92,21 @@ final class MoveCauseFinder {
     return isThere || wasStoppedWithoutFailure(outermost, node.name())
         ? MoveCause.PLACEMENT
         : MoveCause.FAILURE;
+  }
+
+  /** Returns whether a command takes, or has taken, a primitive off the node where it ran last. */
+  public boolean isMovedByOperator(String primitive) {
+    var location = state.status().memory().locations().get(InstanceName.primitiveOf(primitive));
+    return location != null
+        && decision.decision().assessment().resources().stream()
+            .filter(
+                root -> root.primitives().anyMatch(each -> each.displayName().equals(primitive)))
+            .map(
+                root ->
+                    location.departure() != null
+                        ? location.departure()
+                        : find(root, location, true))
+            .anyMatch(MoveCause.OPERATOR::equals);
   }
 
   private boolean wasStoppedWithoutFailure(ResourceAssessment outermost, String node) {

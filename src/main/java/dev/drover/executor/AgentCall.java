@@ -71,6 +71,10 @@ public record AgentCall(
   public AgentCall withoutChecks() {
     Map<String, String> own = new LinkedHashMap<>(parameters);
     own.keySet().removeIf(CheckConfig::isCheckOrRoleOption);
+    return withParameters(own);
+  }
+
+  AgentCall withParameters(Map<String, String> own) {
     return new AgentCall(agent, resource, task, interval, timeout, own, metaAttributes, startDelay);
   }
 

@@ -117,7 +117,16 @@ public final class OcfAgent implements ResourceAgent {
         : runAndAddReloadSupport(file, call, reloadSupport, whenEnded);
   }
 
-  private RunningCall run(Path file, AgentCall call, Consumer<AgentResult> whenEnded) {
+  private RunningCall run(Path file, AgentCall configured, Consumer<AgentResult> whenEnded) {
+    SecretFiles secrets = SecretFiles.read(configured.parameters());
+    String problem = secrets.problem();
+    // Most agents stop without their password, and a failed stop would get the node fenced.
+    if (problem != null && configured.task() != Task.STOP) {
+      // After "not installed", a probed service would count as stopped.
+      return ResourceAgent.completeWithoutRunning(
+          AgentResult.error(problem, Duration.ZERO), whenEnded);
+    }
+    AgentCall call = configured.withParameters(secrets.parameters());
     return scriptRunner.run(
         file,
         call.task().text(),

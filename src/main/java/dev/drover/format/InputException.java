@@ -19,6 +19,7 @@ public final class InputException extends Exception {
    * @param found the invalid text
    * @param expected the valid alternatives, as the end of a sentence that begins with "expected"
    * @param suggestion the text after {@code hint:}; null if there is none
+   * @param isQuoted false if {@code found} describes the input, as "no such file" does
    */
   public record InputProblem(
       String source,
@@ -26,15 +27,27 @@ public final class InputException extends Exception {
       int column,
       String found,
       String expected,
-      @Nullable String suggestion) {
+      @Nullable String suggestion,
+      boolean isQuoted) {
+    /** A description that quotes words itself needs no further quotes. */
+    public InputProblem(
+        String source,
+        int line,
+        int column,
+        String found,
+        String expected,
+        @Nullable String suggestion) {
+      this(source, line, column, found, expected, suggestion, !found.contains("`"));
+    }
+
     private static final int MAX_SHOWN_LENGTH = 1000;
 
     private static String shorten(String text) {
       return text.length() <= MAX_SHOWN_LENGTH ? text : text.substring(0, MAX_SHOWN_LENGTH) + "…";
     }
 
-    private InputProblem withoutPosition() {
-      return new InputProblem(source, 0, 0, found, expected, suggestion);
+    private InputProblem withoutPosition(String name) {
+      return new InputProblem(name, 0, 0, found, expected, suggestion, isQuoted);
     }
 
     @Override
@@ -43,8 +56,7 @@ public final class InputException extends Exception {
           line == 0
               ? source
               : column == 0 ? source + ":" + line : source + ":" + line + ":" + column;
-      // A description that quotes words itself needs no further quotes.
-      String quotedFound = found.contains("`") ? shorten(found) : "`" + shorten(found) + "`";
+      String quotedFound = isQuoted ? "`" + shorten(found) + "`" : shorten(found);
       String text =
           PrintableText.inLine(where + ": found " + quotedFound)
               + PrintableText.of(", expected " + expected)
@@ -92,6 +104,18 @@ public final class InputException extends Exception {
 
   /** Returns the problems without lines and columns, for a text that nobody can open. */
   public InputException withoutPositions() {
-    return new InputException(problems.stream().map(InputProblem::withoutPosition).toList());
+    return new InputException(
+        problems.stream().map(each -> each.withoutPosition(each.source)).toList());
+  }
+
+  /** Returns the problems under another name, for a text that is no file. */
+  public InputException withSource(String name) {
+    return new InputException(problems.stream().map(each -> each.withoutPosition(name)).toList());
+  }
+
+  /** Reports a whole input, which {@code found} describes in words. */
+  public static InputException described(
+      String source, String found, String expected, @Nullable String suggestion) {
+    return new InputException(new InputProblem(source, 0, 0, found, expected, suggestion, false));
   }
 }

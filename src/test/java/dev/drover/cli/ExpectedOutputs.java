@@ -17,7 +17,7 @@ final class ExpectedOutputs {
       """
       alert list: chat
       attribute set: done
-      attribute show: rack=r1
+      attribute show: rack=r0
       attribute unset: done
       cluster backup: Saved
       cluster cib:

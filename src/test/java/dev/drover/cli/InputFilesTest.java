@@ -116,7 +116,7 @@ class InputFilesTest {
     assertStarts(write("report.tar.gz", bytes.toByteArray()));
     Files.createDirectory(folder.resolve("empty"));
     assertEquals(65, simulate(folder.resolve("empty").toString()));
-    assertTrue(err.toString().contains("found `no file to simulate`"), err::toString);
+    assertTrue(err.toString().contains("found no file to simulate"), err::toString);
   }
 
   @Test

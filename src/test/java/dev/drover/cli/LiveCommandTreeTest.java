@@ -91,7 +91,7 @@ class LiveCommandTreeTest {
     cluster.start("node1", "node2", "witness").awaitLeader();
     assertRun("applied", "config", "apply", folder.resolve("cluster.yaml").toString());
     assertRun("granted", "ticket", "grant", "siteA");
-    assertRun("done", "attribute", "set", "node1", "rack", "r1");
+    assertRun("done", "attribute", "set", "node1", "rack", "r0");
     settle();
     assertRun("Saved", "cluster", "backup", folder.resolve("before.tar.gz").toString());
     configurationBefore = replaceConfiguration();

@@ -9,6 +9,7 @@ import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -230,5 +231,22 @@ class OcfAgentTest {
 
   private AgentResult runCall(AgentCall call) {
     return TestAgentCalls.runAndWait(new OcfAgent(ocfRoot, null, supervisor, null), call);
+  }
+
+  @Test
+  void readsPasswordFromFileAndOnlyStopsWithoutIt() throws Exception {
+    Path file = Files.writeString(ocfRoot.resolve("db"), "hunter 22\n");
+    AgentCall probe =
+        TestAgentCalls.create(TestAgentCalls.OCF, "monitor")
+            .withParameters(Map.of("password", "secret-file:" + file));
+    AgentResult result =
+        runScript(
+            "#!/bin/sh\necho \"<$OCF_RESKEY_password>\"; echo \"$OCF_RESKEY_password\" >&2\n",
+            probe);
+    assertEquals("<hunter 22>\n", result.output());
+    assertEquals("***", result.errorOutput().strip());
+    Files.delete(file);
+    assertEquals(OperationResult.ERROR, runCall(probe).operationResult().status());
+    assertEquals("<>\n", runCall(probe.withTask(Task.STOP)).output());
   }
 }

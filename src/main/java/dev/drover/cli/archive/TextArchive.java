@@ -129,6 +129,6 @@ final class TextArchive {
   }
 
   private static InputException problem(Path file, String found, String expected) {
-    return new InputException(file.toString(), found, expected, null);
+    return InputException.described(file.toString(), found, expected, null);
   }
 }

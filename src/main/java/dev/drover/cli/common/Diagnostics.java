@@ -8,6 +8,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -18,7 +19,23 @@ import java.util.stream.Collectors;
 public final class Diagnostics {
   private Diagnostics() {}
 
+  /** A standard error that also keeps the errors, for JSON. */
+  public static final class ErrorRecorder extends PrintWriter {
+    private final List<String> errors = new ArrayList<>();
+
+    public ErrorRecorder(PrintWriter err) {
+      super(err, true);
+    }
+
+    public List<String> errors() {
+      return errors;
+    }
+  }
+
   public static void error(PrintWriter err, String message) {
+    if (err instanceof ErrorRecorder recorder) {
+      recorder.errors.add(message);
+    }
     print(err, "error: " + message);
   }
 

@@ -35,7 +35,7 @@ public final class FolderSearch {
     for (Path path : paths) {
       List<Path> found = Files.isDirectory(path) ? findBelow(path, filter) : List.of(path);
       if (found.isEmpty()) {
-        throw new InputException(path.toString(), missing, expected, null);
+        throw InputException.described(path.toString(), missing, expected, null);
       }
       files.addAll(found);
     }

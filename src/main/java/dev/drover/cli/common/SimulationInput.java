@@ -51,7 +51,7 @@ public sealed interface SimulationInput {
    */
   static SimulationInput read(Path path) throws IOException, InputException {
     if (RecordingFolder.isRecording(path)) {
-      throw new InputException(
+      throw InputException.described(
           path.toString(),
           "a recording",
           "a cluster file, a scenario or a CIB",

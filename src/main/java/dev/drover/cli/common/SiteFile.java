@@ -25,7 +25,7 @@ public record SiteFile(Path path) {
   /** Reads the file, with the latest nodes that are known here. */
   public SiteConfiguration read() throws InputException {
     if (Files.notExists(path)) {
-      throw new InputException(
+      throw InputException.described(
           path.toString(),
           "no such file",
           "a site file",
@@ -36,7 +36,7 @@ public record SiteFile(Path path) {
     try {
       return Files.isReadable(nodes.path()) ? nodes.applyTo(site) : site;
     } catch (IOException invalid) {
-      throw new InputException(
+      throw InputException.described(
           nodes.path().toString(),
           "a damaged file",
           "a list of nodes",

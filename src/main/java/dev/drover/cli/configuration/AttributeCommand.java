@@ -1,5 +1,8 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationChange;
+import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.NodeName;
 import dev.drover.cli.common.SiteOption;
@@ -101,9 +104,19 @@ public final class AttributeCommand extends CommandWithSubcommands {
       return site.createSender()
           .sendAction(new SetAttribute(node, name, value, Duration.ofMillis(dampeningMs)));
     }
-    return site.createSender()
-        .sendChange(
-            new OverrideConfiguration(
-                new ConfigurationOverride(Kind.NODE_ATTRIBUTE, node, name, value)));
+    var override = new ConfigurationOverride(Kind.NODE_ATTRIBUTE, node, name, value);
+    CommandSender sender = site.createSender();
+    try (ClusterStore store = sender.client().openStore(false)) {
+      store.read();
+      // The list of overrides has no values, because they may be secret.
+      if (value != null
+          && store.overrides().stream().anyMatch(override::hasSameSubject)
+          && store.send(new ShowAttributes(node)).lines().anyMatch((name + "=" + value)::equals)) {
+        store.requireCurrent();
+        return sender.print(ConfigurationChange.UNCHANGED);
+      }
+      return sender.print(
+          ClusterStore.describeChange(store.request(new OverrideConfiguration(override))));
+    }
   }
 }

@@ -6,15 +6,14 @@ import dev.drover.change.ConfigurationChange;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationStore;
+import dev.drover.change.InterruptionNotice;
 import dev.drover.change.edit.ClusterDocument;
 import dev.drover.change.edit.ResourceChanges;
-import dev.drover.cli.common.Diagnostics;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Map;
 
@@ -30,7 +29,7 @@ final class ResourceRestart {
   private String targetRole = "";
 
   /** Whether the cluster may have received the first change. */
-  private volatile boolean mayBeStopped;
+  private boolean mayBeStopped;
 
   ResourceRestart(String resource) {
     this(resource, Duration.ofSeconds(1));
@@ -54,30 +53,17 @@ final class ResourceRestart {
    */
   int run(ClusterStore store, Mode mode, Duration timeout, ResultPrinter printer)
       throws IOException, InputException {
-    Thread hook = new Thread(() -> reportInterruption(mode, printer.err()), "interrupted");
-    Runtime.getRuntime().addShutdownHook(hook);
-    try {
-      return stopAndStart(store, mode, timeout, printer);
-    } finally {
-      mayBeStopped = false;
-    }
-  }
-
-  private void reportInterruption(Mode mode, PrintWriter err) {
-    if (mayBeStopped && !mode.isSimulation()) {
-      String text = "interrupted: %1$s may stay disabled%nhint: run `drover resource enable %1$s`";
-      Diagnostics.error(err, text.formatted(resource));
-      err.flush();
-    }
-  }
-
-  private int stopAndStart(ClusterStore store, Mode mode, Duration timeout, ResultPrinter printer)
-      throws IOException, InputException {
     ClusterWait clusterWait = new ClusterWait(store);
     Result stop;
     boolean isStopped;
     try {
-      stop = new ConfigurationChange(store, mode).run(this::stop);
+      stop =
+          new ConfigurationChange(store, mode)
+              .run(
+                  document -> {
+                    stop(document);
+                    InterruptionNotice.set(mode.isSimulation() ? null : describeInterruption());
+                  });
       isStopped =
           stop.exitCode() == CommandResponse.OK
               && !mode.isSimulation()
@@ -93,13 +79,21 @@ final class ResourceRestart {
       return printer.print(stop);
     }
     Result start = start(store);
-    mayBeStopped = false;
+    InterruptionNotice.set(null);
     if (isUnknown) {
       return printer.print(stop);
     }
     return isStopped
         ? printer.waitAndPrint(clusterWait, start, timeout)
         : printer.printTimeout(resource + " did not stop in time, and is enabled again");
+  }
+
+  private String describeInterruption() {
+    String remedy =
+        targetRole.isEmpty()
+            ? "enable " + resource
+            : "meta %s %s=%s".formatted(resource, TARGET_ROLE, targetRole);
+    return "%s may stay disabled%nhint: run `drover resource %s`".formatted(resource, remedy);
   }
 
   private void stop(ClusterDocument document) throws InputException {

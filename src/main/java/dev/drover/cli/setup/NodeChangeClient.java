@@ -1,6 +1,7 @@
 package dev.drover.cli.setup;
 
 import dev.drover.change.FailedCommandException;
+import dev.drover.change.InterruptionNotice;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.configuration.ConfiguredNodes;
@@ -26,7 +27,7 @@ final class NodeChangeClient implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   /** Shorter steps are normal, and their advice would only alarm. */
-  private static final Duration QUIET_TIME = Duration.ofSeconds(5);
+  private static final Duration QUIET_TIME = Duration.ofSeconds(30);
 
   private final CommandClient client;
   private final CommandSession session;
@@ -127,6 +128,13 @@ final class NodeChangeClient implements AutoCloseable {
     long start = System.nanoTime();
     long stepStart = start;
     String printed = "";
+    InterruptionNotice.set(
+        "the change of nodes continues in the cluster\nhint: run this command again to finish it, or `drover cluster node cancel`");
+    NodeList.Change change = nodes.change();
+    if (change != null && !isReached.test(nodes)) {
+      err.println(change.describe() + " ...");
+      err.flush();
+    }
     while (!isReached.test(nodes)) {
       String step = currentStep.get();
       boolean isTimedOut = System.nanoTime() - start >= timeout.toNanos();

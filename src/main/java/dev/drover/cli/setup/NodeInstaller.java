@@ -1,5 +1,6 @@
 package dev.drover.cli.setup;
 
+import dev.drover.change.InterruptionNotice;
 import dev.drover.change.Polling;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.daemon.command.client.CommandClient;
@@ -158,15 +159,17 @@ record NodeInstaller(
 
   private void runAll(List<Step> steps) throws IOException {
     for (int i = 0; i < steps.size(); i++) {
+      String rest = describe(steps.subList(i, steps.size()));
+      InterruptionNotice.set(
+          "the installation is incomplete\nhint: continue with these commands:\n" + rest);
       Result result = run(steps.get(i).command());
       if (result.exitCode() != 0) {
         throw new IOException(
             "%s%nhint: fix that, and continue with these commands:%n%s"
-                .formatted(
-                    describeFailure(steps.get(i).node(), result),
-                    describe(steps.subList(i, steps.size()))));
+                .formatted(describeFailure(steps.get(i).node(), result), rest));
       }
     }
+    InterruptionNotice.set("Drover is installed, and is starting\nhint: see `drover status`");
   }
 
   private Step copy(NewClusterNodes.NewNode node, ClusterFolder folder, String target) {

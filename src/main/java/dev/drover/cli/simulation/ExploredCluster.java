@@ -179,7 +179,7 @@ record ExploredCluster(
       String name, ClusterState state, Instant time, TransitionPlanner planner, Origin origin)
       throws InputException {
     if (state.configuration().nodes().stream().noneMatch(node -> node.kind() == NodeKind.MEMBER)) {
-      throw new InputException(name, "no member", "a configuration with nodes", null);
+      throw InputException.described(name, "no member", "a configuration with nodes", null);
     }
     StartingPoint start = StartingPoint.of(name, state, time, planner);
     return new ExploredCluster(

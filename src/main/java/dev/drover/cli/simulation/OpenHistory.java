@@ -73,7 +73,7 @@ final class OpenHistory implements AutoCloseable {
           .map(file -> file.resolveSibling(""))
           .orElseThrow(
               () ->
-                  new InputException(
+                  InputException.described(
                       given.toString(),
                       "no recordings",
                       "a report of `drover cluster report`, or the data directory of a member",

@@ -87,7 +87,7 @@ final class TestFiles {
       input.warnings().forEach(onWarning);
       return List.of(input.scenario());
     }
-    throw new InputException(
+    throw InputException.described(
         file.toString(),
         "a cluster",
         "a scenario or a feature",

@@ -61,7 +61,7 @@ final class UnpackedArchives implements AutoCloseable {
         }
         remaining -= entry.getSize();
         if (++files > MAX_FILES || remaining < 0) {
-          throw new InputException(
+          throw InputException.described(
               archive.toString(), "a larger archive", "at most 10000 files and 512 MB", null);
         }
         byte[] bytes = tar.readNBytes((int) entry.getSize());
@@ -78,7 +78,7 @@ final class UnpackedArchives implements AutoCloseable {
       throw damaged.describe(archive.toString());
     }
     if (!hasCluster) {
-      throw new InputException(
+      throw InputException.described(
           archive.toString(), "no file to simulate", "an archive with CIBs or cluster files", null);
     }
     return folder;
@@ -105,7 +105,8 @@ final class UnpackedArchives implements AutoCloseable {
                         problem.column(),
                         problem.found(),
                         problem.expected(),
-                        problem.suggestion()))
+                        problem.suggestion(),
+                        problem.isQuoted()))
             .toList());
   }
 

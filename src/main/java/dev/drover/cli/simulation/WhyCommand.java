@@ -134,11 +134,12 @@ public final class WhyCommand implements Callable<Integer> {
           until.stream()
               .filter(summary -> summary.subjects().contains(subject))
               .reduce((earlier, later) -> later)
-              .filter(summary -> !summary.equals(selected))
               .map(
                   summary ->
-                      "\nThe last decision before it that changed %s, for `--at %s`:\n%s"
-                          .formatted(subject, summary.id(), HistoryReport.toText(summary)))
+                      summary.equals(selected)
+                          ? "\nThis decision:\n" + HistoryReport.toText(summary)
+                          : "\nThe last decision before it that changed %s, for `--at %s`:\n%s"
+                              .formatted(subject, summary.id(), HistoryReport.toText(summary)))
               .orElse("");
       explain(history.load(selected, rulesFolder), lastChange);
     }

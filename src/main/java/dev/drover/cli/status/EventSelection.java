@@ -9,6 +9,7 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -98,12 +99,22 @@ public record EventSelection(Instant since, List<String> names, boolean onlyProb
 
     /** Returns the event as a JSON object in one line. */
     public String toJson() {
+      return toJson(Map.of());
+    }
+
+    /** Returns the same with a list for each kind of name that the event mentions. */
+    String toJson(Map<String, List<String>> namesByKind) {
       return JsonObjectWriter.toJsonLine(
               json -> {
                 json.writeNumber("index", index);
                 json.writeText("time", TIME.format(time));
                 json.writeBoolean("problem", isProblem);
                 json.writeText("text", text);
+                for (var kind : namesByKind.entrySet()) {
+                  var mentioned =
+                      kind.getValue().stream().filter(text::contains).filter(this::names);
+                  json.writeTextList(kind.getKey(), mentioned.toList());
+                }
               })
           .stripTrailing();
     }

@@ -1,5 +1,6 @@
 package dev.drover.cli.status;
 
+import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
@@ -12,10 +13,13 @@ import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
+import dev.drover.model.config.Configuration;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -64,6 +68,7 @@ public final class EventsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
+  private final Map<String, List<String>> namesByKind = new TreeMap<>();
   private boolean hasPrinted;
 
   @Override
@@ -83,7 +88,7 @@ public final class EventsCommand implements Callable<Integer> {
   }
 
   private int printEvents(CommandSender sender, CommandSession session, EventSelection selection)
-      throws IOException, InterruptedException {
+      throws IOException, InputException, InterruptedException {
     long lastIndex = 0;
     while (true) {
       try {
@@ -97,6 +102,9 @@ public final class EventsCommand implements Callable<Integer> {
         if (response.exitCode() == ExitCode.OK.number() && !response.text().isEmpty()) {
           List<ReceivedEvent> events = ReceivedEvent.parseAll(response.text());
           List<ReceivedEvent> selected = events.stream().filter(selection::includes).toList();
+          if (output.isJson() && !selected.isEmpty()) {
+            readNames(session);
+          }
           boolean isFolded = !showsAll && !follow && !output.isJson();
           (isFolded ? EventSelection.fold(selected) : selected).forEach(this::print);
           lastIndex = events.isEmpty() ? lastIndex : events.get(events.size() - 1).index();
@@ -115,8 +123,14 @@ public final class EventsCommand implements Callable<Integer> {
 
   private void print(ReceivedEvent event) {
     PrintWriter out = spec.commandLine().getOut();
-    out.println(output.isJson() ? event.toJson() : PrintableText.of(event.toText()));
+    out.println(output.isJson() ? event.toJson(namesByKind) : PrintableText.of(event.toText()));
     out.flush();
     hasPrinted = true;
+  }
+
+  private void readNames(CommandSession session) throws IOException, InputException {
+    Configuration configuration = ShownConfiguration.read(session).configuration();
+    namesByKind.put("nodes", configuration.nodes().stream().map(node -> node.name()).toList());
+    namesByKind.put("resources", configuration.allResources().map(each -> each.id()).toList());
   }
 }

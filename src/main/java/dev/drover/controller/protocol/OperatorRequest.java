@@ -37,6 +37,14 @@ public sealed interface OperatorRequest {
     return new Encoded(verbOf(getClass()), ArgumentBinding.write(this));
   }
 
+  /** Whether the request can change the cluster. */
+  default boolean changesCluster() {
+    return this instanceof Change || (this instanceof ChangeLocation move && !move.isSimulation());
+  }
+
+  /** Marks the requests that are never only questions. */
+  interface Change {}
+
   /** Returns the {@link Verb} of a request. */
   static String verbOf(Class<? extends OperatorRequest> type) {
     return type.getAnnotation(Verb.class).value();
@@ -247,7 +255,7 @@ public sealed interface OperatorRequest {
    */
   record ApplyConfiguration(
       ConfigurationFile file, long expectedIndex, List<ConfigurationOverride> removals)
-      implements OperatorRequest {
+      implements OperatorRequest, Change {
     public static final String VERB = "config-apply";
 
     public ApplyConfiguration(ConfigurationFile file, long expectedIndex) {
@@ -275,7 +283,7 @@ public sealed interface OperatorRequest {
    *     them
    */
   record OverrideConfiguration(ConfigurationOverride override, List<String> otherTargets)
-      implements OperatorRequest {
+      implements OperatorRequest, Change {
     public static final String VERB = "amend";
 
     public OverrideConfiguration(ConfigurationOverride override) {
@@ -406,7 +414,8 @@ public sealed interface OperatorRequest {
    * @param node the only node on which to do so; null for all nodes
    */
   @Verb("cleanup")
-  record CleanUpResource(String resource, @Nullable String node) implements OperatorRequest {}
+  record CleanUpResource(String resource, @Nullable String node)
+      implements OperatorRequest, Change {}
 
   /** Exports the replicated state with all nodes, for a migration from or to Pacemaker. */
   @Verb("migration-state")
@@ -421,7 +430,7 @@ public sealed interface OperatorRequest {
   @Verb("migration-finish")
   record FinishMigration(
       @StoredName("force") boolean isForced, @StoredName("simulate") boolean isSimulation)
-      implements OperatorRequest {
+      implements OperatorRequest, Change {
 
     /** The exit code while operations are pending, after which the command may be repeated. */
     public static final int BUSY = 75;
@@ -429,7 +438,7 @@ public sealed interface OperatorRequest {
 
   /** Ends the present waits that rules have concluded for a resource. */
   @Verb("skip-wait")
-  record SkipWaits(String resource) implements OperatorRequest {}
+  record SkipWaits(String resource) implements OperatorRequest, Change {}
 
   /**
    * Confirms that a node is off.
@@ -438,7 +447,7 @@ public sealed interface OperatorRequest {
    */
   @Verb(ConfirmPoweredOff.VERB)
   record ConfirmPoweredOff(String node, @StoredName("lose") boolean isLossAccepted)
-      implements OperatorRequest {
+      implements OperatorRequest, Change {
     public static final String VERB = "fence-confirm";
   }
 
@@ -448,7 +457,8 @@ public sealed interface OperatorRequest {
    * @param nodes their names; ignored if all nodes are to stop
    * @param isForced whether the other nodes may lose their quorum
    */
-  record StopNodes(List<String> nodes, boolean isAll, boolean isForced) implements OperatorRequest {
+  record StopNodes(List<String> nodes, boolean isAll, boolean isForced)
+      implements OperatorRequest, Change {
     public static final String VERB = "node-stop";
 
     @Override
@@ -476,7 +486,7 @@ public sealed interface OperatorRequest {
    * @param dampening how long to wait for further changes of the attribute
    */
   record SetAttribute(String node, String name, @Nullable String value, Duration dampening)
-      implements OperatorRequest {
+      implements OperatorRequest, Change {
     public static final String VERB = "attribute-set";
 
     @Override
@@ -532,7 +542,7 @@ public sealed interface OperatorRequest {
    * @param state {@code granted}, {@code revoked} or {@code standby}
    */
   @Verb("ticket-set")
-  record SetTicket(String ticket, String state) implements OperatorRequest {
+  record SetTicket(String ticket, String state) implements OperatorRequest, Change {
 
     private static final List<String> STATES = List.of("granted", "revoked", "standby");
 
@@ -551,7 +561,7 @@ public sealed interface OperatorRequest {
    * @param skipsMissingMembers whether unreachable members need not compile the rules first
    */
   record ApplyRules(Map<String, String> files, long expectedIndex, boolean skipsMissingMembers)
-      implements OperatorRequest {
+      implements OperatorRequest, Change {
     public static final String VERB = "policy-apply";
 
     @Override
@@ -670,7 +680,7 @@ public sealed interface OperatorRequest {
       NodeList.@Nullable NewNode arriving,
       boolean isForced,
       boolean skipsOffline)
-      implements OperatorRequest {
+      implements OperatorRequest, Change {
     public static final String VERB = "nodes-change";
 
     @Override
@@ -708,7 +718,8 @@ public sealed interface OperatorRequest {
 
   /** Cancels the change of nodes that is in progress. A node that is being added is removed. */
   @Verb("nodes-cancel")
-  record CancelNodeChange(@StoredName("force") boolean isForced) implements OperatorRequest {}
+  record CancelNodeChange(@StoredName("force") boolean isForced)
+      implements OperatorRequest, Change {}
 
   /** Returns the list of nodes as data. The text says what a change in progress waits for. */
   @Verb("nodes-show")
@@ -724,7 +735,8 @@ public sealed interface OperatorRequest {
 
   /** Has a node fenced; if forced, even if the others lose quorum. */
   @Verb("fence-node")
-  record FenceNode(String node, @StoredName("force") boolean isForced) implements OperatorRequest {}
+  record FenceNode(String node, @StoredName("force") boolean isForced)
+      implements OperatorRequest, Change {}
 
   /** Asks for the result of {@link FenceNode}, which is unavailable until there is one. */
   @Verb("fence-result")

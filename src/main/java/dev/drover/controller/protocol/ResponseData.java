@@ -25,25 +25,27 @@ import org.jspecify.annotations.Nullable;
  * @param change the change that was committed
  * @param isUnknownCommand whether the leader does not know the verb
  * @param nodes the nodes of the cluster, which clients follow; null if site files list them
+ * @param release the version of the daemon that reports its condition
  */
 public record ResponseData(
     @Nullable ConfigurationState configuration,
     @Nullable ChangePreview preview,
     @Nullable CommittedChange change,
     @StoredName("unknownCommand") boolean isUnknownCommand,
-    @Nullable NodeList nodes) {
+    @Nullable NodeList nodes,
+    @Nullable String release) {
   /** Creates data without the list of nodes. */
   public ResponseData(
       @Nullable ConfigurationState configuration,
       @Nullable ChangePreview preview,
       @Nullable CommittedChange change,
       boolean isUnknownCommand) {
-    this(configuration, preview, change, isUnknownCommand, null);
+    this(configuration, preview, change, isUnknownCommand, null, null);
   }
 
   /** Returns the data with a list of nodes. */
   public ResponseData withNodes(NodeList list) {
-    return new ResponseData(configuration, preview, change, isUnknownCommand, list);
+    return new ResponseData(configuration, preview, change, isUnknownCommand, list, release);
   }
 
   /** Says only that the leader has understood all arguments of this release. */

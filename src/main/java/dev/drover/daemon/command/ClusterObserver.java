@@ -351,4 +351,8 @@ public final class ClusterObserver {
         entry.startedAt(),
         entry.reason());
   }
+
+  @Nullable String releaseOf(String node) {
+    return conditions.releaseOf(node);
+  }
 }

@@ -6,11 +6,13 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.protocol.OperatorRequest.TestDevice;
+import dev.drover.controller.protocol.ResponseData;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.command.check.WatchdogLevelCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.ReachableNodes;
@@ -133,7 +135,8 @@ final class CommandHandlers {
   }
 
   void showCondition(CommandRequest command, Consumer<CommandResponse> respond) {
-    respond.accept(CommandResponse.ok(localNode.condition().get().toText()));
+    var data = new ResponseData(null, null, null, false, null, NodeCondition.RELEASE);
+    respond.accept(CommandResponse.ok(localNode.condition().get().toText()).withData(data));
   }
 
   void testDevice(CommandRequest command, Consumer<CommandResponse> respond) {

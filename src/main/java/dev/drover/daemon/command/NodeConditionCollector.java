@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks all nodes for their condition while this member leads, so that the status contains it
@@ -30,6 +31,7 @@ final class NodeConditionCollector {
   private final PendingRequests pendingRequests;
   private final BooleanSupplier isLeader;
   private final Map<String, NodeCondition> conditions = new HashMap<>();
+  private final Map<String, String> releases = new HashMap<>();
 
   /** The number of the last request to each node. */
   private final Map<String, Long> lastRequests = new HashMap<>();
@@ -55,6 +57,7 @@ final class NodeConditionCollector {
   private void askNodes() {
     if (!isLeader.getAsBoolean()) {
       conditions.clear();
+      releases.clear();
       return;
     }
     List<String> listed = context.site().nodeList().names();
@@ -77,6 +80,7 @@ final class NodeConditionCollector {
   private void responseReceived(String node, CommandResponse response) {
     if (response.exitCode() == CommandResponse.OK) {
       NodeCondition.parse(response.text()).ifPresent(found -> conditions.put(node, found));
+      releases.compute(node, (name, former) -> response.result().release());
     }
   }
 
@@ -88,5 +92,10 @@ final class NodeConditionCollector {
   /** Returns the conditions of the other nodes that answered. */
   Map<String, NodeCondition> others() {
     return Map.copyOf(conditions);
+  }
+
+  /** Returns the version that another member has reported last; null if there is none. */
+  @Nullable String releaseOf(String node) {
+    return releases.get(node);
   }
 }

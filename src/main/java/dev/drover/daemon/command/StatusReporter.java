@@ -12,6 +12,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterProblemFinder;
+import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.format.report.ClusterStatusData;
 import dev.drover.format.report.ClusterStatusData.DaemonState;
@@ -193,7 +194,7 @@ final class StatusReporter {
 
   private DaemonState daemon(String name, Activity activity, ShowStatus command) {
     if (name.equals(context.node())) {
-      return new DaemonState(name, activity.wordFor(command), null, List.of());
+      return new DaemonState(name, activity.wordFor(command), NodeCondition.RELEASE, List.of());
     }
     List<LinkState> links = observer.linksTo(name);
     long up = links.stream().filter(LinkState::isUp).count();
@@ -201,7 +202,7 @@ final class StatusReporter {
         up == 0
             ? Activity.UNREACHABLE.wordFor(command)
             : "%s, %d of %d links".formatted(activity.wordFor(command), up, links.size());
-    return new DaemonState(name, state, null, links);
+    return new DaemonState(name, state, up == 0 ? null : observer.releaseOf(name), links);
   }
 
   /** The state of a daemon. Programs read the words in JSON, so those never change. */

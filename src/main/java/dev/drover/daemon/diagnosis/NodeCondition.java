@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What only a node itself knows of its machine.
@@ -16,6 +17,10 @@ import java.util.Optional;
 public record NodeCondition(Instant certificateEnd, long freeBytes, String dataFolder) {
   /** The command by which a leader asks for the condition. */
   public static final String COMMAND = "member-condition";
+
+  /** The version of this daemon; null if it does not run from a jar. */
+  public static final @Nullable String RELEASE =
+      NodeCondition.class.getPackage().getImplementationVersion();
 
   /** Measures the condition of this node. */
   public static NodeCondition measure(TlsCredentials credentials, Path dataFolder) {

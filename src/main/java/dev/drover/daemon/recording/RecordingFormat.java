@@ -162,10 +162,10 @@ public final class RecordingFormat {
   private static void checkVersion(String firstLine, String source) throws InputException {
     Matcher version = FIRST_LINE.matcher(firstLine);
     if (!version.matches()) {
-      throw new InputException(source, "another format", "a recording of Drover", null);
+      throw InputException.described(source, "another format", "a recording of Drover", null);
     }
     if (Integer.parseInt(version.group(1)) > VERSION) {
-      throw new InputException(
+      throw InputException.described(
           source,
           "a recording of format `%s`".formatted(version.group(1)),
           "format " + VERSION,

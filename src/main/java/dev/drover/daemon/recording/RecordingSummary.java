@@ -1,5 +1,6 @@
 package dev.drover.daemon.recording;
 
+import dev.drover.controller.MoveCauseFinder;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.model.config.Secrets;
@@ -77,6 +78,7 @@ public record RecordingSummary(
     List<PlannedChange> changes = ChangeSummary.of(decision);
     // A reason may quote the output of an agent.
     Secrets secrets = RecordingMask.findSecrets(made.state(), Secrets.WITHOUT_METADATA);
+    MoveCauseFinder causes = new MoveCauseFinder(made.state(), made.decision());
     LeaderToken token = made.token();
     return new RecordingSummary(
         node,
@@ -89,6 +91,11 @@ public record RecordingSummary(
             .map(
                 change -> {
                   String reason = change.reason();
+                  if (reason == null
+                      && change instanceof ResourceChange moved
+                      && causes.isMovedByOperator(moved.resource())) {
+                    reason = "an operator's command";
+                  }
                   return new Change(
                       describe(change), reason == null ? null : secrets.maskText(reason));
                 })

@@ -1,5 +1,6 @@
 package dev.drover.fencing.agent;
 
+import dev.drover.executor.SecretFiles;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
@@ -59,12 +60,19 @@ public final class FenceAgentProgram implements FenceAgent {
   }
 
   @Override
-  public CompletableFuture<FenceAgentResult> run(FenceAgentCall call) {
+  public CompletableFuture<FenceAgentResult> run(FenceAgentCall configured) {
+    SecretFiles secrets = SecretFiles.read(configured.parameters());
+    FenceAgentCall call =
+        new FenceAgentCall(
+            configured.agent(),
+            configured.actionName(),
+            secrets.parameters(),
+            configured.timeout());
     if (!AGENT_NAME.matcher(call.agent()).matches()) {
       return notStarted(
           "`%s` is not a fence agent: expected a name `fence_…`".formatted(call.agent()));
     }
-    String problem = findProblem(call);
+    String problem = secrets.problem() != null ? secrets.problem() : findProblem(call);
     if (problem != null) {
       return notStarted(problem);
     }

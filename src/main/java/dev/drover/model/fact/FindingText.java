@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.NaturalOrder;
+import dev.drover.model.config.LocationConstraint;
 import java.util.Collection;
 import java.util.List;
 
@@ -19,6 +20,12 @@ public final class FindingText {
             + " and "
             + (sorted.size() - MAX_NAMES)
             + " more";
+  }
+
+  /** Lists ids of constraints. Those of overrides are internal, so they are described. */
+  public static String constraints(Collection<?> ids) {
+    String internal = LocationConstraint.COMMAND_ID + "-";
+    return names(sort(ids).stream().map(id -> id.startsWith(internal) ? "a ban" : id).toList());
   }
 
   /** Returns the name that {@link #names} begins with; empty if there is none. */

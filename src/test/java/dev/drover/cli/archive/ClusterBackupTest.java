@@ -78,13 +78,13 @@ class ClusterBackupTest {
   @Test
   void otherFilesAreRejected() throws Exception {
     Path text = Files.writeString(folder.resolve("text"), "cluster: ring\n");
-    assertProblem("text: found `another format`", () -> TextArchive.read(text));
+    assertProblem("text: found another format", () -> TextArchive.read(text));
     Path whole = folder.resolve("whole");
     TextArchive.write(whole, "x", BACKUP.toFiles("ring", TIME), TIME);
     byte[] bytes = Files.readAllBytes(whole);
     for (int length : new int[] {5, 200, bytes.length - 1}) {
       Path part = Files.write(folder.resolve("part"), java.util.Arrays.copyOf(bytes, length));
-      assertProblem("found `a truncated file`", () -> TextArchive.read(part));
+      assertProblem("found a truncated file", () -> TextArchive.read(part));
     }
     assertProblem("found `no file about.yaml`", () -> ClusterBackup.parse(Map.of(), "b"));
     Map<String, String> files = new HashMap<>(BACKUP.toFiles("ring", TIME));

@@ -17,7 +17,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -196,5 +198,94 @@ class ConfigApplyTest {
     assertTrue(device.contains("\"name\" : \"pcmk_host_list\""), device);
     assertTrue(device.contains("\"name\" : \"port\""), device);
     assertTrue(!device.contains("\"name\" : \"action\""), device);
+  }
+
+  private String live(String command) {
+    return drover((command + " --site=" + folder.resolve("ann.yaml")).split(" "));
+  }
+
+  private ProcessBuilder process(String command) {
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Drover.class.getName()));
+    words.addAll(List.of((command + " --site=" + folder.resolve("ann.yaml")).split(" ")));
+    return new ProcessBuilder(words)
+        .redirectErrorStream(true)
+        .redirectOutput(folder.resolve("output").toFile());
+  }
+
+  private String finish(Process process) throws Exception {
+    try {
+      assertTrue(process.waitFor(1, TimeUnit.MINUTES));
+    } finally {
+      process.destroyForcibly();
+    }
+    return process.exitValue() + " " + Files.readString(folder.resolve("output"));
+  }
+
+  @Test
+  void servesScripts() throws Exception {
+    String text = TestScripts.TWO_NODE_CONFIGURATION;
+    assertThat(apply(text, "--wait=1min")).startsWith("0 ");
+    assertThat(live("attribute set a rack r1")).startsWith("0 done");
+    assertThat(live("attribute set a rack r1 --output-as json"))
+        .isEqualTo(
+            "0 {\"format\":1,\"exitCode\":0,\"output\":[\"nothing to change\"],\"errors\":[]}\n");
+    assertThat(live("attribute set a rack r2")).startsWith("0 done");
+    assertThat(live("attribute show x --output-as=json"))
+        .contains("\"exitCode\":65", "\"errors\":[\"`x` is not a node");
+    assertThat(live("status --output-as=json --ful")).contains("\"errors\":[\"unknown option");
+    assertThat(live("events web --output-as=json"))
+        .contains("\"nodes\":[\"a\"],\"resources\":[\"web\"]")
+        .doesNotContain("exitCode");
+    assertThat(live("resource meta web resource-stickyness=5"))
+        .contains("error: the configuration: found");
+    assertThat(live("resource move web b --for 7200 --wait=1min")).contains("expires after 7200s");
+    assertThat(live("history web wbe"))
+        .contains("move web from a to b: an operator's command", "did you mean `web`?");
+    assertThat(apply(text.substring(0, text.indexOf("resources:")), "--dry-run"))
+        .contains("due to removal from the configuration");
+
+    // The stop of this agent lasts until the test deletes a file.
+    TestScripts.write(
+        folder,
+        "ocf/resource.d/test/slow",
+        """
+        #!/bin/sh
+        state="%1$s/slow.$OCF_RESKEY_CRM_meta_on_node"
+        case "$1" in
+          start) touch "$state" ;;
+          stop) touch %1$s/stopping; while [ -e %1$s/stopping ]; do sleep 0.1; done; rm "$state" ;;
+          *) [ -e "$state" ] || exit 7 ;;
+        esac
+        """);
+    Path input =
+        Files.writeString(
+            folder.resolve("input"),
+            text.replace(
+                "constraints:", "  - {primitive: slow, agent: 'ocf:test:slow'}\nconstraints:"));
+    assertThat(
+            finish(
+                process("config apply --force --wait=1min -")
+                    .redirectInput(input.toFile())
+                    .start()))
+        .startsWith("0 ")
+        .contains("slow runs on")
+        .doesNotContain("interrupted");
+    Process restart = process("resource restart slow --force").start();
+    try {
+      cluster.waitUntil("the stop has begun", () -> Files.exists(folder.resolve("stopping")));
+    } finally {
+      restart.destroy();
+    }
+    assertThat(finish(restart))
+        .startsWith("143 ")
+        .contains("interrupted: slow may stay disabled\nhint: run `drover resource enable slow`");
+    Files.delete(folder.resolve("stopping"));
   }
 }

@@ -65,7 +65,7 @@ class ClusterNodeCommandTest extends ClusterCommandTestBase {
 
     assertThat(run("cluster", "node", "list", "--site", site)).isEqualTo(65);
     assertThat(err.toString())
-        .containsSubsequence(site + ": found `no such file`", "hint: name one with `--site`");
+        .containsSubsequence(site + ": found no such file", "hint: name one with `--site`");
   }
 
   @Test

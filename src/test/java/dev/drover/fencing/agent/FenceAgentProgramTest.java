@@ -12,6 +12,7 @@ import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.device.FencingDevice;
 import dev.drover.fencing.device.FencingDevice.DeviceOptions;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -150,5 +151,19 @@ class FenceAgentProgramTest {
     return TestPrograms.await(
         createFenceAgent()
             .run(new FenceAgentCall("fence_test", "off", parameters, TestPrograms.LONG_TIMEOUT)));
+  }
+
+  @Test
+  void readsPasswordFromFileForEachCall() throws Exception {
+    installAgent("cat; echo hunter22 refused >&2; exit 1");
+    Path file = Files.writeString(folder.resolve("ipmi"), "hunter22\n");
+    Map<String, String> parameters = Map.of("password", "secret-file:" + file);
+    FenceAgentResult result = runOff(parameters);
+    assertEquals("action=off\npassword=hunter22\n", result.output());
+    assertEquals("*** refused", result.reason());
+    for (String invalid : List.of("", "two\nlines", "x".repeat(20_000))) {
+      Files.writeString(file, invalid);
+      assertThat(runOff(parameters).reason()).startsWith("cannot read `password` from `" + file);
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.drover.daemon.command.check;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.executor.SecretFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.configuration.CheckMistake;
 import dev.drover.format.yaml.ProblemCollector;
@@ -11,6 +12,7 @@ import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import java.util.List;
@@ -42,6 +44,7 @@ public final class ClusterFileCompatibilityCheck {
   private static final int SCALAR_ALIAS_PROTOCOL_VERSION = 2;
 
   private static final int INFINITE_ATTEMPTS_PROTOCOL_VERSION = 3;
+  private static final int SECRET_FILES_PROTOCOL_VERSION = 4;
 
   private final Supplier<List<String>> members;
   private final NodeProtocolVersions protocolVersions;
@@ -76,6 +79,7 @@ public final class ClusterFileCompatibilityCheck {
   public void checkAddedOptions(
       String name, Configuration configuration, String presentName, Configuration present) {
     checkHealthChecks(name, configuration, present);
+    checkSecretFiles(name, configuration, present);
     for (var since : NEW_OPTIONS.entrySet()) {
       String option = since.getKey();
       List<String> formerMembers = membersBefore(since.getValue());
@@ -137,6 +141,36 @@ public final class ClusterFileCompatibilityCheck {
       throw new IllegalArgumentException(
           "%s: found `checks` or `roles`, but %s runs an older release that cannot run them, or has not reported its release yet%nhint: start or upgrade every node first"
               .formatted(name, String.join(", ", older)));
+    }
+  }
+
+  /** Rejects a new reference to a file that would be used as the password itself. */
+  private void checkSecretFiles(String name, Configuration configuration, Configuration present) {
+    var added = ConfigurationSettings.list(configuration);
+    added.removeIf(setting -> !setting.value().startsWith(SecretFiles.PREFIX));
+    added.removeAll(ConfigurationSettings.list(present));
+    for (var setting : added) {
+      String found =
+          "%s: found `secret-file:` in `%s` of `%s`"
+              .formatted(name, setting.name(), setting.owner().name());
+      if (!SecretFiles.isReference(setting.name(), setting.value())
+          || CheckConfig.isCheckOrRoleOption(setting.name())
+          || setting.owner().agents().stream()
+              .noneMatch(agent -> agent.isFenceDevice() || agent.standard().equals("ocf"))) {
+        throw new IllegalArgumentException(
+            found
+                + ", expected it before an absolute path, in a password of an OCF or fence agent");
+      }
+      Set<String> older = new TreeSet<>(membersBefore(SECRET_FILES_PROTOCOL_VERSION));
+      configuration.nodes().stream()
+          .map(NodeConfig::name)
+          .filter(node -> protocolVersions.hasReportedOlder(node, SECRET_FILES_PROTOCOL_VERSION))
+          .forEach(older::add);
+      if (!older.isEmpty()) {
+        throw new IllegalArgumentException(
+            "%s, but %s runs an older release, or has not reported its release yet%nhint: start or upgrade every node first"
+                .formatted(found, String.join(", ", older)));
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package dev.drover.daemon.command.client;
 
 import dev.drover.change.ClusterSession;
 import dev.drover.change.ClusterStore;
+import dev.drover.change.InterruptionNotice;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.daemon.command.socket.CommandSocket;
@@ -114,6 +115,9 @@ public final class CommandClient {
      */
     @Override
     public ClusterMessage.CommandResponse send(OperatorRequest request) throws IOException {
+      if (request.changesCluster()) {
+        InterruptionNotice.changeSent();
+      }
       return LegacyResponseAdapter.exchange(
           request,
           each -> {

@@ -184,7 +184,7 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
   private static <T extends Record> T decode(CommandResponse response, String source, Class<T> type)
       throws IOException, InputException {
     if (response.exitCode() == CommandResponse.INVALID) {
-      throw new InputException(
+      throw InputException.described(
           source,
           "a file that its member cannot read (%s)"
               .formatted(response.text().lines().findFirst().orElse("")),

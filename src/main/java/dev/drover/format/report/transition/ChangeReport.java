@@ -8,6 +8,8 @@ import dev.drover.model.plan.PlannedChange;
 import dev.drover.model.plan.PlannedChange.NodeChange;
 import dev.drover.model.plan.PlannedChange.NodeChangeKind;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
+import dev.drover.model.plan.ResourceAssessment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,9 +45,32 @@ public final class ChangeReport {
 
   /** Writes the changes of a decision and its warnings; says so if there is no change. */
   public static String withWarnings(Decision decision) {
-    List<PlannedChange> changes = ChangeSummary.of(decision);
+    List<PlannedChange> changes = new ArrayList<>(ChangeSummary.of(decision));
+    decision
+        .assessment()
+        .primitives()
+        .filter(ResourceAssessment::removed)
+        .forEach(removed -> changes.replaceAll(change -> explainRemoval(change, removed)));
     String text = changes.isEmpty() ? NO_CHANGE : of(changes).stripTrailing();
     return Stream.concat(Stream.of(text), warnings(decision)).collect(Collectors.joining("\n"));
+  }
+
+  /** A removed clone is one resource with a role on each node. */
+  private static PlannedChange explainRemoval(PlannedChange change, ResourceAssessment removed) {
+    if (!(change instanceof ResourceChange stop && stop.resource().equals(removed.displayName()))) {
+      return change;
+    }
+    Role role = removed.roles().getOrDefault(String.valueOf(stop.from()), stop.role());
+    String reason = "removal from the configuration";
+    return new ResourceChange(
+        stop.kind(),
+        stop.resource(),
+        role,
+        stop.nextRole(),
+        stop.from(),
+        null,
+        stop.blocked(),
+        reason);
   }
 
   /** Returns a line for each warning of a decision. */

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.check;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -91,5 +92,30 @@ class ClusterFileCompatibilityCheckTest {
         () -> check.checkAddedOptions("c.yaml", with, "c.yaml", Configuration.EMPTY));
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 3, true));
     check.checkAddedOptions("c.yaml", with, "c.yaml", Configuration.EMPTY);
+  }
+
+  @Test
+  void acceptsSecretFilesOnlyWhereTheyAreRead() throws Exception {
+    checkParameter(4, "stonith:fence_x", "password: 'secret-file:/a'");
+    assertThatThrownBy(() -> checkParameter(3, "ocf:a:b", "password: 'secret-file:/a'"))
+        .hasMessageContaining("b runs an older release");
+    for (String parameter : List.of("user: 'secret-file:/a'", "password: 'secret-file:a'")) {
+      assertThatThrownBy(() -> checkParameter(4, "ocf:a:b", parameter))
+          .hasMessageContaining("expected it before an absolute path");
+    }
+  }
+
+  private static void checkParameter(int version, String agent, String parameter) throws Exception {
+    String text =
+        "{nodes: [a, b], resources: [{primitive: r, agent: '%s', parameters: {%s}}]}"
+            .formatted(agent, parameter);
+    NodeProtocolVersions versions = new NodeProtocolVersions("a");
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, version, true));
+    new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions)
+        .checkAddedOptions(
+            "c.yaml",
+            ClusterFileReader.read(text, "test").configuration(),
+            "c.yaml",
+            Configuration.EMPTY);
   }
 }

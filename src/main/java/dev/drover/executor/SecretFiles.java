@@ -1,0 +1,55 @@
+package dev.drover.executor;
+
+import dev.drover.model.config.Secrets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parameters of an agent, with each {@code secret-file:PATH} replaced by the file's content.
+ *
+ * @param problem why a parameter is left out; null if none is
+ */
+public record SecretFiles(Map<String, String> parameters, @Nullable String problem) {
+  public static final String PREFIX = "secret-file:";
+  private static final int MAX_BYTES = 16_384;
+
+  /** Whether a parameter refers to a file. With another name, its value would not be masked. */
+  public static boolean isReference(String name, String value) {
+    return value.startsWith(PREFIX + "/") && Secrets.isSecretName(name);
+  }
+
+  /** Reads the files for one call. Nothing may store the result. */
+  public static SecretFiles read(Map<String, String> configured) {
+    Map<String, String> parameters = new LinkedHashMap<>(configured);
+    String problem = null;
+    for (var parameter : configured.entrySet()) {
+      String name = parameter.getKey();
+      if (isReference(name, parameter.getValue())) {
+        String path = parameter.getValue().substring(PREFIX.length());
+        if (parameters.compute(name, (key, reference) -> readLine(path)) == null) {
+          problem =
+              "cannot read `%s` from `%s`: expected a readable file with one line of at most %d bytes"
+                  .formatted(name, path, MAX_BYTES);
+        }
+      }
+    }
+    return new SecretFiles(parameters, problem);
+  }
+
+  private static @Nullable String readLine(String path) {
+    try {
+      Path file = Path.of(path);
+      // A pipe or device could block the call beyond its timeout.
+      boolean isPlain = Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES;
+      String line = isPlain ? Files.readString(file).replaceFirst("\r?\n\\z", "") : "";
+      return line.matches("[^\r\n\0]+") ? line : null;
+    } catch (IOException | InvalidPathException unreadable) {
+      return null;
+    }
+  }
+}
