@@ -15,7 +15,7 @@ enum CommandGroup {
   INSPECT("Inspect a cluster", "status", "why", "events", "history", "quorum", "console"),
   OPERATE("Manage resources and nodes", "resource", "group", "op", "node", "attribute", "ticket"),
   CONFIGURE("Configure a cluster", "config", "constraint", "property", "tag", "alert"),
-  FENCE("Fence nodes", "stonith", "fence"),
+  FENCE("Fence nodes", "stonith", "fence", "drbd"),
   POLICY("Write, test and deploy rules", "rules", "simulate", "explore", "test", "policy"),
   OTHER("Other commands", "help", "generate-completion");
 

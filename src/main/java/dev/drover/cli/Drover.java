@@ -19,6 +19,7 @@ import dev.drover.cli.configuration.TagCommand;
 import dev.drover.cli.configuration.TicketCommand;
 import dev.drover.cli.daemon.DaemonCommand;
 import dev.drover.cli.daemon.WorkerDaemonCommand;
+import dev.drover.cli.fencing.DrbdCommand;
 import dev.drover.cli.fencing.FenceCommand;
 import dev.drover.cli.fencing.StonithCommand;
 import dev.drover.cli.migration.MigrateCommand;
@@ -65,6 +66,7 @@ import picocli.CommandLine.Spec;
       ConstraintCommand.class,
       DaemonCommand.class,
       DemoCommand.class,
+      DrbdCommand.class,
       EventsCommand.class,
       ExploreCommand.class,
       FenceCommand.class,

@@ -32,6 +32,8 @@ class CommandTreeTest {
           Map.entry("console", "runs until it is stopped; ConsoleTest tests it"),
           Map.entry("daemon", "runs until it is stopped"),
           Map.entry("demo", "runs until it is stopped; DemoClusterIT tests it"),
+          Map.entry("drbd fence-peer", "needs DRBD; the lab's command drbd runs it"),
+          Map.entry("drbd unfence-peer", "needs DRBD; the lab's command drbd runs it"),
           Map.entry("stonith fence", "ends a node; the lab's scenario fence-request runs it"),
           Map.entry("migrate back", "ends the management; MigrateCommandTest runs it"),
           Map.entry("migrate finish", "needs a migration; MigrateCommandTest runs it"),

@@ -111,7 +111,7 @@ class VerificationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"validator-pair", "postgresql", "redis", "mariadb", "galera"})
+  @ValueSource(strings = {"validator-pair", "postgresql", "redis", "mariadb", "galera", "drbd"})
   void examplesHaveNoFinding(String example) throws Exception {
     assertThat(
             SafeCluster.verify(

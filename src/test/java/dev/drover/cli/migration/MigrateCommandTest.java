@@ -236,6 +236,7 @@ class MigrateCommandTest {
             "disk: fence_scsi derives",
             "mail: it passes",
             "mirror: DRBD",
+            "`drover drbd fence-peer`",
             "arbiter: booth",
             "health: ocf:test:storage-mon calls",
             "hana: the hooks")

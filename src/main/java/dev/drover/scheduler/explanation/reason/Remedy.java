@@ -78,7 +78,7 @@ public record Remedy(Kind kind, String name, String node) {
               "remove or reverse one of the orders between the actions that wait for each other");
       case AWAIT_DRBD ->
           advise(
-              "do not remove `%s` unless you have checked that the data on the banned node is current: DRBD's handler removes it after the resynchronization, and promoting outdated data loses writes");
+              "do not remove `%s` unless you have checked that the data on the banned node is current: DRBD's handler lifts the ban after the resynchronization, and promoting outdated data loses writes");
     };
   }
 
