@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.LogEntry;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
 import dev.drover.raft.ReplicatedStateMachine;
 import dev.drover.raft.engine.GroupView;
@@ -57,6 +58,11 @@ public final class ReplicatedState implements ReplicatedStateMachine {
   /** Returns the state after the committed entries that were applied, without assumed ones. */
   public ClusterStateSnapshot applied() {
     return current.snapshot();
+  }
+
+  /** Returns the configuration after the committed entries, without assumed ones. */
+  public Configuration appliedConfiguration() {
+    return current.state().configuration();
   }
 
   public ClusterStateMachine.ConfigurationReader configurationReader() {

@@ -244,7 +244,8 @@ public final class HealthExchange implements AutoCloseable {
   public void announceExit() {
     isExitPlanned = true;
     MemberHealth health = new MemberHealth(daemonId, true, disk.problem(), false);
-    recipients().forEach(member -> messaging.sender().send(member, health));
+    // Over all links: there may be no time left to notice that one has failed.
+    messaging.connections().sendFromAnyThread(recipients().toList(), health);
   }
 
   /** Notes whether this member was asked for its vote, and cannot give it up. */

@@ -471,6 +471,7 @@ public final class TwoMemberFailover {
             peer,
             rules.planner(Decider.SURVIVOR),
             () -> replicatedState.current().state(),
+            replicatedState::appliedConfiguration,
             (assignment, lost, ended) ->
                 fencingService.startFencing(assignment, lost, context.node(), ended),
             this::runWhenNetworkIsReachable,

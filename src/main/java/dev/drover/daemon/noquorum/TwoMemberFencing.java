@@ -11,6 +11,7 @@ import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.fencing.FencingResult.Certainty;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
@@ -42,6 +43,7 @@ final class TwoMemberFencing {
   private final String peer;
   private final TransitionPlanner planner;
   private final Supplier<ClusterState> knownState;
+  private final Supplier<Configuration> committedConfiguration;
   private final FencingStarter fencingStarter;
   private final Consumer<Runnable> retryWhenReachable;
   private final BiConsumer<String, String> onPoweredOff;
@@ -61,6 +63,7 @@ final class TwoMemberFencing {
    *
    * @param knownState the last known state, in which the member is not lost yet. A member that
    *     keeps restarting still commits changes
+   * @param committedConfiguration the configuration that the other member has for certain
    * @param retryWhenReachable runs the next attempt once this node reaches its network
    * @param onPoweredOff receives what the device has done, and how it is known that the member is
    *     off
@@ -70,6 +73,7 @@ final class TwoMemberFencing {
       String peer,
       TransitionPlanner planner,
       Supplier<ClusterState> knownState,
+      Supplier<Configuration> committedConfiguration,
       FencingStarter fencingStarter,
       Consumer<Runnable> retryWhenReachable,
       BiConsumer<String, String> onPoweredOff) {
@@ -77,6 +81,7 @@ final class TwoMemberFencing {
     this.peer = peer;
     this.planner = planner;
     this.knownState = knownState;
+    this.committedConfiguration = committedConfiguration;
     this.fencingStarter = fencingStarter;
     this.retryWhenReachable = retryWhenReachable;
     this.onPoweredOff = onPoweredOff;
@@ -107,13 +112,31 @@ final class TwoMemberFencing {
   /** Returns whether the rules would delay the fencing of a member, so that it wins a race. */
   static boolean isDelayed(
       String peer, TransitionPlanner planner, ClusterState state, Instant now) {
+    return findDelayedFencing(peer, planner, state, now).isPresent();
+  }
+
+  private static Optional<FencingActionDetails> findDelayedFencing(
+      String peer, TransitionPlanner planner, ClusterState state, Instant now) {
     try {
       return findFencing(planner.plan(withPeerLost(state, peer, now), now).decision(), peer)
-          .filter(action -> !FencingActionDetails.of(action).delay().isZero())
-          .isPresent();
+          .map(FencingActionDetails::of)
+          .filter(details -> !details.delay().isZero());
     } catch (DecisionFailedException reported) {
-      return false;
+      return Optional.empty();
     }
+  }
+
+  /**
+   * Returns the delay on which the other member relies if it lacks the latest configuration.
+   * Without it, both would fence at once.
+   */
+  private Optional<FencingActionDetails> findCommittedDelay() {
+    ClusterState known = knownState.get();
+    Configuration committed = committedConfiguration.get();
+    return committed.equals(known.configuration())
+        ? Optional.empty()
+        : findDelayedFencing(
+            peer, planner, new ClusterState(committed, known.status()), context.clock().instant());
   }
 
   /** Returns whether the member is being fenced, or will be again. */
@@ -126,6 +149,7 @@ final class TwoMemberFencing {
     if (isEnded) {
       return;
     }
+    Optional<FencingActionDetails> committedDelay = findCommittedDelay();
     ClusterState state = stateWithPeerLost();
     Decision decision;
     try {
@@ -147,6 +171,8 @@ final class TwoMemberFencing {
     planner.adoptLastDecision(null);
     Action action = fencingAction.get();
     FencingActionDetails details = FencingActionDetails.of(action);
+    FencingActionDetails timing =
+        details.delay().isZero() ? committedDelay.orElse(details) : details;
     fencingReason = action.reason() == null ? "it is lost" : action.reason();
     context.logger().warn("fence %s: %s".formatted(peer, fencingReason));
     // Only devices can fence here: a watchdog counts only if a majority stops renewing its lease.
@@ -161,11 +187,11 @@ final class TwoMemberFencing {
                 0,
                 peer,
                 details.action(),
-                details.delay().toMillis(),
+                timing.delay().toMillis(),
                 0,
                 decision.executionPolicy().fencingTimeout().toMillis(),
                 decision.executionPolicy().fencingLevels().get(peer))
-            .withSkippableDelay(details.skippableDelay())
+            .withSkippableDelay(timing.skippableDelay())
             .forMember(context.node(), decision.executionPolicy().deviceAccess()),
         state,
         (certainty, reason) ->

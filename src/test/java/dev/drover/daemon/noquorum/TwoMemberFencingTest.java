@@ -44,6 +44,7 @@ class TwoMemberFencingTest {
             "b",
             SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
             () -> state,
+            state::configuration,
             (assignment, lost, ended) -> requests.add(assignment),
             Runnable::run,
             (action, reason) -> {})

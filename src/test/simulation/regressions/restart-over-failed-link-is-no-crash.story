@@ -1,0 +1,7 @@
+# The notice of an orderly restart arrives over the second link.
+seed 5203469, members 3, workers 0, two-links, group, promotable, fencing-off, power-check
+55s protect host web
+70.5s cut-link bystander 0 for 3.4s
+70.6s restart bystander
+77.6s crash-loop bystander for 7.4s
+80.8s block-replication bystander for 23.1s
