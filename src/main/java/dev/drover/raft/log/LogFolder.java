@@ -157,8 +157,27 @@ public record LogFolder(Path folder) {
       DurableFiles.delete(originFile());
       DurableFiles.delete(groupsFolder());
       DurableFiles.delete(survivorFile());
+      DurableFiles.delete(catchingUpMarker());
       DurableFiles.delete(droppedMarker());
     }
+  }
+
+  private Path catchingUpMarker() {
+    return folder.resolve("catching-up");
+  }
+
+  /** Stores whether a joined log may still end before the present. */
+  public void setCatchingUp(boolean isCatchingUp) throws IOException {
+    if (isCatchingUp) {
+      Files.createDirectories(folder);
+      DurableFiles.write(catchingUpMarker(), new byte[0]);
+    } else {
+      DurableFiles.delete(catchingUpMarker());
+    }
+  }
+
+  public boolean isCatchingUp() {
+    return Files.exists(catchingUpMarker());
   }
 
   /** Marks the log as invalid. It may still be open, and is moved away later. */

@@ -72,6 +72,9 @@ public record LogStore(
     // an earlier deletion may have been interrupted
     folder.delete();
     engine.initialize(folder, origin);
+    if (origin.initialMembers().isEmpty()) {
+      folder.setCatchingUp(true);
+    }
     folder.writeOrigin(origin);
     return new RaftReplica(this, origin);
   }

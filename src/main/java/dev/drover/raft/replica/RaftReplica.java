@@ -58,6 +58,9 @@ public final class RaftReplica implements AutoCloseable {
 
   private volatile LogIdentity logIdentity;
 
+  /** Whether this member has joined, and its disk may hold only the beginning of the log. */
+  private volatile boolean isCatchingUp;
+
   private record RecordedContact(LogIdentity log, PeerContactSinceBoot contact) {}
 
   private @Nullable RecordedContact recordedContact;
@@ -70,6 +73,7 @@ public final class RaftReplica implements AutoCloseable {
     this.logFolder = store.folder();
     this.obstacle = store.obstacle();
     this.logIdentity = origin.logIdentity();
+    this.isCatchingUp = origin.initialMembers().isEmpty() && logFolder.isCatchingUp();
     this.leadershipNotifier =
         new LeadershipNotifier(
             store.engine().newThread("raft-watch-" + replicaDependencies.self().name()),
@@ -99,6 +103,14 @@ public final class RaftReplica implements AutoCloseable {
   /** Runs one change at a time, because each computes the new voters from those at its start. */
   private CompletableFuture<Void> changeVoters(
       Function<MembershipChanges, CompletableFuture<Void>> change) {
+    try {
+      // Others have elected this member, and it may be about to become the only voter.
+      if (leadershipStatus().ownTerm() != null) {
+        endCatchingUp();
+      }
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
     LogIdentity log = logIdentity;
     if (log.equals(changingLog.getAndSet(log))) {
       return CompletableFuture.failedFuture(
@@ -356,8 +368,42 @@ public final class RaftReplica implements AutoCloseable {
     return openGroup != null && hasVote(replicaDependencies.self().name()) && hasContact(openGroup);
   }
 
-  private static boolean hasContact(GroupView openGroup) {
-    return openGroup.hasMajorityContact() && openGroup.hasAllCommittedEntries();
+  /** Stores that a joined log has reached the present, if all of it is on disk. */
+  public void recordCompletion() throws IOException {
+    LogProgress progress = isCatchingUp && isComplete() ? progress() : null;
+    if (progress != null && progress.synced() >= progress.last()) {
+      endCatchingUp();
+    }
+  }
+
+  private void endCatchingUp() throws IOException {
+    if (isCatchingUp) {
+      logFolder.setCatchingUp(false);
+      isCatchingUp = false;
+    }
+  }
+
+  /**
+   * Checks whether a joined log ends at a time when this member was the only voter. Raft would let
+   * it elect itself beside the real leader.
+   */
+  private boolean endsInFormerSoleVote() {
+    return isCatchingUp && isOnlyVoter();
+  }
+
+  private void dropUnfinishedLog() {
+    try {
+      logFolder.markDropped();
+      leadershipNotifier.failed("the transfer of the log was interrupted, and must begin again");
+    } catch (IOException e) {
+      leadershipNotifier.failed("an incomplete log cannot be dropped: " + e.getMessage());
+    }
+  }
+
+  private boolean hasContact(GroupView openGroup) {
+    return !endsInFormerSoleVote()
+        && openGroup.hasMajorityContact()
+        && openGroup.hasAllCommittedEntries();
   }
 
   private boolean hadContact(GroupView openGroup) throws IOException {
@@ -460,6 +506,7 @@ public final class RaftReplica implements AutoCloseable {
           new LogOrigin(newIdentity, List.of(replicaDependencies.self()), logIdentity.id());
       logFolder.writeOrigin(origin);
       logIdentity = newIdentity;
+      isCatchingUp = false;
       node().continueAsCopy(origin);
     } catch (IOException | RuntimeException e) {
       leadershipNotifier.failed(
@@ -479,7 +526,9 @@ public final class RaftReplica implements AutoCloseable {
     }
     if (!replicaDependencies.self().isWitness()) {
       Optional<EpochAndTerm> epochAndTerm = openGroup.ownTerm();
-      if (epochAndTerm.isPresent()) {
+      if (epochAndTerm.isPresent() && endsInFormerSoleVote()) {
+        dropUnfinishedLog();
+      } else if (epochAndTerm.isPresent()) {
         return new LeadershipStatus(epochAndTerm.get(), null);
       }
     }
