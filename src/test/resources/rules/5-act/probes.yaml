@@ -42,3 +42,19 @@
     concludes: [{ExclusiveDiscoveryNode: [web, n1]}]
   silent:
     - changed: {LocationPreference: {discovery: never}}
+
+"The source of an unsettled live migration is probed, even if probes are turned off":
+  fires:
+    given: [{UnsettledMigration: [vm, n1, n2]}, {Online: n1}]
+    concludes: [{MustBeProbed: [vm, n1]}]
+  silent:
+    - changed: {Online: n2}
+    - with: {Unclean: n1}
+
+"The target of a live migration that its source has forgotten is probed, even if probes are turned off":
+  fires:
+    given: [{UnsettledMigration: [vm, "", n2]}, {Online: n2}]
+    concludes: [{MustBeProbed: [vm, n2]}]
+  silent:
+    - changed: {UnsettledMigration: [vm, n1, n2]}
+    - with: {Unclean: n2}

@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The rules learn that only from the source's record of {@code migrate_to}, which is deleted
  * when the source is fenced, shut down, restarted or cleaned up. So the target's history has a mark
- * until an operation there has settled the matter. If the source's record goes first, the target is
- * probed. If the rules do not probe it, the resource is recorded as started there, and likewise on
- * a source that has lost its history.
+ * until an operation there has settled the matter. The rules see the mark, and probe both nodes if
+ * the source's record goes first. Where they cannot, or are a copy from an earlier release, the
+ * resource is recorded as started instead.
  */
 public final class MigrationTargets {
   private static final Set<TaskName> SETTLING = Set.of(Task.START, Task.STOP, Task.MIGRATE_FROM);

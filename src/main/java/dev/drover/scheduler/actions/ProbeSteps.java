@@ -10,6 +10,7 @@ import dev.drover.model.fact.ExclusiveDiscovery;
 import dev.drover.model.fact.ExclusiveDiscoveryNode;
 import dev.drover.model.fact.ExemptFromProbing;
 import dev.drover.model.fact.GuestNodeNotProbed;
+import dev.drover.model.fact.MustBeProbed;
 import dev.drover.model.fact.NodePending;
 import dev.drover.model.fact.NodeToProbe;
 import dev.drover.model.fact.NotProbedOn;
@@ -46,7 +47,8 @@ final class ProbeSteps {
       Map.of(EXPECTED_RC, Integer.toString(OcfExitCode.PROMOTED));
 
   private final PlanningInput input;
-  private final List<String> probedNodes;
+  private final Set<String> fullyProbedNodes;
+  private final NodesByResourceId required = new NodesByResourceId();
   private final Set<String> joiningNodes;
   private final Set<String> exempt;
   private final Set<String> exclusive;
@@ -64,9 +66,12 @@ final class ProbeSteps {
 
   ProbeSteps(PlanningInput input, RuleSession session) {
     this.input = input;
-    Set<String> nodes = session.values(NodeToProbe.class, NodeToProbe::node);
+    fullyProbedNodes = session.values(NodeToProbe.class, NodeToProbe::node);
+    session.facts(MustBeProbed.class).forEach(fact -> required.add(fact.resource(), fact.node()));
+    Set<String> nodes = session.values(MustBeProbed.class, MustBeProbed::node);
+    nodes.addAll(fullyProbedNodes);
     nodes.removeAll(session.values(ProbesDisabledOnNode.class, ProbesDisabledOnNode::node));
-    probedNodes =
+    List<String> probedNodes =
         input.decisionInput().nodes().entries().stream()
             .map(NodeEntry::id)
             .filter(nodes::contains)
@@ -155,7 +160,8 @@ final class ProbeSteps {
     boolean isService =
         primitive.enclosingClone() != null && primitive.outermost().kind() == ResourceKind.BUNDLE;
     return (replica == null ? !isService : replica.service().equals(primitive.id()))
-        && !isForbidden(primitive, node);
+        && ((fullyProbedNodes.contains(node) && !isForbidden(primitive, node))
+            || required.contains(primitive.baseName(), node));
   }
 
   private boolean isForbidden(ScheduledResource primitive, String node) {

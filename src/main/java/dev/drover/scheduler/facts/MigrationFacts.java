@@ -3,6 +3,7 @@ package dev.drover.scheduler.facts;
 import dev.drover.model.fact.RecordedMigration;
 import dev.drover.model.fact.RecordedMigration.TargetResult;
 import dev.drover.model.fact.RecordedResult;
+import dev.drover.model.fact.UnsettledMigration;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
@@ -46,6 +47,21 @@ final class MigrationFacts {
         if (record.migrateSource() != null && record.migrateTarget() != null) {
           facts.addMigration(history, record, history.facts().get(i), found);
         }
+      }
+    }
+    return found;
+  }
+
+  /** Returns a fact for each history that is marked as the target of a migration. */
+  static List<UnsettledMigration> findUnsettled(NodeTable nodes, List<SortedHistory> histories) {
+    MigrationFacts facts = new MigrationFacts(nodes, histories);
+    List<UnsettledMigration> found = new ArrayList<>();
+    for (SortedHistory target : histories) {
+      ResourceHistory recorded = target.recordedHistory();
+      String source = recorded.attributes().get(ResourceHistory.MIGRATION_SOURCE);
+      if (source != null) {
+        found.add(
+            new UnsettledMigration(recorded.primitive(), facts.nodeId(source), target.node()));
       }
     }
     return found;

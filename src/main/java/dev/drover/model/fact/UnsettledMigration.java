@@ -1,0 +1,14 @@
+package dev.drover.model.fact;
+
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
+/**
+ * A live migration has begun, and no result on its target has shown whether the resource is there.
+ *
+ * @param resource the primitive's name, without an instance number
+ * @param source the id of the source node; empty once nothing more can be learnt there
+ * @param target the id of the target node
+ */
+@InputFact(from = Stage.ASSESS)
+public record UnsettledMigration(String resource, String source, String target) {}
