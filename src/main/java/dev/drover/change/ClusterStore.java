@@ -171,8 +171,13 @@ public final class ClusterStore implements ConfigurationStore {
                     toFile(configuration), shown.index(), removals(removedOverrides)));
     if (response.succeeded() && !removedOverrides.isEmpty()) {
       // Overrides are left if the text is the same, or if the leader runs an older release.
+      List<ConfigurationOverride> before = overrides();
       read();
-      for (ConfigurationOverride left : findOverrides(removedOverrides)) {
+      for (ConfigurationOverride left : removedOverrides) {
+        // One that was set again meanwhile has another time.
+        if (overrides().stream().noneMatch(each -> covers(left, each) && before.contains(each))) {
+          continue;
+        }
         send(
             isLocation(left)
                 ? new ChangeLocation(LocationRequest.toClear(left.target()), false)

@@ -24,6 +24,12 @@ public record DrbdFencing(ClusterStore store, SiteConfiguration site, String res
   private static final String REQUEST = "drbd-writer-";
   private static final String OUTDATED = "drbd-outdated-";
 
+  /** Returns whether an override is a request or a mark, and so describes the present disks. */
+  static boolean isMark(ConfigurationOverride override) {
+    return override.kind() == Kind.NODE_ATTRIBUTE
+        && (override.name().startsWith(REQUEST) || override.name().startsWith(OUTDATED));
+  }
+
   /** Marks all other nodes as outdated. Returns false if another node came first. */
   public boolean fencePeer() throws IOException, InputException {
     read();

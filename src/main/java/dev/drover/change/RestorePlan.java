@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What must change so that a cluster becomes as in a backup. Operators who were removed since then
- * stay removed.
+ * stay removed, and a configured cluster keeps what it knows about the disks of DRBD.
  *
  * @param overrides those to make, and removals of others
  */
@@ -34,12 +34,14 @@ public record RestorePlan(
     List<ConfigurationOverride> overrides = new ArrayList<>();
     for (ConfigurationOverride override : present.overrides()) {
       if (!OperatorRevocation.isRevocation(override)
+          && !DrbdFencing.isMark(override)
           && backup.overrides().stream().noneMatch(override::hasSameSubject)) {
         overrides.add(override.removal());
       }
     }
     for (ConfigurationOverride override : backup.overrides()) {
       if (hasSubject(configuration, override)
+          && (present.configuration().isBlank() || !DrbdFencing.isMark(override))
           && present.overrides().stream().noneMatch(other -> isSame(override, other))) {
         overrides.add(override);
       }

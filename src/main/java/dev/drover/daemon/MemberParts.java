@@ -3,6 +3,7 @@ package dev.drover.daemon;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.controller.state.ClusterStateMachine;
+import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.alerts.AlertSender;
 import dev.drover.daemon.command.ClusterObserver;
 import dev.drover.daemon.command.CommandDependencies;
@@ -125,7 +126,10 @@ final class MemberParts {
             context.pauses(),
             environment.hostProbe(),
             context.logger(),
-            faultyNodes::isFaulty,
+            peer ->
+                faultyNodes.isFaulty(peer)
+                    || RequestedFencing.operator(replicatedState.current().state(), peer.name())
+                        .isPresent(),
             member::nodeLost);
 
     nodeWorker = runtime.createWorker(sender, member::operationEnded);
@@ -217,7 +221,7 @@ final class MemberParts {
             new CommandDependencies.LocalNode(
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
     observer = new ClusterObserver(commands);
-    commandRouter = new CommandRouter(commands, observer);
+    commandRouter = new CommandRouter(commands, observer, failureDetector);
   }
 
   private static ClusterStateMachine.ConfigurationReader configurationReader(DaemonLogger logger) {

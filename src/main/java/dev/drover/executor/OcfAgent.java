@@ -8,6 +8,7 @@ import dev.drover.executor.tools.SystemProgramLinks;
 import dev.drover.model.AgentId;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -121,7 +122,7 @@ public final class OcfAgent implements ResourceAgent {
     SecretFiles secrets = SecretFiles.read(configured.parameters());
     String problem = secrets.problem();
     // Most agents stop without their password, and a failed stop would get the node fenced.
-    if (problem != null && configured.task() != Task.STOP) {
+    if (problem != null && configured.task() != Task.STOP && Files.isRegularFile(file)) {
       // After "not installed", a probed service would count as stopped.
       return ResourceAgent.completeWithoutRunning(
           AgentResult.error(problem, Duration.ZERO), whenEnded);

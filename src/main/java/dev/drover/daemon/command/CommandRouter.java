@@ -14,6 +14,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
+import dev.drover.daemon.membership.FailureDetector;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.NodeConnections;
 import dev.drover.daemon.messaging.PendingRequests;
@@ -80,13 +81,16 @@ public final class CommandRouter {
   private static final int MAX_LEADER_POLLS = 20;
 
   private final NodeContext context;
+  private final FailureDetector failureDetector;
   private final MessageSender messageSender;
   private final PendingRequests pendingRequests;
   private final LeadershipManager leadershipManager;
   private final ReplicatedState replicatedState;
   private final CommandHandlers handlers;
 
-  public CommandRouter(CommandDependencies dependencies, ClusterObserver observer) {
+  public CommandRouter(
+      CommandDependencies dependencies, ClusterObserver observer, FailureDetector failureDetector) {
+    this.failureDetector = failureDetector;
     this.context = dependencies.context();
     this.messageSender = dependencies.messaging().sender();
     this.pendingRequests = dependencies.messaging().pendingRequests();
@@ -249,6 +253,9 @@ public final class CommandRouter {
       ClusterMessage.CommandRequest command,
       Consumer<CommandResponse> respond,
       int finishedLeaderPolls) {
+    if (command.command().equals(ConfirmPoweredOff.VERB)) {
+      failureDetector.stopWaitingFor(readConfirmation(command).node());
+    }
     CommandTable.Command known = CommandTable.find(command.command());
     ActiveLeader activeLeader = leadershipManager.activeLeader();
     if (known instanceof CommandTable.LocalCommand local) {
@@ -303,10 +310,13 @@ public final class CommandRouter {
 
   private ClusterMessage.@Nullable CommandResponse confirmPoweredOff(
       ClusterMessage.CommandRequest command) {
-    ConfirmPoweredOff confirmation =
-        ArgumentBinding.read(ConfirmPoweredOff.class, new CommandArguments(command.arguments()));
+    ConfirmPoweredOff confirmation = readConfirmation(command);
     return handlers.leaderlessConfirmation.confirm(
         confirmation.node(), command.requester(), confirmation.isLossAccepted());
+  }
+
+  private static ConfirmPoweredOff readConfirmation(ClusterMessage.CommandRequest command) {
+    return ArgumentBinding.read(ConfirmPoweredOff.class, new CommandArguments(command.arguments()));
   }
 
   /** Responds to a confirmation once this member has continued alone, and has committed that. */

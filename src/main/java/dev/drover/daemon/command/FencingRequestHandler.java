@@ -54,6 +54,7 @@ record FencingRequestHandler(
     } else if (!target.online() && target.uncleanReason() == null) {
       return "it is offline already";
     } else if (!command.isForced()
+        && RequestedFencing.operator(request.state(), node).isEmpty()
         && !nodeStops.hasQuorumWithout(List.of(node), nodeStops.leavingNodes(request))) {
       return "the cluster would have no quorum without it\nhint: use `--force` to fence it anyway";
     }

@@ -3,6 +3,7 @@ package dev.drover.daemon.command;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
+import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.leader.LeadershipTransfer;
@@ -71,6 +72,9 @@ final class NodeStopHandler {
     stoppedNodes.values().removeIf(time -> time.plus(REQUEST_TIME).isBefore(now));
     Set<String> leaving = new HashSet<>(LeadershipTransfer.nodesShuttingDown(request.state()));
     leaving.addAll(stoppedNodes.keySet());
+    dependencies.context().site().memberNames().stream()
+        .filter(member -> RequestedFencing.operator(request.state(), member).isPresent())
+        .forEach(leaving::add);
     return leaving;
   }
 

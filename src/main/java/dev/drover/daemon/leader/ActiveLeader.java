@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -244,15 +245,19 @@ public final class ActiveLeader
       return;
     }
     dependencies.loop().schedule(OperationDeadlines.CHECK_INTERVAL, this::checkDeadlines);
+    // The time to boot is at least the node timeout.
+    Duration maxSilence =
+        Collections.max(
+            List.of(OperationDeadlines.MAX_SILENCE, dependencies.lossConfirmation().bootTimeout()));
     OperationDeadlines.Outcome outcome =
         operationDeadlines.check(
-            clusterController.pendingOperations(), dependencies.pauses().runningTime());
+            clusterController.pendingOperations(), maxSilence, dependencies.pauses().runningTime());
     outcome.nodesToAsk().forEach(this::announceLeadership);
     for (OperationAssignment expired : outcome.expired()) {
       operationUnanswered(
           expired,
           "%s has not answered for %d s"
-              .formatted(expired.operation().node(), OperationDeadlines.MAX_SILENCE.toSeconds()));
+              .formatted(expired.operation().node(), maxSilence.toSeconds()));
     }
   }
 

@@ -66,8 +66,12 @@ public final class OperationDeadlines {
   /** The operations of each node. */
   private Map<String, Map<Key, Wait>> waits = Map.of();
 
-  /** Compares the deadlines with the operations that have no result now. */
-  Outcome check(List<OperationAssignment> pending, Instant now) {
+  /**
+   * Compares the deadlines with the operations that have no result now.
+   *
+   * @param maxSilence how long a node need not report
+   */
+  Outcome check(List<OperationAssignment> pending, Duration maxSilence, Instant now) {
     Map<String, Map<Key, Wait>> next = new TreeMap<>();
     Outcome outcome = new Outcome(new TreeSet<>(), new ArrayList<>());
     for (OperationAssignment assignment : pending) {
@@ -77,7 +81,7 @@ public final class OperationDeadlines {
           Objects.requireNonNullElseGet(
               waits.getOrDefault(node, Map.of()).get(key), () -> new Wait(assignment, now));
       next.computeIfAbsent(node, first -> new LinkedHashMap<>()).put(key, wait);
-      if (now.isAfter(wait.deadline) && now.isAfter(wait.lastReport.plus(MAX_SILENCE))) {
+      if (now.isAfter(wait.deadline) && now.isAfter(wait.lastReport.plus(maxSilence))) {
         outcome.expired().add(assignment);
       } else if (!now.isBefore(wait.nextQuestion)) {
         outcome.nodesToAsk().add(node);
@@ -91,7 +95,7 @@ public final class OperationDeadlines {
 
   /** Follows the operations that a node runs itself, and returns whether one is overdue. */
   public boolean isAnyOverdue(List<OperationAssignment> running, Instant now) {
-    check(running, now);
+    check(running, MAX_SILENCE, now);
     return !overdue(now).isEmpty();
   }
 

@@ -71,6 +71,9 @@ public final class FailureDetector {
   /** For how long the machines of silent nodes have not answered. */
   private final Map<PeerIdentity, Duration> unanswered = new HashMap<>();
 
+  /** The nodes that would be lost without the node timeout. */
+  private final Set<PeerIdentity> silentMachines = new LinkedHashSet<>();
+
   private boolean isClosed;
 
   /**
@@ -145,6 +148,7 @@ public final class FailureDetector {
 
   /** Handles that heartbeats of a node arrive, or do not arrive any more. */
   public void heartbeatsChanged(PeerIdentity peer, boolean isUp) {
+    silentMachines.remove(peer);
     if (isUp) {
       daemonLogger.log(peer.name() + " is reachable");
       reachable.add(peer);
@@ -159,6 +163,18 @@ public final class FailureDetector {
       silentSince.put(peer, pauses.runningTime().minus(heartbeatTimeout));
       int absence = absences.merge(peer, 1, Integer::sum);
       awaitReturn(peer, absence, Duration.ZERO, null);
+    }
+  }
+
+  /** Ends the node timeout of a machine that does not answer, because it is known to be off. */
+  public void stopWaitingFor(String node) {
+    for (PeerIdentity peer : List.copyOf(silentMachines)) {
+      if (peer.name().equals(node)) {
+        silentMachines.remove(peer);
+        unanswered.remove(peer);
+        absences.merge(peer, 1, Integer::sum);
+        onLost.accept(peer);
+      }
     }
   }
 
@@ -222,12 +238,14 @@ public final class FailureDetector {
             List.of(heartbeatTimeout, Duration.between(silentSince.getOrDefault(peer, now), now)));
     Duration left =
         Collections.max(List.of(returnTimeout.minus(waited), nodeTimeout.get().minus(silence)));
+    silentMachines.remove(peer);
     if (left.isNegative() || left.isZero() || isFaulty.test(peer)) {
       unanswered.remove(peer);
       onLost.accept(peer);
       return;
     }
     if (daemon == UnreachableDaemonState.UNREACHABLE) {
+      silentMachines.add(peer);
       unanswered.put(peer, silence);
     }
     if (daemon != previous) {

@@ -125,6 +125,20 @@ class ClusterBackupTest {
   }
 
   @Test
+  void planNeitherRemovesNorRestoresMarksOfDrbd() throws Exception {
+    ConfigurationOverride mark =
+        new ConfigurationOverride(Kind.NODE_ATTRIBUTE, "a", "drbd-outdated-r0", "true");
+    ClusterBackup marked =
+        new ClusterBackup(BACKUP.configuration(), List.of(mark), Map.of(), List.of());
+    ClusterBackup unmarked =
+        new ClusterBackup(BACKUP.configuration(), List.of(), Map.of(), List.of());
+    ClusterBackup empty = new ClusterBackup("", List.of(), Map.of(), List.of());
+    assertTrue(RestorePlan.create(marked, unmarked, null).isEmpty());
+    assertTrue(RestorePlan.create(unmarked, marked, null).isEmpty());
+    assertEquals(List.of(mark), RestorePlan.create(empty, marked, null).overrides());
+  }
+
+  @Test
   void planRemovesWhatTheBackupDoesNotContain() throws Exception {
     ConfigurationOverride ban = new ConfigurationOverride(Kind.LOCATION, "db", "a", "-INFINITY");
     ClusterBackup present =

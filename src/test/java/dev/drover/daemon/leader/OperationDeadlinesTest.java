@@ -19,7 +19,8 @@ class OperationDeadlinesTest {
   private final OperationAssignment start = startOfWeb();
 
   private OperationDeadlines.Outcome checkAt(int seconds) {
-    return deadlines.check(List.of(start), START.plusSeconds(seconds));
+    return deadlines.check(
+        List.of(start), OperationDeadlines.MAX_SILENCE, START.plusSeconds(seconds));
   }
 
   /** Returns a start with a timeout of 20 s. */
@@ -53,7 +54,7 @@ class OperationDeadlinesTest {
 
     assertEquals(List.of(), deadlines.overdue(START.plusSeconds(30)));
     assertEquals(List.of(start), deadlines.overdue(START.plusSeconds(31)));
-    deadlines.check(List.of(), START.plusSeconds(32));
+    deadlines.check(List.of(), OperationDeadlines.MAX_SILENCE, START.plusSeconds(32));
     assertEquals(List.of(), deadlines.overdue(START.plusSeconds(32)));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.Setup.Feature;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,6 +65,46 @@ class NodeTimeoutTest {
       setTimeout(cluster, "45s");
       assertThat(cluster.status()).doesNotContain("almost lost");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "2, false", "3, true", "3, false"})
+  void confirmationEndsTheWait(int members, boolean isLeader) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(members)) {
+      setTimeout(cluster, "5min");
+      String node = isLeader ? cluster.awaitLeader() : cluster.awaitFollower();
+      moveWeb(cluster, node);
+      cluster.awaitRunning("web", node);
+      cluster.awaitIdle();
+      long starts = cluster.countCalls("start web");
+      cluster.cutPower(node);
+      cluster.runFor(Duration.ofSeconds(10));
+      cluster.succeed("fence-confirm", Map.of("node", node));
+      cluster.runFor(Duration.ofSeconds(10));
+      assertThat(cluster.countCalls("start web")).as(cluster::log).isEqualTo(starts + 1);
+    }
+  }
+
+  @Test
+  void stopWaitsForAPausedNode() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      setTimeout(cluster, "2min");
+      String node = cluster.awaitFollower();
+      moveWeb(cluster, node);
+      cluster.awaitRunning("web", node);
+      cluster.awaitIdle();
+      Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, node);
+      moveWeb(cluster, cluster.awaitLeader());
+      cluster.runFor(Duration.ofSeconds(90));
+      reconnect.run();
+      cluster.awaitRunning("web", cluster.awaitLeader());
+      cluster.assertFenced();
+    }
+  }
+
+  private static void moveWeb(ScriptedCluster cluster, String node) {
+    cluster.succeed(
+        "amend", Map.of("kind", "PLACE", "subject", "web", "name", node, "value", "INFINITY"));
   }
 
   private static void setTimeout(ScriptedCluster cluster, String timeout) {
