@@ -30,6 +30,9 @@ final class FencingCheck {
   /** The 5 s that a daemon on a bad disk may stand still, less the inaccuracy of observations. */
   private static final long BAD_DISK_PATIENCE_MILLIS = 4_000;
 
+  /** The timeout of {@link Setup.Feature#NODE_TIMEOUT}, less the inaccuracy of observations. */
+  private static final long NODE_TIMEOUT_MILLIS = 18_000;
+
   private static final SiteConfiguration.Timeouts PATIENCE = SiteConfiguration.Timeouts.DEFAULT;
 
   /** The time in which a daemon did not run although its machine did. */
@@ -59,6 +62,12 @@ final class FencingCheck {
   private final Set<String> startedDaemons = new HashSet<>();
   private final Map<List<String>, Long> lastRequests = new HashMap<>();
 
+  /** When the first machine was disturbed after a calm time. */
+  private long unrestSinceMillis;
+
+  /** When a machine last had another cause than its silence. */
+  private final Map<String, Long> lastUrgentCauses = new HashMap<>();
+
   FencingCheck(SimulatedCluster cluster) {
     this.cluster = cluster;
     this.time = cluster.time;
@@ -70,21 +79,20 @@ final class FencingCheck {
       if (!cluster.nodes.isListed(machine)) {
         continue;
       }
-      boolean isBroken =
-          !machine.isOn()
-              || machine.services.hasFailedToStop
-              || isRequested(machine)
-              || isCutOff(machine)
-              || hasFailureThatFences(machine)
-              || machine.cannotWork()
-              || isFencedWithoutQuorum(machine)
-              || isStranded(machine)
-              || lacksLog(machine);
+      boolean isUrgent = hasUrgentCause(machine);
+      if (isUrgent) {
+        lastUrgentCauses.put(machine.name, time.millis());
+      }
+      boolean isBroken = isUrgent || !machine.isOn() || isCutOff(machine) || isStranded(machine);
       observeProtection(machine, isBroken);
       if (isBroken) {
         lastBreakages.put(machine.name, time.millis());
       }
       if (isBroken || !machine.isRunning()) {
+        if (lastDisturbances.values().stream()
+            .allMatch(last -> time.millis() - last > CALM_MILLIS)) {
+          unrestSinceMillis = time.millis();
+        }
         lastDisturbances.put(machine.name, time.millis());
       }
       // A daemon that exits again at once may have sent no heartbeat.
@@ -99,6 +107,25 @@ final class FencingCheck {
         lastCauses.put(machine.name, time.millis());
       }
     }
+  }
+
+  private boolean hasUrgentCause(SimulatedMachine machine) {
+    return machine.services.hasFailedToStop
+        || isRequested(machine)
+        || hasFailureThatFences(machine)
+        || machine.cannotWork()
+        || isFencedWithoutQuorum(machine)
+        || lacksLog(machine);
+  }
+
+  /** Whether a machine has only been silent, and for less than the node timeout. */
+  private boolean isWithinNodeTimeout(SimulatedMachine machine) {
+    return cluster.setup.has(Setup.Feature.NODE_TIMEOUT)
+        && time.millis() - unrestSinceMillis < NODE_TIMEOUT_MILLIS
+        && lastUrgentCauses.getOrDefault(machine.name, 0L) < unrestSinceMillis
+        && machine.isOn()
+        && !cluster.history.wasShutDownInMaintenance(machine.name)
+        && !hasUrgentCause(machine);
   }
 
   /** Notes since when a machine has run {@code web} in a healthy pair, and when that has ended. */
@@ -261,6 +288,11 @@ final class FencingCheck {
           Violation.Guarantee.FENCING_JUSTIFIED,
           "%s fences %s, which runs web, before the priority delay has passed"
               .formatted(member, target));
+    }
+    if (isWithinNodeTimeout(machine)) {
+      cluster.violate(
+          Violation.Guarantee.FENCING_JUSTIFIED,
+          "%s fences %s before the node timeout has passed".formatted(member, target));
     }
     if (wellMillis > RETURN_MILLIS
         && !isRetry

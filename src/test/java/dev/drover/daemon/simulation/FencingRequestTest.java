@@ -56,6 +56,15 @@ class FencingRequestTest {
   }
 
   @Test
+  void pendingRequestCountsAgainstQuorum() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      cluster.breakFencing();
+      cluster.succeed("fence-node", Map.of("node", "n1"));
+      assertThat(cluster.send("fence-node", Map.of("node", "n2")).text()).contains("no quorum");
+    }
+  }
+
+  @Test
   void failedRequestCanBeWithdrawn() {
     try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
       Runnable repair = cluster.breakFencing();
