@@ -156,7 +156,23 @@ public final class LeadershipManager implements PausableLeadership {
     if (lostMember != null) {
       recordLoss(next, lostMember);
     }
+    if (replica.isOnlyVoter() && context.site().members().size() > 1) {
+      withdrawOwnFencing(next);
+    }
     next.start();
+  }
+
+  /** The request was accepted when the other member could still have continued. */
+  private void withdrawOwnFencing(ActiveLeader next) {
+    String self = context.node();
+    if (RequestedFencing.operator(next.state(), self).isPresent()) {
+      next.clusterController()
+          .changeStatus(
+              status -> status.node(self).attributes().remove(RequestedFencing.ATTRIBUTE),
+              EventLine.problem(
+                  self + ": the request to fence it is withdrawn, because it has the only vote"),
+              context.clock().instant());
+    }
   }
 
   private void recordLoss(ActiveLeader next, TwoMemberFailover.LostMember lostMember) {
