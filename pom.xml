@@ -850,7 +850,7 @@
                     <data>
                       <src>${project.build.directory}/drover-${project.version}.tar.gz</src>
                       <type>archive</type>
-                      <includes>drover-*/README.md,drover-*/NOTICE,drover-*/CHANGELOG.md,drover-*/docs/**,drover-*/packaging/ansible/**,drover-*/packaging/*.json,drover-*/packaging/*.yaml</includes>
+                      <includes>drover-*/README.md,drover-*/NOTICE,drover-*/CHANGELOG.md,drover-*/SECURITY.md,drover-*/docs/**,drover-*/packaging/ansible/**,drover-*/packaging/*.json,drover-*/packaging/*.yaml</includes>
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/share/doc/drover</prefix>
@@ -1068,6 +1068,7 @@ and fence agents.</description>
                         <includes>
                           <include>README.md</include>
                           <include>CHANGELOG.md</include>
+                          <include>SECURITY.md</include>
                           <include>NOTICE</include>
                           <include>docs/**</include>
                           <include>packaging</include>

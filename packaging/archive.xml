@@ -36,6 +36,7 @@
       <includes>
         <include>README.md</include>
         <include>CHANGELOG.md</include>
+        <include>SECURITY.md</include>
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>docs/**</include>

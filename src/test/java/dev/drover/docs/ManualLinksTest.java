@@ -22,7 +22,8 @@ class ManualLinksTest {
   @Test
   void everyLinkHasItsFileAndAnchor() throws IOException {
     List<ManualPage> pages = new ArrayList<>(ManualPage.readAll());
-    Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "src/test/lab/README.md")
+    Stream.of(
+            "README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "src/test/lab/README.md")
         .forEach(name -> pages.add(ManualPage.read(Path.of(name))));
     assertEquals(List.of(), pages.stream().flatMap(ManualLinksTest::brokenLinks).toList());
   }
