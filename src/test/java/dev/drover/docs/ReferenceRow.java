@@ -35,7 +35,11 @@ record ReferenceRow(
 
   static List<ReferenceRow> readAll() throws IOException {
     try (Stream<Path> pages = Files.list(FOLDER)) {
-      return pages.sorted().flatMap(page -> read(page).stream()).toList();
+      return pages
+          .filter(page -> !page.endsWith("facts.md"))
+          .sorted()
+          .flatMap(page -> read(page).stream())
+          .toList();
     }
   }
 

@@ -3,10 +3,8 @@ package dev.drover.cli.policy;
 import dev.drover.rules.source.FactCatalogue;
 import dev.drover.rules.source.FactCatalogue.FactDescription;
 import dev.drover.rules.source.FactCatalogue.ValueList;
+import dev.drover.rules.source.FactContract;
 import dev.drover.rules.source.FactExample;
-import dev.drover.rules.source.FactUse;
-import dev.drover.rules.source.RuleCatalogue;
-import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,8 +42,10 @@ final class FactsPage {
       %s
       ## Other facts
 
-      | Fact | Meaning | Fields, methods and factories | Kind | Known from | Concluded in | Read in |
-      |---|---|---|---|---|---|---|
+      `drover rules facts NAME` also explains the fields of internal facts.
+
+      | Fact | Meaning | Fields, methods and factories | Kind | Known from |
+      |---|---|---|---|---|
       %s
 
       ## Values
@@ -76,7 +76,7 @@ final class FactsPage {
 
   private FactsPage() {}
 
-  static String of(FactCatalogue facts, RuleCatalogue rules) {
+  static String of(FactCatalogue facts) {
     List<FactExample> examples = FactExample.loadAll();
     Map<String, List<FactExample>> topics =
         examples.stream()
@@ -97,7 +97,7 @@ final class FactsPage {
             facts.facts().stream()
                 .filter(
                     fact -> examples.stream().noneMatch(each -> each.fact().equals(fact.name())))
-                .map(fact -> row(fact, rules))),
+                .map(FactsPage::row)),
         lines(facts.valueLists().stream().flatMap(FactsPage::rows)));
   }
 
@@ -125,7 +125,7 @@ final class FactsPage {
         kindOf(fact),
         fact.contract().knownFrom(),
         fact.former().isEmpty() ? "" : " Formerly `" + fact.former() + "`.",
-        lines(members(fact).map(member -> "- " + member)),
+        lines(members(fact).map(member -> "- " + member.describe())),
         example.stage(),
         example.rule());
   }
@@ -139,49 +139,45 @@ final class FactsPage {
                         list.type(), named(value.name(), value.former()), cell(value.meaning())));
   }
 
-  private static String row(FactDescription fact, RuleCatalogue rules) {
-    FactUse use = FactUse.of(fact, rules);
+  private static String row(FactDescription fact) {
+    boolean isInternal = fact.contract().kind() == FactContract.Kind.INTERNAL;
     return Stream.of(
             named(fact.name(), fact.former()),
             cell(fact.meaning()),
-            members(fact).collect(Collectors.joining("<br>")),
+            members(fact)
+                .map(member -> isInternal ? cell(member.declaration()) : member.describe())
+                .collect(Collectors.joining("<br>")),
             kindOf(fact),
-            fact.contract().knownFrom(),
-            files(use.concludedBy()),
-            files(use.readBy()))
+            fact.contract().knownFrom())
         .collect(Collectors.joining(" | ", "| ", " |"));
   }
 
   /** Describes the fields, then the methods, then the factories. */
-  private static Stream<String> members(FactDescription fact) {
-    Stream.Builder<String> members = Stream.builder();
+  private static Stream<Member> members(FactDescription fact) {
+    Stream.Builder<Member> members = Stream.builder();
     for (FactDescription.Field field : fact.fields()) {
       members.add(
-          member(named(field.name(), field.former()) + " " + field.type(), field.meaning()));
+          new Member(named(field.name(), field.former()) + " " + field.type(), field.meaning()));
     }
     for (FactDescription.Method method : fact.methods()) {
       String call = "`%s(%s)` %s".formatted(method.name(), method.parameters(), method.type());
-      members.add(member(call, method.meaning()));
+      members.add(new Member(call, method.meaning()));
     }
     for (FactDescription.Factory factory : fact.factories()) {
       String call = "`%s.%s(%s)`".formatted(fact.name(), factory.name(), factory.parameters());
-      members.add(member(call, factory.meaning()));
+      members.add(new Member(call, factory.meaning()));
     }
     return members.build();
   }
 
-  private static String member(String declaration, String meaning) {
-    return cell(meaning.isEmpty() ? declaration : declaration + ": " + meaning);
+  private record Member(String declaration, String meaning) {
+    String describe() {
+      return cell(meaning.isEmpty() ? declaration : declaration + ": " + meaning);
+    }
   }
 
   private static String named(String name, String former) {
     return "`" + name + "`" + (former.isEmpty() ? "" : " (`" + former + "`)");
-  }
-
-  private static String files(List<RuleDescription> rules) {
-    return FactUse.files(rules).stream()
-        .map(file -> "`" + file.replace(".drl", "") + "`")
-        .collect(Collectors.joining(", "));
   }
 
   private static String cell(String text) {

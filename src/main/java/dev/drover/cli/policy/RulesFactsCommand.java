@@ -55,7 +55,7 @@ public final class RulesFactsCommand implements Callable<Integer> {
     FactCatalogue facts = FactCatalogue.load();
     PrintWriter out = spec.commandLine().getOut();
     if (markdown) {
-      out.print(FactsPage.of(facts, catalogue));
+      out.print(FactsPage.of(facts));
     } else if (name == null) {
       list(facts, out);
     } else {

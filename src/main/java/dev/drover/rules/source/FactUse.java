@@ -44,9 +44,4 @@ public record FactUse(List<RuleDescription> concludedBy, List<RuleDescription> r
     }
     return new FactUse(List.copyOf(concluding), List.copyOf(reading));
   }
-
-  /** The files of some rules, each once. */
-  public static List<String> files(List<RuleDescription> rules) {
-    return rules.stream().map(RuleDescription::file).distinct().toList();
-  }
 }

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds, in the true state of the machines, the waits for an operator that docs/guarantees.md
- * lists.
+ * Finds, in the true state of the machines, the waits for an operator that docs/guarantees.md lists
+ * or links to.
  */
 final class OperatorWaits {
   /** What ends a wait. */
