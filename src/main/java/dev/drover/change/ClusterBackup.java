@@ -7,6 +7,7 @@ import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
@@ -167,7 +168,7 @@ public record ClusterBackup(
     List<String> tickets =
         YamlNodes.items(parseFile(files, TICKETS, archive)).stream()
             .filter(item -> item instanceof YamlNode.Scalar text && !text.isMissing())
-            .map(YamlNode::displayText)
+            .map(item -> item.displayText().toString())
             .toList();
     Map<String, String> rules = new TreeMap<>();
     files.forEach(
@@ -220,6 +221,6 @@ public record ClusterBackup(
   }
 
   private static InputException problem(String source, String found, String expected) {
-    return new InputException(source, found, expected, null);
+    return new InputException(source, new Prose(found), expected, null);
   }
 }

@@ -6,6 +6,7 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.plan.Decision;
@@ -56,8 +57,8 @@ public final class FileStore implements ConfigurationStore {
   public static ConfigurationText read(Path file) throws IOException, InputException {
     String text = readText(file);
     if (!InputFile.isXml(text) && ScenarioReader.isScenario(text, file.toString())) {
-      throw InputException.described(
-          file.toString(), "a scenario", "a cluster file or a CIB", null);
+      throw new InputException(
+          file.toString(), new Prose("a scenario"), "a cluster file or a CIB", null);
     }
     return new ConfigurationText(file.toString(), text);
   }

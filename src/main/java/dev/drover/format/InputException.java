@@ -2,6 +2,7 @@ package dev.drover.format;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -16,29 +17,17 @@ public final class InputException extends Exception {
    * @param source the name of the input, as the user gave it
    * @param line the line, from 1; 0 if unknown
    * @param column the column, from 1; 0 if unknown
-   * @param found the invalid text
+   * @param found the invalid text, or {@link Prose} that describes it
    * @param expected the valid alternatives, as the end of a sentence that begins with "expected"
    * @param suggestion the text after {@code hint:}; null if there is none
-   * @param isQuoted false if {@code found} describes the input, as "no such file" does
    */
   public record InputProblem(
       String source,
       int line,
       int column,
-      String found,
+      CharSequence found,
       String expected,
-      @Nullable String suggestion,
-      boolean isQuoted) {
-    /** A description that quotes words itself needs no further quotes. */
-    public InputProblem(
-        String source,
-        int line,
-        int column,
-        String found,
-        String expected,
-        @Nullable String suggestion) {
-      this(source, line, column, found, expected, suggestion, !found.contains("`"));
-    }
+      @Nullable String suggestion) {
 
     private static final int MAX_SHOWN_LENGTH = 1000;
 
@@ -46,8 +35,8 @@ public final class InputException extends Exception {
       return text.length() <= MAX_SHOWN_LENGTH ? text : text.substring(0, MAX_SHOWN_LENGTH) + "…";
     }
 
-    private InputProblem withoutPosition(String name) {
-      return new InputProblem(name, 0, 0, found, expected, suggestion, isQuoted);
+    private InputProblem at(String name, int newLine, int newColumn) {
+      return new InputProblem(name, newLine, newColumn, found, expected, suggestion);
     }
 
     @Override
@@ -56,11 +45,14 @@ public final class InputException extends Exception {
           line == 0
               ? source
               : column == 0 ? source + ":" + line : source + ":" + line + ":" + column;
-      String quotedFound = isQuoted ? "`" + shorten(found) + "`" : shorten(found);
+      String shown = shorten(found.toString());
+      // A description that quotes words itself needs no further quotes.
+      String quotedFound =
+          found instanceof Prose || shown.contains("`") ? shown : "`" + shown + "`";
       String text =
           PrintableText.inLine(where + ": found " + quotedFound)
               + PrintableText.of(", expected " + expected)
-              + MisleadingCharacters.describe(found)
+              + MisleadingCharacters.describe(found.toString())
                   .map(character -> System.lineSeparator() + "hint: the text contains " + character)
                   .orElse("");
       return suggestion == null
@@ -89,7 +81,8 @@ public final class InputException extends Exception {
   }
 
   /** Reports a problem that has no line. The parameters are those of {@link InputProblem}. */
-  public InputException(String source, String found, String expected, @Nullable String suggestion) {
+  public InputException(
+      String source, CharSequence found, String expected, @Nullable String suggestion) {
     this(new InputProblem(source, 0, 0, found, expected, suggestion));
   }
 
@@ -104,18 +97,19 @@ public final class InputException extends Exception {
 
   /** Returns the problems without lines and columns, for a text that nobody can open. */
   public InputException withoutPositions() {
-    return new InputException(
-        problems.stream().map(each -> each.withoutPosition(each.source)).toList());
+    return new InputException(problems.stream().map(each -> each.at(each.source, 0, 0)).toList());
   }
 
   /** Returns the problems under another name, for a text that is no file. */
   public InputException withSource(String name) {
-    return new InputException(problems.stream().map(each -> each.withoutPosition(name)).toList());
+    return new InputException(problems.stream().map(each -> each.at(name, 0, 0)).toList());
   }
 
-  /** Reports a whole input, which {@code found} describes in words. */
-  public static InputException described(
-      String source, String found, String expected, @Nullable String suggestion) {
-    return new InputException(new InputProblem(source, 0, 0, found, expected, suggestion, false));
+  /** Returns the problems with other names for their inputs. */
+  public InputException withSources(UnaryOperator<String> rename) {
+    return new InputException(
+        problems.stream()
+            .map(each -> each.at(rename.apply(each.source), each.line, each.column))
+            .toList());
   }
 }

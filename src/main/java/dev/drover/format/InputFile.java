@@ -52,7 +52,7 @@ public record InputFile(String name, InputStream content, boolean isXml) impleme
       if (archive != null) {
         throw new InputException(
             path.toString(),
-            archive,
+            new Prose(archive),
             "a cluster file, a scenario or a CIB",
             "unpack it, and specify the resulting directory instead");
       }

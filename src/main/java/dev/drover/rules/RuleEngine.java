@@ -182,12 +182,12 @@ public final class RuleEngine {
 
   /** Creates a problem at the text in a rule that was found wrong, or at the rule's name. */
   private RuleProblem createProblem(
-      String rule, String found, String expected, @Nullable String suggestion) {
+      String rule, CharSequence found, String expected, @Nullable String suggestion) {
     RuleDescription description = catalogue().find(rule).orElse(null);
     if (description == null) {
       return RuleProblem.of(folder.path().toString(), found, expected, suggestion);
     }
-    int offset = Math.max(0, description.text().indexOf(found));
+    int offset = Math.max(0, description.text().indexOf(found.toString()));
     int linesBefore =
         (int) description.text().substring(0, offset).chars().filter(c -> c == '\n').count();
     return new RuleProblem(

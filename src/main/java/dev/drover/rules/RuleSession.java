@@ -1,5 +1,6 @@
 package dev.drover.rules;
 
+import dev.drover.format.Prose;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
@@ -52,7 +53,8 @@ public final class RuleSession implements AutoCloseable {
   @FunctionalInterface
   interface ProblemFactory {
     /** Creates the problem of one rule. */
-    RuleProblem create(String rule, String found, String expected, @Nullable String suggestion);
+    RuleProblem create(
+        String rule, CharSequence found, String expected, @Nullable String suggestion);
   }
 
   /**
@@ -157,7 +159,7 @@ public final class RuleSession implements AutoCloseable {
    * @return null if the thread runs no rule
    */
   public static @Nullable RuleProblem findRunningRule(
-      Thread thread, String found, String expected, String suggestion) {
+      Thread thread, CharSequence found, String expected, String suggestion) {
     RuleSession running = RUNNING_SESSIONS.get(thread);
     String rule = running == null ? "" : RuleFailure.runningRule(running.session);
     return running == null || rule.isEmpty()
@@ -174,7 +176,7 @@ public final class RuleSession implements AutoCloseable {
     String last = match == null ? "" : ", the last because of " + match.getObjects();
     return problemFactory.create(
         mostFired.getKey(),
-        "%d firings%s".formatted(mostFired.getValue()[0], last),
+        new Prose("%d firings%s".formatted(mostFired.getValue()[0], last)),
         "rules that terminate",
         "check whether it concludes a fact that makes it fire again");
   }
@@ -224,7 +226,7 @@ public final class RuleSession implements AutoCloseable {
    * @param found the wrong value
    */
   public RuleProblem createProblem(
-      Conclusion conclusion, String found, String expected, @Nullable String suggestion) {
+      Conclusion conclusion, CharSequence found, String expected, @Nullable String suggestion) {
     return problemFactory.create(conclusion.rule(), found, expected, suggestion);
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.scheduler;
 
+import dev.drover.format.Prose;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Active;
 import dev.drover.model.fact.Ban;
@@ -229,7 +230,7 @@ final class WaitFacts {
       String limit =
           "at most %d, of up to %d characters".formatted(TrackedCondition.MAX_COUNT, MAX_TEXT);
       throw new InvalidRulesException(
-          RuleProblem.of("rules", all.size() + " facts ConditionHolds", limit, null));
+          RuleProblem.of("rules", new Prose(all.size() + " facts ConditionHolds"), limit, null));
     }
     return Set.copyOf(all);
   }

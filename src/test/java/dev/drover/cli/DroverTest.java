@@ -174,7 +174,7 @@ class DroverTest {
     assertEquals(
         "error: "
             + temp
-            + "/none: found `nothing`, expected a directory with rules\nhint: specify the directory with `--rules`\n",
+            + "/none: found nothing, expected a directory with rules\nhint: specify the directory with `--rules`\n",
         err.toString());
   }
 

@@ -129,7 +129,7 @@ class InputFilesTest {
         65, simulate("--output-dir=" + results, first.toString(), bad.toString(), last.toString()));
     assertEquals(
         bad
-            + ":1:4: found `bytes that are not UTF-8`, expected text in UTF-8: save the file with this encoding\n",
+            + ":1:4: found bytes that are not UTF-8, expected text in UTF-8: save the file with this encoding\n",
         Files.readString(results.resolve("b.error")));
     assertTrue(Files.exists(results.resolve("c.summary")));
     assertEquals(65, simulate(first.toString(), bad.toString(), last.toString()));

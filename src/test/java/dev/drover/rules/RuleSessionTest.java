@@ -100,7 +100,7 @@ class RuleSessionTest {
           assertThrows(InvalidRulesException.class, () -> session.fireStage("1-a"));
       assertEquals(
           endless.resolve("1-a/a.drl")
-              + ":2: found `1020 firings, the last because of [Isolate[node=n1, spares=1019]]`,"
+              + ":2: found 1020 firings, the last because of [Isolate[node=n1, spares=1019]],"
               + " expected rules that terminate in rule `Each fact makes the next`\n"
               + "hint: check whether it concludes a fact that makes it fire again",
           problem.getMessage());

@@ -343,7 +343,7 @@ public final class ClusterDocument {
     return problem(found, expected, SpellingSuggestion.hint(found, known));
   }
 
-  public InputException problem(String found, String expected, @Nullable String suggestion) {
+  public InputException problem(CharSequence found, String expected, @Nullable String suggestion) {
     return new InputException(name, found, expected, suggestion);
   }
 }

@@ -1,6 +1,7 @@
 package dev.drover.change.edit;
 
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import java.util.ArrayList;
@@ -108,7 +109,7 @@ public record FencingLevelChanges(ClusterDocument document) {
     if (!removeIf(isMeant)) {
       if (level != null && target == null && devices.isEmpty()) {
         throw document.problem(
-            "no such fencing level", "one that `drover stonith level` lists", null);
+            new Prose("no such fencing level"), "one that `drover stonith level` lists", null);
       }
       document.addNote("there is no such fencing level: see `drover stonith level`");
     }

@@ -1,6 +1,7 @@
 package dev.drover.cli.archive;
 
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
@@ -129,6 +130,6 @@ final class TextArchive {
   }
 
   private static InputException problem(Path file, String found, String expected) {
-    return InputException.described(file.toString(), found, expected, null);
+    return new InputException(file.toString(), new Prose(found), expected, null);
   }
 }

@@ -1,6 +1,7 @@
 package dev.drover.cli.common;
 
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.rules.source.PolicyManifest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ public final class FolderSearch {
     for (Path path : paths) {
       List<Path> found = Files.isDirectory(path) ? findBelow(path, filter) : List.of(path);
       if (found.isEmpty()) {
-        throw InputException.described(path.toString(), missing, expected, null);
+        throw new InputException(path.toString(), new Prose(missing), expected, null);
       }
       files.addAll(found);
     }

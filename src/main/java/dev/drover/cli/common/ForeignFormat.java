@@ -1,6 +1,7 @@
 package dev.drover.cli.common;
 
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.corosync.CorosyncCluster;
 import java.util.regex.Pattern;
@@ -41,7 +42,7 @@ public enum ForeignFormat {
       if (format.mark.matcher(text).find()) {
         throw new InputException(
             name,
-            format.description,
+            new Prose(format.description),
             "a cluster file, a scenario or a CIB",
             format == COROSYNC ? suggestInit(text, name) : format.suggestion);
       }

@@ -6,6 +6,7 @@ import dev.drover.daemon.recording.RecordingSource;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.BuiltInRules;
@@ -96,7 +97,7 @@ public final class RecordingReplay {
     }
     throw new InputException(
         recording.summary().id(),
-        "rules that are rejected (%s)".formatted(rejection),
+        new Prose("rules that are rejected (%s)".formatted(rejection)),
         "rules that `drover rules check` accepts",
         "use `--rules DIR` to replay the decision with other rules");
   }

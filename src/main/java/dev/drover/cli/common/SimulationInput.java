@@ -4,6 +4,7 @@ import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
+import dev.drover.format.Prose;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
@@ -51,9 +52,9 @@ public sealed interface SimulationInput {
    */
   static SimulationInput read(Path path) throws IOException, InputException {
     if (RecordingFolder.isRecording(path)) {
-      throw InputException.described(
+      throw new InputException(
           path.toString(),
-          "a recording",
+          new Prose("a recording"),
           "a cluster file, a scenario or a CIB",
           "convert it with `drover simulate --save-scenario`");
     }

@@ -2,6 +2,7 @@ package dev.drover.cli.common;
 
 import dev.drover.daemon.core.NodeListFile;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -25,9 +26,9 @@ public record SiteFile(Path path) {
   /** Reads the file, with the latest nodes that are known here. */
   public SiteConfiguration read() throws InputException {
     if (Files.notExists(path)) {
-      throw InputException.described(
+      throw new InputException(
           path.toString(),
-          "no such file",
+          new Prose("no such file"),
           "a site file",
           "name one with `--site` or DROVER_SITE; the directory that `drover cluster init` created has `operator/site.yaml` for commands, and `NODE/site.yaml` for each daemon");
     }
@@ -36,9 +37,9 @@ public record SiteFile(Path path) {
     try {
       return Files.isReadable(nodes.path()) ? nodes.applyTo(site) : site;
     } catch (IOException invalid) {
-      throw InputException.described(
+      throw new InputException(
           nodes.path().toString(),
-          "a damaged file",
+          new Prose("a damaged file"),
           "a list of nodes",
           "replace it by `nodes.json` from the data directory of a node");
     }

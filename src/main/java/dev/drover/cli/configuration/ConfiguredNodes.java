@@ -42,7 +42,7 @@ public record ConfiguredNodes(CommandClient client) {
     } catch (InputException invalid) {
       // The reader would call the name of a removed node misspelled.
       return Optional.of(
-          invalid.problems().stream().allMatch(problem -> problem.found().equals(node))
+          invalid.problems().stream().allMatch(problem -> node.contentEquals(problem.found()))
               ? "constraints or fencing levels refer to it"
               : String.valueOf(invalid.getMessage()));
     }

@@ -6,6 +6,7 @@ import dev.drover.cli.configuration.ClusterVerifyCommand;
 import dev.drover.cli.configuration.LocalObservations;
 import dev.drover.executor.PacemakerToolCheck;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
@@ -47,7 +48,7 @@ final class MigrationCheck {
     if (policy != null && !Policy.isAt(policy)) {
       // The checks in a copy of earlier rules would block nothing.
       throw new InputException(
-          policy.toString(), "no manifest", "a policy", "run `drover policy upgrade`");
+          policy.toString(), new Prose("no manifest"), "a policy", "run `drover policy upgrade`");
     }
     Supplier<Scheduler> scheduler = SchedulerLoader.loadInBackground(policy, err);
     Configuration configuration =

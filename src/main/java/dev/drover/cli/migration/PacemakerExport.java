@@ -7,6 +7,7 @@ import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.Prose;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.yaml.ClusterFileWriter;
@@ -60,7 +61,7 @@ record PacemakerExport(
       if (!input.isXml()) {
         throw new InputException(
             input.name(),
-            "a file that is no XML",
+            new Prose("a file that is no XML"),
             "a CIB",
             "run `cibadmin --query >cib.xml` on a node of the cluster");
       }
@@ -75,7 +76,8 @@ record PacemakerExport(
       export
           .overrides()
           .forEach(
-              override -> warnings.removeIf(warning -> warning.found().equals(override.name())));
+              override ->
+                  warnings.removeIf(warning -> override.name().contentEquals(warning.found())));
       warnings.stream().map(InputProblem::toString).distinct().forEach(onWarning);
       export.requireKnownStandards(input.name());
       return export;
@@ -95,7 +97,7 @@ record PacemakerExport(
     if (!found.isEmpty()) {
       throw new InputException(
           file,
-          "the agent of " + String.join(", ", found),
+          new Prose("the agent of " + String.join(", ", found)),
           "an agent of a class that Drover runs",
           "use an OCF agent or a systemd unit under Pacemaker, and export the CIB again");
     }

@@ -2,6 +2,7 @@ package dev.drover.cli.policy;
 
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,7 +56,10 @@ final class NewDirectory {
       throws IOException, InputException {
     if (!isUnused(folder)) {
       throw new InputException(
-          folder.toString(), "existing files", "a new or empty directory", "choose another name");
+          folder.toString(),
+          new Prose("existing files"),
+          "a new or empty directory",
+          "choose another name");
     }
     if (Files.isDirectory(folder)) {
       // Replacing the directory would change its permissions, and it may be the working directory.

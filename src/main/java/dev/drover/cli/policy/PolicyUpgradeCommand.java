@@ -8,6 +8,7 @@ import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.ShellCommand;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.Policy;
@@ -179,7 +180,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
     if (found.size() > MAX_OTHER_FILES) {
       throw new InputException(
           source.toString(),
-          "more than " + MAX_OTHER_FILES + " files",
+          new Prose("more than " + MAX_OTHER_FILES + " files"),
           "a directory of rules and their tests",
           null);
     }

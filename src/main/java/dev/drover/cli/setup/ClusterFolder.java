@@ -3,6 +3,7 @@ package dev.drover.cli.setup;
 import dev.drover.cli.common.SiteFile;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
@@ -166,7 +167,7 @@ public record ClusterFolder(Path path) {
     if (!Files.isDirectory(path) || Files.notExists(operatorSite().path())) {
       throw new InputException(
           path.toString(),
-          Files.isDirectory(path) ? "no `operator/site.yaml`" : "no directory",
+          new Prose(Files.isDirectory(path) ? "no `operator/site.yaml`" : "no directory"),
           "the directory that `drover cluster init` created",
           "name that directory last, on the machine that has it");
     }

@@ -23,6 +23,7 @@ import dev.drover.daemon.recording.RecordingMask;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlTreeReader;
@@ -84,7 +85,7 @@ record ExploredCluster(
     if (Files.isDirectory(file) || FeatureReader.isFeature(file)) {
       throw new InputException(
           file.toString(),
-          Files.isDirectory(file) ? "a directory" : "a feature",
+          new Prose(Files.isDirectory(file) ? "a directory" : "a feature"),
           "a cluster file, a CIB or a scenario file",
           null);
     }
@@ -179,7 +180,7 @@ record ExploredCluster(
       String name, ClusterState state, Instant time, TransitionPlanner planner, Origin origin)
       throws InputException {
     if (state.configuration().nodes().stream().noneMatch(node -> node.kind() == NodeKind.MEMBER)) {
-      throw InputException.described(name, "no member", "a configuration with nodes", null);
+      throw new InputException(name, new Prose("no member"), "a configuration with nodes", null);
     }
     StartingPoint start = StartingPoint.of(name, state, time, planner);
     return new ExploredCluster(

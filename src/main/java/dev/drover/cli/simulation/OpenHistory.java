@@ -14,6 +14,7 @@ import dev.drover.daemon.recording.RecordingSource;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
+import dev.drover.format.Prose;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -73,9 +74,9 @@ final class OpenHistory implements AutoCloseable {
           .map(file -> file.resolveSibling(""))
           .orElseThrow(
               () ->
-                  InputException.described(
+                  new InputException(
                       given.toString(),
-                      "no recordings",
+                      new Prose("no recordings"),
                       "a report of `drover cluster report`, or the data directory of a member",
                       null));
     } catch (UncheckedIOException unreadable) {

@@ -3,6 +3,7 @@ package dev.drover.cli.simulation;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.Prose;
 import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
@@ -98,7 +99,7 @@ final class ScenarioSelection {
           inputs.stream().map(input -> ((SimulationInput.ScenarioInput) input).scenario()).toList();
       throw new InputException(
           file.toString(),
-          scenarios.size() + " scenarios",
+          new Prose(scenarios.size() + " scenarios"),
           "one of them" + list(scenarios),
           "select one by its line or name, as in `--scenario %s`"
               .formatted(scenarios.get(0).origin().exampleLine()));
@@ -117,7 +118,7 @@ final class ScenarioSelection {
       List<Scenario> found = atLine(all, line);
       if (found.isEmpty()) {
         throw new InputException(
-            file.toString(), "line " + line, "the line of a scenario" + list(all), null);
+            file.toString(), new Prose("line " + line), "the line of a scenario" + list(all), null);
       }
       found.stream().filter(scenario -> !selected.contains(scenario)).forEach(selected::add);
     }

@@ -4,6 +4,7 @@ import dev.drover.cli.common.FolderSearch;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.Prose;
 import dev.drover.format.ShellCommand;
 import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.scenario.Scenario;
@@ -87,9 +88,9 @@ final class TestFiles {
       input.warnings().forEach(onWarning);
       return List.of(input.scenario());
     }
-    throw InputException.described(
+    throw new InputException(
         file.toString(),
-        "a cluster",
+        new Prose("a cluster"),
         "a scenario or a feature",
         "use `drover simulate " + ShellCommand.quote(file.toString()) + "` to simulate it");
   }

@@ -4,8 +4,8 @@ import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.format.CompressedInput;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
+import dev.drover.format.Prose;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,8 +61,11 @@ final class UnpackedArchives implements AutoCloseable {
         }
         remaining -= entry.getSize();
         if (++files > MAX_FILES || remaining < 0) {
-          throw InputException.described(
-              archive.toString(), "a larger archive", "at most 10000 files and 512 MB", null);
+          throw new InputException(
+              archive.toString(),
+              new Prose("a larger archive"),
+              "at most 10000 files and 512 MB",
+              null);
         }
         byte[] bytes = tar.readNBytes((int) entry.getSize());
         if (target.endsWith(CLUSTER_FILE)
@@ -78,8 +81,11 @@ final class UnpackedArchives implements AutoCloseable {
       throw damaged.describe(archive.toString());
     }
     if (!hasCluster) {
-      throw InputException.described(
-          archive.toString(), "no file to simulate", "an archive with CIBs or cluster files", null);
+      throw new InputException(
+          archive.toString(),
+          new Prose("no file to simulate"),
+          "an archive with CIBs or cluster files",
+          null);
     }
     return folder;
   }
@@ -95,19 +101,7 @@ final class UnpackedArchives implements AutoCloseable {
 
   /** Replaces the names of temporary directories in the positions of mistakes. */
   InputException withArchiveNames(InputException invalid) {
-    return new InputException(
-        invalid.problems().stream()
-            .map(
-                problem ->
-                    new InputProblem(
-                        withArchiveNames(problem.source()),
-                        problem.line(),
-                        problem.column(),
-                        problem.found(),
-                        problem.expected(),
-                        problem.suggestion(),
-                        problem.isQuoted()))
-            .toList());
+    return invalid.withSources(this::withArchiveNames);
   }
 
   @Override

@@ -221,7 +221,7 @@ final class TwoMemberFencing {
       context
           .logger()
           .warn(
-              "this member does not continue alone: `%s` still has power, because %s does not cut it%nhint: power it off, and run `drover fence confirm --it-is-off %s`"
+              "this member does not continue alone: `%s` still has power, because its fencing only isolates it (%s)%nhint: power it off, and run `drover fence confirm --it-is-off %s`"
                   .formatted(peer, reason, peer));
     } else if (!hasFailed) {
       isEnded = true;

@@ -1,6 +1,7 @@
 package dev.drover.daemon.recording;
 
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -131,7 +132,7 @@ public final class RecordingFolder implements RecordingSource {
     if (!rules.version().equals(version)) {
       throw new InputException(
           file.toString(),
-          "changed rules",
+          new Prose("changed rules"),
           "the rules that were recorded",
           "use `--rules DIR` to replay with other rules");
     }

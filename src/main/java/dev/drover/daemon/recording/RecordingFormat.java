@@ -3,6 +3,7 @@ package dev.drover.daemon.recording;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.format.CompressedInput;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -152,7 +153,7 @@ public final class RecordingFormat {
             damaged instanceof EOFException || damaged.getCause() instanceof EOFException;
         throw new InputException(
             source,
-            isTruncated ? "a truncated file" : "damaged data",
+            new Prose(isTruncated ? "a truncated file" : "damaged data"),
             "a complete recording",
             null);
       }
@@ -162,12 +163,12 @@ public final class RecordingFormat {
   private static void checkVersion(String firstLine, String source) throws InputException {
     Matcher version = FIRST_LINE.matcher(firstLine);
     if (!version.matches()) {
-      throw InputException.described(source, "another format", "a recording of Drover", null);
+      throw new InputException(source, new Prose("another format"), "a recording of Drover", null);
     }
     if (Integer.parseInt(version.group(1)) > VERSION) {
-      throw InputException.described(
+      throw new InputException(
           source,
-          "a recording of format `%s`".formatted(version.group(1)),
+          new Prose("a recording of format `%s`".formatted(version.group(1))),
           "format " + VERSION,
           "read it with the release of Drover that wrote it, or a later one");
     }

@@ -1,6 +1,7 @@
 package dev.drover.daemon.rules;
 
 import dev.drover.format.DaemonThreads;
+import dev.drover.format.Prose;
 import dev.drover.rules.RuleSession;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
@@ -72,7 +73,7 @@ public final class DecisionTimeLimit {
   }
 
   private static RuleProblem describeTimeout(Thread thread, Duration limit) {
-    String found = "no decision within " + limit.toSeconds() + " s";
+    Prose found = new Prose("no decision within " + limit.toSeconds() + " s");
     String expected = "rules that terminate";
     String suggestion = "check for a rule that joins facts with no field in common";
     RuleProblem running;

@@ -1,6 +1,7 @@
 package dev.drover.format.cib;
 
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.xml.EditableElement;
 import dev.drover.format.xml.XmlElement;
 import java.io.IOException;
@@ -260,7 +261,7 @@ final class EditedCib {
     String template = owner.get("template");
     return template == null
         ? problem(
-            "a change of %s, which %s only implies".formatted(part, owner),
+            new Prose("a change of %s, which %s only implies".formatted(part, owner)),
             "a part that is written in this element",
             EDIT_BY_HAND)
         : problem(
@@ -270,7 +271,7 @@ final class EditedCib {
             EDIT_BY_HAND);
   }
 
-  InputException problem(String found, String expected, @Nullable String suggestion) {
+  InputException problem(CharSequence found, String expected, @Nullable String suggestion) {
     return new InputException(name, found, expected, suggestion);
   }
 }

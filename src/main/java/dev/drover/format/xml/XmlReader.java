@@ -6,6 +6,7 @@ import dev.drover.format.CompressedInput;
 import dev.drover.format.CompressedInput.DamagedArchiveException;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.Prose;
 import dev.drover.format.xml.CompactAttributes.ValueInterner;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -135,7 +136,8 @@ public final class XmlReader {
       }
     }
     if (root == null) {
-      throw new InputException(new InputProblem(name, 1, 1, "", "an XML document", null));
+      throw new InputException(
+          new InputProblem(name, 1, 1, Prose.NOTHING, "an XML document", null));
     }
     return root;
   }

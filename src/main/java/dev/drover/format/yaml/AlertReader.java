@@ -1,6 +1,7 @@
 package dev.drover.format.yaml;
 
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.Prose;
 import dev.drover.model.config.AlertConfig;
 import dev.drover.model.config.AlertConfig.EventKind;
 import dev.drover.model.config.AlertConfig.Recipient;
@@ -45,7 +46,8 @@ final class AlertReader {
     List<String> attributes =
         mapReader.texts("attributes").stream().map(YamlNode.Scalar::value).toList();
     if (!attributes.isEmpty() && !events.contains(EventKind.ATTRIBUTES)) {
-      mapReader.reject("attributes", "names of attributes", "`attributes` under `select` as well");
+      mapReader.reject(
+          "attributes", new Prose("names of attributes"), "`attributes` under `select` as well");
     }
     return new AlertConfig(
         id,

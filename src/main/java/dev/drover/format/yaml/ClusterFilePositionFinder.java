@@ -141,7 +141,8 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
                             entry(root, "templates")
                                 .flatMap(
                                     all ->
-                                        findResource(all, RESOURCE_KEYS, template.displayText())))
+                                        findResource(
+                                            all, RESOURCE_KEYS, template.displayText().toString())))
                     .flatMap(template -> entry(template, "options"))
                     .flatMap(options -> findKey(options, option)));
   }
@@ -222,7 +223,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
                   nodes ->
                       nodes instanceof YamlNode.Sequence list
                           ? list.items().stream()
-                              .filter(item -> item.displayText().equals(subject))
+                              .filter(item -> subject.contentEquals(item.displayText()))
                               .findFirst()
                               .map(YamlNode::position)
                           : findKey(nodes, subject));

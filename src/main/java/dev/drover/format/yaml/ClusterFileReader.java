@@ -3,6 +3,7 @@ package dev.drover.format.yaml;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.Prose;
 import dev.drover.format.configuration.ConfigurationBuilder;
 import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.yaml.YamlNode.TextPosition;
@@ -286,7 +287,7 @@ public final class ClusterFileReader {
     if (targetKeys.size() != 1) {
       problems.add(
           mapReader.position(),
-          targetKeys.size() + " targets",
+          new Prose(targetKeys.size() + " targets"),
           "one of `node`, `pattern` and `attribute`");
     }
     String node = names.readNode(mapReader, "node");

@@ -58,17 +58,12 @@ public final class ClusterFileView {
         ProblemCollector.ignoring(
             source,
             mistake ->
-                tolerated.remove(describe(mistake)) || unknownOptions.contains(mistake.found()));
+                tolerated.remove(describe(mistake))
+                    || unknownOptions.contains(mistake.found().toString()));
     ConfigurationWithTemplates result = ClusterFileReader.readWithTemplates(changed, problems);
     if (!problems.problems().isEmpty()) {
       // Nobody can open the view, so its lines would not help.
-      throw new InputException(
-          problems.problems().stream()
-              .map(
-                  each ->
-                      new InputProblem(
-                          source, 0, 0, each.found(), each.expected(), each.suggestion()))
-              .toList());
+      throw new InputException(problems.problems()).withoutPositions();
     }
     return result;
   }

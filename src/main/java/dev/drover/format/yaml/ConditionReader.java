@@ -1,5 +1,6 @@
 package dev.drover.format.yaml;
 
+import dev.drover.format.Prose;
 import dev.drover.format.configuration.DateMistake;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.config.ConditionExpression;
@@ -96,7 +97,9 @@ public final class ConditionReader {
       String expected =
           "one comparison: " + String.join(", ", COMPARISONS.keySet()) + " or defined";
       problems.add(
-          mapReader.position(), used.isEmpty() ? "none" : String.join(" and ", used), expected);
+          mapReader.position(),
+          used.isEmpty() ? new Prose("none") : String.join(" and ", used),
+          expected);
       return new ConditionExpression.All(List.of());
     }
     String type = mapReader.oneOf("type", List.of("string", "integer", "number", "version"));

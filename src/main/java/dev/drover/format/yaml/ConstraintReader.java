@@ -1,5 +1,6 @@
 package dev.drover.format.yaml;
 
+import dev.drover.format.Prose;
 import dev.drover.format.configuration.ConstraintWords;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.Score;
@@ -186,7 +187,8 @@ public final class ConstraintReader {
     Score score = mapReader.score("score");
     String attribute = mapReader.text("score-attribute");
     if (mapReader.hasKey("score") == mapReader.hasKey("score-attribute")) {
-      problems.add(mapReader.position(), "a rule", "either `score` or `score-attribute` in it");
+      problems.add(
+          mapReader.position(), new Prose("a rule"), "either `score` or `score-attribute` in it");
     }
     return new LocationRule(
         id,
@@ -263,7 +265,7 @@ public final class ConstraintReader {
             constraintKey,
             mapReader.node(constraintKey) instanceof YamlNode.Scalar text
                 ? text.displayText()
-                : texts.size() + " actions",
+                : new Prose(texts.size() + " actions"),
             "a list of two actions, such as [start db, start web]");
         actions = List.of(new ActionOfResource(null, ""), new ActionOfResource(null, ""));
       }

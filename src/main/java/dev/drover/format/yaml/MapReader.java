@@ -204,7 +204,7 @@ public final class MapReader {
   }
 
   /** Reports a problem at the value of a key. */
-  public void reject(String key, String found, String expected) {
+  public void reject(String key, CharSequence found, String expected) {
     problems.add(valuePosition(key), found, expected);
   }
 

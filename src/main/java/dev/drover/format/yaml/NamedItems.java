@@ -124,7 +124,7 @@ final class NamedItems {
     for (String key : NAME_KEYS) {
       YamlNode name = YamlNodes.get(item, key);
       if (name != null) {
-        return name.displayText();
+        return nameText(name);
       }
     }
     String parts =
@@ -138,7 +138,9 @@ final class NamedItems {
 
   private static String nameText(YamlNode node) {
     return node instanceof YamlNode.Sequence list
-        ? list.items().stream().map(YamlNode::displayText).collect(Collectors.joining(" then "))
-        : node.displayText();
+        ? list.items().stream().map(NamedItems::nameText).collect(Collectors.joining(" then "))
+        : node instanceof YamlNode.Scalar text && !text.value().isEmpty()
+            ? text.value()
+            : node.displayText().toString();
   }
 }

@@ -1,6 +1,7 @@
 package dev.drover.format.yaml;
 
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Score;
@@ -68,7 +69,7 @@ final class NodeReader {
       }
     }
     if (configured.isEmpty() && cluster.hasKey("nodes")) {
-      problems.add(nodes.position(), "no nodes", "at least one");
+      problems.add(nodes.position(), new Prose("no nodes"), "at least one");
     }
   }
 

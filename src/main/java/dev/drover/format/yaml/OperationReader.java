@@ -4,6 +4,7 @@ import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
+import dev.drover.format.Prose;
 import dev.drover.format.configuration.ConfigurationBuilder;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.DurationParser;
@@ -87,7 +88,10 @@ public final class OperationReader {
       String key = operation.name() + " with interval " + operation.interval();
       distinct.putIfAbsent(key + " " + operation.attributes().get("role"), operation);
       if (!keys.add(key)) {
-        problems.add(node.position(), key + " twice", "each operation once with the same interval");
+        problems.add(
+            node.position(),
+            new Prose(key + " twice"),
+            "each operation once with the same interval");
       }
     }
     return List.copyOf(distinct.values());

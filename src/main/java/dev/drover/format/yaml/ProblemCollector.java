@@ -2,6 +2,7 @@ package dev.drover.format.yaml;
 
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.Prose;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class ProblemCollector {
   }
 
   public void add(
-      TextPosition position, String found, String expected, @Nullable String suggestion) {
+      TextPosition position, CharSequence found, String expected, @Nullable String suggestion) {
     InputProblem problem =
         new InputProblem(source, position.line(), position.column(), found, expected, suggestion);
     if (!isIgnored.test(problem) && problems.size() < LIMIT) {
@@ -54,13 +55,13 @@ public final class ProblemCollector {
   }
 
   /** Adds a problem without a suggestion. */
-  public void add(TextPosition position, String found, String expected) {
+  public void add(TextPosition position, CharSequence found, String expected) {
     add(position, found, expected, null);
   }
 
   /** Adds a problem that the first release accepted. In a stored text, it is only a warning. */
   void addUnlessStored(
-      TextPosition position, String found, String expected, @Nullable String suggestion) {
+      TextPosition position, CharSequence found, String expected, @Nullable String suggestion) {
     if (!isStored) {
       add(position, found, expected, suggestion);
     } else if (warnings.size() < LIMIT) {
@@ -87,18 +88,22 @@ public final class ProblemCollector {
    */
   public void addUnknownKind(
       TextPosition position, Collection<String> keys, String what, List<String> kinds) {
-    String first = keys.stream().findFirst().orElse("nothing");
-    addUnknownWord(position, first, what + " with one of " + String.join(", ", kinds), kinds);
+    String expected = what + " with one of " + String.join(", ", kinds);
+    if (keys.isEmpty()) {
+      add(position, Prose.NOTHING, expected);
+    } else {
+      addUnknownWord(position, keys.iterator().next(), expected, kinds);
+    }
   }
 
   /** Adds a last problem, and returns an exception with all of them. */
-  public InputException stopWith(TextPosition position, String found, String expected) {
+  public InputException stopWith(TextPosition position, CharSequence found, String expected) {
     return stopWith(position, found, expected, null);
   }
 
   /** Adds a last problem with a possible correction, and returns an exception with all of them. */
   InputException stopWith(
-      TextPosition position, String found, String expected, @Nullable String suggestion) {
+      TextPosition position, CharSequence found, String expected, @Nullable String suggestion) {
     problems.add(
         new InputProblem(source, position.line(), position.column(), found, expected, suggestion));
     return new InputException(problems);

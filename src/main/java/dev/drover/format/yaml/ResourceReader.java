@@ -89,10 +89,8 @@ final class ResourceReader {
     }
     String kind = KINDS.stream().filter(map.entries()::containsKey).findFirst().orElse("");
     if (!allowed.contains(kind)) {
-      String first =
-          kind.isEmpty() ? map.entries().keySet().stream().findFirst().orElse("nothing") : kind;
-      problems.addUnknownWord(
-          node.position(), first, "a resource with one of " + String.join(", ", allowed), allowed);
+      var keys = kind.isEmpty() ? map.entries().keySet() : List.of(kind);
+      problems.addUnknownKind(node.position(), keys, "a resource", allowed);
       return null;
     }
     ResourceConfig resource =

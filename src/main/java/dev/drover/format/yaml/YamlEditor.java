@@ -1,6 +1,7 @@
 package dev.drover.format.yaml;
 
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.YamlNode.Entry;
 import dev.drover.format.yaml.YamlPartList.Part;
 import dev.drover.format.yaml.YamlSource.Extent;
@@ -66,7 +67,10 @@ public final class YamlEditor {
       return edit(new YamlEditor(source).expandAliases(), name, change);
     }
     throw new InputException(
-        name, "YAML that this command cannot edit", "plain YAML", "change the file in an editor");
+        name,
+        new Prose("YAML that this command cannot edit"),
+        "plain YAML",
+        "change the file in an editor");
   }
 
   private static boolean hasContent(String text, String name, YamlNode expected) {

@@ -1,5 +1,6 @@
 package dev.drover.format.yaml;
 
+import dev.drover.format.Prose;
 import java.util.List;
 import java.util.Map;
 
@@ -8,7 +9,7 @@ public sealed interface YamlNode {
   TextPosition position();
 
   /** Returns the text that represents this node in problems. */
-  String displayText();
+  CharSequence displayText();
 
   /**
    * A scalar as text, without quotes. The reader of the value decides whether it is a number.
@@ -24,9 +25,9 @@ public sealed interface YamlNode {
     }
 
     @Override
-    public String displayText() {
+    public CharSequence displayText() {
       if (value.isEmpty()) {
-        return "nothing";
+        return Prose.NOTHING;
       }
       return value.length() <= MAX_SHOWN ? value : value.substring(0, MAX_SHOWN) + "…";
     }
@@ -34,16 +35,16 @@ public sealed interface YamlNode {
 
   record Sequence(List<YamlNode> items, TextPosition position) implements YamlNode {
     @Override
-    public String displayText() {
-      return "a list";
+    public CharSequence displayText() {
+      return new Prose("a list");
     }
   }
 
   /** A mapping, in the order of the file. */
   record Mapping(Map<String, Entry> entries, TextPosition position) implements YamlNode {
     @Override
-    public String displayText() {
-      return "a map";
+    public CharSequence displayText() {
+      return new Prose("a map");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.drover.format.yaml;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
 import dev.drover.format.MisleadingCharacters;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import java.io.IOException;
 import java.io.InputStream;
@@ -151,7 +152,7 @@ public final class YamlTreeReader {
     if (bytes.length > MAX_SIZE) {
       throw problems.stopWith(
           TextPosition.START,
-          "more than " + MAX_SIZE + " bytes",
+          new Prose("more than " + MAX_SIZE + " bytes"),
           "a file of at most " + MAX_SIZE + " bytes");
     }
     boolean isUtf16 =
@@ -164,7 +165,7 @@ public final class YamlTreeReader {
     if (charset.newDecoder().decode(undecoded, text, true).isError()) {
       throw problems.stopWith(
           endOf(text.flip()),
-          "bytes that are not " + charset,
+          new Prose("bytes that are not " + charset),
           "text in UTF-8: save the file with this encoding");
     }
     String decoded = text.flip().toString();
@@ -204,7 +205,7 @@ public final class YamlTreeReader {
       if (!StreamReader.isPrintable(text.codePointAt(i))) {
         throw problems.stopWith(
             endOf(text.substring(0, i)),
-            "the control character U+%04X".formatted(text.codePointAt(i)),
+            new Prose("the control character U+%04X".formatted(text.codePointAt(i))),
             "text without it");
       }
     }
@@ -213,11 +214,12 @@ public final class YamlTreeReader {
   private YamlNode readDocument() throws InputException {
     try {
       if (!findDocument()) {
-        throw problems.stopWith(TextPosition.START, "nothing", "a YAML document");
+        throw problems.stopWith(TextPosition.START, Prose.NOTHING, "a YAML document");
       }
       YamlNode root = readNode(0);
       if (findDocument()) {
-        throw problems.stopWith(position(), "a second document", "one document in a file");
+        throw problems.stopWith(
+            position(), new Prose("a second document"), "one document in a file");
       }
       return root;
     } catch (MarkedYAMLException e) {
@@ -226,7 +228,7 @@ public final class YamlTreeReader {
       if (input.isExceeded()) {
         throw problems.stopWith(
             position(event.getEndMark()),
-            "a longer value or comment",
+            new Prose("a longer value or comment"),
             "at most " + MAX_VALUE_LENGTH + " characters");
       }
       String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("something else");
@@ -240,7 +242,7 @@ public final class YamlTreeReader {
     Mark mark = error.getProblemMark();
     TextPosition place = mark == null ? position(event.getEndMark()) : position(mark);
     if (problem.contains("\\t(TAB)")) {
-      return problems.stopWith(place, "a tab", "spaces for indentation");
+      return problems.stopWith(place, new Prose("a tab"), "spaces for indentation");
     }
     Mark start = error.getContextMark();
     String suggestion = null;
@@ -287,7 +289,7 @@ public final class YamlTreeReader {
   private YamlNode readNode(int depth) throws InputException {
     if (depth > MAX_DEPTH) {
       throw problems.stopWith(
-          position(), "more than " + MAX_DEPTH + " levels", "fewer levels of nesting");
+          position(), new Prose("more than " + MAX_DEPTH + " levels"), "fewer levels of nesting");
     }
     int before = nodeCount;
     addNodes(1);
@@ -356,7 +358,7 @@ public final class YamlTreeReader {
             || Character.isSpaceChar(text.charAt(text.length() - 1)))) {
       problems.addUnlessStored(
           position(scalar.getStartMark()),
-          "a no-break space at the beginning or end of a text",
+          new Prose("a no-break space at the beginning or end of a text"),
           "an ordinary space, or quotes around the text",
           null);
     }
@@ -377,7 +379,7 @@ public final class YamlTreeReader {
     for (event = nextEvent(); !event.is(Event.ID.MappingEnd); event = nextEvent()) {
       TextPosition keyPosition = position();
       if (!(event instanceof ScalarEvent key)) {
-        throw problems.stopWith(keyPosition, "a list, map or alias", "text as a key");
+        throw problems.stopWith(keyPosition, new Prose("a list, map or alias"), "text as a key");
       }
       rejectInvisibleSpaces(key);
       event = nextEvent();
@@ -401,7 +403,8 @@ public final class YamlTreeReader {
   private void addNodes(int count) throws InputException {
     nodeCount += count;
     if (nodeCount > MAX_NODES) {
-      throw problems.stopWith(position(), "more than " + MAX_NODES + " values", "a smaller file");
+      throw problems.stopWith(
+          position(), new Prose("more than " + MAX_NODES + " values"), "a smaller file");
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
@@ -10,5 +10,5 @@ import dev.drover.model.contract.Stage;
  * @param source the id of the node that it leaves
  * @param target the id of the node that it moves to
  */
-@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
+@InternalFact(from = Stage.ASSESS)
 public record UnfinishedMigration(String resource, String source, String target) {}

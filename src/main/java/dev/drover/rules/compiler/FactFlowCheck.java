@@ -1,5 +1,6 @@
 package dev.drover.rules.compiler;
 
+import dev.drover.format.Prose;
 import dev.drover.rules.compiler.RuleOutline.FactConclusion;
 import dev.drover.rules.compiler.RuleOutline.FactCondition;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
@@ -154,7 +155,7 @@ final class FactFlowCheck {
             missing ->
                 RuleProblem.of(
                     folder,
-                    "no rule that concludes " + String.join(", ", missing.getValue()),
+                    new Prose("no rule that concludes " + String.join(", ", missing.getValue())),
                     "one, because these facts are read",
                     "restore the built-in file `" + missing.getKey() + "`"))
         .toList();

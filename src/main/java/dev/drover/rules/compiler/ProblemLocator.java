@@ -26,7 +26,7 @@ final class ProblemLocator {
   RuleProblem create(
       int offset,
       @Nullable String rule,
-      String found,
+      CharSequence found,
       String expected,
       @Nullable String suggestion) {
     return new RuleProblem(

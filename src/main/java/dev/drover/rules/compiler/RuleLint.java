@@ -1,5 +1,6 @@
 package dev.drover.rules.compiler;
 
+import dev.drover.format.Prose;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -161,7 +162,10 @@ final class RuleLint {
     if (rules.size() > MAX_RULES) {
       problems.add(
           RuleProblem.of(
-              folder.path().toString(), rules.size() + " rules", "at most " + MAX_RULES, null));
+              folder.path().toString(),
+              new Prose(rules.size() + " rules"),
+              "at most " + MAX_RULES,
+              null));
     }
     for (RuleDescription rule : rules) {
       RuleDescription first = seen.putIfAbsent(rule.name(), rule);

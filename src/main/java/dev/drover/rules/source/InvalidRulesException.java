@@ -1,5 +1,6 @@
 package dev.drover.rules.source;
 
+import dev.drover.format.Prose;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -44,7 +45,7 @@ public final class InvalidRulesException extends RuntimeException {
    * @param line the line, from 1; 0 if it is unknown
    * @param column the column, from 1; 0 if it is unknown
    * @param rule the name of the rule; null if the mistake is in none
-   * @param found the wrong text
+   * @param found the wrong text, or {@link Prose} that describes it
    * @param expected the right text, or a description of it that completes "expected …"
    * @param suggestion the text after {@code hint:}; null if there is none
    */
@@ -53,7 +54,7 @@ public final class InvalidRulesException extends RuntimeException {
       int line,
       int column,
       @Nullable String rule,
-      String found,
+      CharSequence found,
       String expected,
       @Nullable String suggestion) {
     /** Sorts problems by their position in the files. */
@@ -61,10 +62,10 @@ public final class InvalidRulesException extends RuntimeException {
         Comparator.comparing(RuleProblem::file)
             .thenComparing(RuleProblem::line)
             .thenComparing(RuleProblem::column)
-            .thenComparing(RuleProblem::found);
+            .thenComparing(problem -> problem.found.toString());
 
     public static RuleProblem of(
-        String file, String found, String expected, @Nullable String suggestion) {
+        String file, CharSequence found, String expected, @Nullable String suggestion) {
       return new RuleProblem(file, 0, 0, null, found, expected, suggestion);
     }
 
@@ -77,7 +78,8 @@ public final class InvalidRulesException extends RuntimeException {
       if (line > 0 && column > 0) {
         text.append(':').append(column);
       }
-      text.append(": found `").append(found).append("`, expected ").append(expected);
+      text.append(": found ").append(found instanceof Prose ? found : "`" + found + "`");
+      text.append(", expected ").append(expected);
       if (rule != null) {
         text.append(" in rule `").append(rule).append('`');
       }

@@ -1,5 +1,6 @@
 package dev.drover.rules.source;
 
+import dev.drover.format.Prose;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
@@ -202,7 +203,7 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
       problems.accept(
           RuleProblem.of(
               folder,
-              clashes.size() + " rules with the names of built-in rules",
+              new Prose(clashes.size() + " rules with the names of built-in rules"),
               "only your own rules in a policy",
               "to convert a copy of the built-in rules, remove `%s` and run `drover policy upgrade %s`"
                   .formatted(PolicyManifest.FILE_NAME, ShellCommand.quote(folder))));

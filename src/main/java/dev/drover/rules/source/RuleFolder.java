@@ -1,5 +1,6 @@
 package dev.drover.rules.source;
 
+import dev.drover.format.Prose;
 import dev.drover.format.Sha256;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import java.io.IOException;
@@ -97,7 +98,8 @@ public record RuleFolder(Path path, List<RuleFile> files) {
     long size = files.stream().mapToLong(file -> file.text().length()).sum();
     if (size > MAX_BYTES) {
       problems.add(
-          RuleProblem.of(folder.toString(), size + " characters", "at most " + MAX_BYTES, null));
+          RuleProblem.of(
+              folder.toString(), new Prose(size + " characters"), "at most " + MAX_BYTES, null));
     }
     InvalidRulesException.throwIfAny(problems);
     return new RuleFolder(folder, List.copyOf(files));
@@ -169,7 +171,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   private static InvalidRulesException invalid(
       Path folder, String found, String expected, @Nullable String suggestion) {
     return new InvalidRulesException(
-        RuleProblem.of(folder.toString(), found, expected, suggestion));
+        RuleProblem.of(folder.toString(), new Prose(found), expected, suggestion));
   }
 
   private static int stageNumber(Path file) {
@@ -196,7 +198,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
         problems.add(
             RuleProblem.of(
                 displayPath,
-                Files.size(file) + " bytes",
+                new Prose(Files.size(file) + " bytes"),
                 "at most " + MAX_FILE_BYTES + " bytes",
                 null));
         return;
@@ -209,11 +211,14 @@ public record RuleFolder(Path path, List<RuleFile> files) {
       String name = relative.getName(0) + "/" + relative.getName(1);
       files.add(RuleFile.of(name, displayPath, text));
     } catch (CharacterCodingException notText) {
-      problems.add(RuleProblem.of(displayPath, "invalid UTF-8", "text in UTF-8", null));
+      problems.add(RuleProblem.of(displayPath, new Prose("invalid UTF-8"), "text in UTF-8", null));
     } catch (IOException unreadable) {
       problems.add(
           RuleProblem.of(
-              displayPath, String.valueOf(unreadable.getMessage()), "a readable file", null));
+              displayPath,
+              new Prose(String.valueOf(unreadable.getMessage())),
+              "a readable file",
+              null));
     }
   }
 

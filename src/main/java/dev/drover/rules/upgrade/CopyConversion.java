@@ -1,5 +1,6 @@
 package dev.drover.rules.upgrade;
 
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.rules.compiler.CurrentFactNames;
 import dev.drover.rules.source.InvalidRulesException;
@@ -91,7 +92,7 @@ public final class CopyConversion {
       throw new InvalidRulesException(
           RuleProblem.of(
               path.isEmpty() ? "the cluster's rules" : path,
-              copied + " built-in rules",
+              new Prose(copied + " built-in rules"),
               "a copy with most of the built-in rules",
               "to add your own rules to the built-in ones, create an empty file `policy.yaml` in their directory"));
     }

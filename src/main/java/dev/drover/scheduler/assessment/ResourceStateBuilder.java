@@ -10,7 +10,6 @@ import dev.drover.model.fact.ManagementSuspended;
 import dev.drover.model.fact.RecoverForGuestNode;
 import dev.drover.model.fact.RunsOn;
 import dev.drover.model.fact.ShutdownLock;
-import dev.drover.model.fact.UnfinishedMigration;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.resources.PrimitiveState;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -33,7 +32,6 @@ public final class ResourceStateBuilder {
   private final Map<String, List<Failed>> failedFacts = new HashMap<>();
   private final Map<String, Boolean> unmanaged;
   private final Map<String, String> currentNodes;
-  private final Map<String, UnfinishedMigration> unfinishedMigrations;
   private final Set<String> blockedResources;
   private final Map<String, String> shutdownLockNode;
   private final Set<String> ignoredFailures;
@@ -61,8 +59,6 @@ public final class ResourceStateBuilder {
             ManagementSuspended::byMaintenance,
             Boolean::logicalOr);
     currentNodes = session.index(RunsOn.class, RunsOn::resource, RunsOn::node);
-    unfinishedMigrations =
-        session.index(UnfinishedMigration.class, UnfinishedMigration::resource, fact -> fact);
     blockedResources = session.values(Blocked.class, Blocked::resource);
     BinaryOperator<String> firstByName = BinaryOperator.minBy(String::compareTo);
     shutdownLockNode =
@@ -123,7 +119,6 @@ public final class ResourceStateBuilder {
       activeOn.remove(current);
       activeOn.add(0, current);
     }
-    UnfinishedMigration migration = unfinishedMigrations.get(resource.id());
     return new PrimitiveState(
         role,
         activeOn,
@@ -133,8 +128,6 @@ public final class ResourceStateBuilder {
         !failures.isEmpty(),
         isBlocked(resource.id()),
         startPending,
-        failures.stream().anyMatch(Failed::mustStop),
-        migration == null ? null : migration.source(),
-        migration == null ? null : migration.target());
+        failures.stream().anyMatch(Failed::mustStop));
   }
 }

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param blocked whether no action on it is allowed
  * @param startPending whether a start is in progress
  * @param stopIfFailed whether a failure requires a stop rather than a demotion
- * @param migrationSource the source node of an unfinished live migration, or null
- * @param migrationTarget the target node of an unfinished live migration, or null
  */
 public record PrimitiveState(
     Role role,
@@ -28,28 +26,16 @@ public record PrimitiveState(
     boolean failed,
     boolean blocked,
     boolean startPending,
-    boolean stopIfFailed,
-    @Nullable String migrationSource,
-    @Nullable String migrationTarget) {
+    boolean stopIfFailed) {
   /** A managed primitive that runs on no node. */
   public static final PrimitiveState STOPPED =
       new PrimitiveState(
-          Role.STOPPED, List.of(), Map.of(), true, false, false, false, false, false, null, null);
+          Role.STOPPED, List.of(), Map.of(), true, false, false, false, false, false);
 
   /** Returns a copy that is not managed. */
   public PrimitiveState unmanaged() {
     return new PrimitiveState(
-        role,
-        activeNodes,
-        roles,
-        false,
-        maintenance,
-        failed,
-        blocked,
-        startPending,
-        stopIfFailed,
-        migrationSource,
-        migrationTarget);
+        role, activeNodes, roles, false, maintenance, failed, blocked, startPending, stopIfFailed);
   }
 
   public boolean isActive() {

@@ -1,5 +1,6 @@
 package dev.drover.simulator.reader;
 
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.KnownNames;
 import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
@@ -214,7 +215,7 @@ final class ExpectationReader {
   private List<Expectation> readNeverTogether(MapReader mapReader) {
     List<String> pair = mapReader.names("never-together", names::checkResource);
     if (pair.size() != 2) {
-      mapReader.reject("never-together", pair.size() + " names", "two resources");
+      mapReader.reject("never-together", new Prose(pair.size() + " names"), "two resources");
       return List.of();
     }
     return List.of(new Expectation.NeverTogether(pair.get(0), pair.get(1), mapReader.text("by")));

@@ -3,6 +3,7 @@ package dev.drover.simulator.reader;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.MisleadingCharacters;
+import dev.drover.format.Prose;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode.TextPosition;
@@ -125,7 +126,8 @@ public final class FeatureReader {
     }
     if (scenarios.isEmpty() && problems.isEmpty()) {
       problems.add(
-          new InputProblem(file.toString(), 0, 0, "no scenario", "a feature with scenarios", null));
+          new InputProblem(
+              file.toString(), 0, 0, new Prose("no scenario"), "a feature with scenarios", null));
     }
     if (!problems.isEmpty()) {
       throw new InputException(List.copyOf(problems));
@@ -153,7 +155,7 @@ public final class FeatureReader {
         file.toString(),
         line,
         0,
-        found.isEmpty() ? "the end of the file" : found,
+        found.isEmpty() ? new Prose("the end of the file") : found,
         "a line of a feature, such as `Scenario: …` or `When …`",
         SpellingSuggestion.closest(firstWord, KEYWORDS)
             .filter(keyword -> !firstWord.equals(keyword) && !hasOtherCause)
@@ -195,7 +197,9 @@ public final class FeatureReader {
     TextPosition position = new TextPosition(location.getLine().intValue(), 1);
     if (pickle.getSteps().isEmpty()) {
       throw problems.stopWith(
-          position, "a scenario without steps", "lines that begin with `Given`, `When` or `Then`");
+          position,
+          new Prose("a scenario without steps"),
+          "lines that begin with `Given`, `When` or `Then`");
     }
     FeatureScenarioBuilder builder = new FeatureScenarioBuilder(file, position, problems);
     for (PickleStep step : pickle.getSteps()) {
@@ -220,7 +224,7 @@ public final class FeatureReader {
     if (step.getDataTable().isPresent()) {
       throw problems.stopWith(
           positionOf(step.getDataTable().get().getLocation()),
-          "a table",
+          new Prose("a table"),
           "a step without a table; only `Examples:` has one");
     }
     AttachedText attachedText = null;

@@ -2,6 +2,7 @@ package dev.drover.simulator.reader;
 
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
@@ -84,7 +85,9 @@ public final class FeatureScenarioBuilder {
     problems.throwIfAny();
     if (!draft.settings.containsKey("cluster")) {
       throw problems.stopWith(
-          draft.position, "a scenario without a cluster", "`Given the cluster in \"FILE\"`");
+          draft.position,
+          new Prose("a scenario without a cluster"),
+          "`Given the cluster in \"FILE\"`");
     }
     return ScenarioReader.read(draft.toNode(), name, problems, onWarning);
   }

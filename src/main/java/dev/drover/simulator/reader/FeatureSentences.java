@@ -214,7 +214,7 @@ public final class FeatureSentences {
         if (sentence.takesText() != (attachedText != null)) {
           throw problems.stopWith(
               position,
-              text + (attachedText == null ? " without a text" : " with a text"),
+              "`" + text + (attachedText == null ? "` without a text" : "` with a text"),
               attachedText == null
                   ? "a text below it, between lines with `\"\"\"`"
                   : "this step without a text below it");

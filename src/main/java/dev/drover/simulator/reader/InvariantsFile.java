@@ -1,6 +1,7 @@
 package dev.drover.simulator.reader;
 
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
@@ -31,7 +32,7 @@ public record InvariantsFile(List<Expectation> invariants, List<YamlNode> writte
     if (written.isEmpty()) {
       problems.add(
           root.position(),
-          "no invariant",
+          new Prose("no invariant"),
           "the key `always` with a list of expectations",
           "write, for example, `always: [{never-active-twice: web}]`");
     }

@@ -1,6 +1,7 @@
 package dev.drover.simulator.reader;
 
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.ConstraintReader;
 import dev.drover.format.yaml.KnownNames;
 import dev.drover.format.yaml.MapReader;
@@ -104,7 +105,9 @@ final class ScenarioEventReader {
     if (mapReader.entries().size() != 1) {
       if (node instanceof YamlNode.Mapping) {
         problemCollector.add(
-            node.position(), mapReader.entries().size() + " events", "one event in each map");
+            node.position(),
+            new Prose(mapReader.entries().size() + " events"),
+            "one event in each map");
       }
       return List.of();
     }
@@ -311,7 +314,7 @@ final class ScenarioEventReader {
     if (partitions.size() < 2) {
       problemCollector.add(
           value.position(),
-          partitions.size() + " partitions",
+          new Prose(partitions.size() + " partitions"),
           "`splits` with at least two lists of nodes");
     }
     return new ScenarioEvent.NetworkSplits(List.copyOf(partitions));

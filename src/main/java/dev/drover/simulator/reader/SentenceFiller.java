@@ -52,7 +52,7 @@ record SentenceFiller(
   }
 
   private static String textOf(YamlNode node) {
-    return node instanceof YamlNode.Scalar scalar ? scalar.value() : node.displayText();
+    return node instanceof YamlNode.Scalar scalar ? scalar.value() : node.displayText().toString();
   }
 
   /** Returns the place of the first parameter in a text. */

@@ -1,5 +1,6 @@
 package dev.drover.transport.peer;
 
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
@@ -70,7 +71,7 @@ final class AddressReader {
     }
     if (addresses.size() > maxCount) {
       problemCollector.add(
-          value.position(), addresses.size() + " addresses", "at most " + maxCount);
+          value.position(), new Prose(addresses.size() + " addresses"), "at most " + maxCount);
     }
     return List.copyOf(addresses);
   }

@@ -1,5 +1,6 @@
 package dev.drover.transport.peer;
 
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
@@ -33,13 +34,17 @@ final class MemberListReader {
     boolean isMap = node instanceof YamlNode.Mapping;
     if (membersReader.entries().size() > SiteConfiguration.MAX_MEMBERS) {
       problemCollector.add(
-          node.position(), members.size() + " members", "at most " + SiteConfiguration.MAX_MEMBERS);
+          node.position(),
+          new Prose(members.size() + " members"),
+          "at most " + SiteConfiguration.MAX_MEMBERS);
     } else if (isMap && membersReader.entries().isEmpty()) {
-      problemCollector.add(node.position(), "no members", "at least one");
+      problemCollector.add(node.position(), new Prose("no members"), "at least one");
     } else if (!members.isEmpty()
         && members.stream().allMatch(SiteConfiguration.Member::isWitness)) {
       problemCollector.add(
-          node.position(), "only witnesses", "at least one member that can run resources");
+          node.position(),
+          new Prose("only witnesses"),
+          "at least one member that can run resources");
     }
     return members;
   }
@@ -71,7 +76,7 @@ final class MemberListReader {
             problemCollector);
     if (addresses.isEmpty()) {
       if (addressesNode instanceof YamlNode.Sequence list && list.items().isEmpty()) {
-        problemCollector.add(addressesNode.position(), "no addresses", "at least one");
+        problemCollector.add(addressesNode.position(), new Prose("no addresses"), "at least one");
       }
       return Optional.empty();
     }

@@ -1,6 +1,7 @@
 package dev.drover.transport.peer;
 
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
@@ -207,7 +208,7 @@ public final class SiteFileReader {
     if (names.size() > NodeList.MAX_WORKER_NODES) {
       problemCollector.add(
           mapReader.valuePosition("agents"),
-          names.size() + " agents",
+          new Prose(names.size() + " agents"),
           "at most " + NodeList.MAX_WORKER_NODES,
           null);
     }

@@ -1,6 +1,7 @@
 package dev.drover.transport.peer;
 
 import dev.drover.format.DurationFormat;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
@@ -46,7 +47,7 @@ record SitePathAndTimeoutReader(ProblemCollector problemCollector, Path folder) 
     if (max.compareTo(min) <= 0) {
       problemCollector.add(
           mapReader.position(),
-          "min " + DurationFormat.format(min) + ", max " + DurationFormat.format(max),
+          new Prose("min " + DurationFormat.format(min) + ", max " + DurationFormat.format(max)),
           "a max that is longer than min",
           null);
     }
@@ -76,7 +77,7 @@ record SitePathAndTimeoutReader(ProblemCollector problemCollector, Path folder) 
     if (fenceAgentFolders.size() > MAX_FOLDERS) {
       problemCollector.add(
           mapReader.valuePosition("fence"),
-          fenceAgentFolders.size() + " directories",
+          new Prose(fenceAgentFolders.size() + " directories"),
           "at most " + MAX_FOLDERS,
           null);
     }

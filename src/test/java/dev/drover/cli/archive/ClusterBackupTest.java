@@ -86,7 +86,7 @@ class ClusterBackupTest {
       Path part = Files.write(folder.resolve("part"), java.util.Arrays.copyOf(bytes, length));
       assertProblem("found a truncated file", () -> TextArchive.read(part));
     }
-    assertProblem("found `no file about.yaml`", () -> ClusterBackup.parse(Map.of(), "b"));
+    assertProblem("found no file about.yaml", () -> ClusterBackup.parse(Map.of(), "b"));
     Map<String, String> files = new HashMap<>(BACKUP.toFiles("ring", TIME));
     files.put("changes.yaml", "- {kind: NONSENSE, name: x}\n");
     assertProblem("b/changes.yaml:1:3: found", () -> ClusterBackup.parse(files, "b"));

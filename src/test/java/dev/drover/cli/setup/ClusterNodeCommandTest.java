@@ -45,7 +45,7 @@ class ClusterNodeCommandTest extends ClusterCommandTestBase {
 
     assertThat(err.toString())
         .containsSubsequence(
-            "shp: found `no directory`, expected the directory that `drover cluster init` created",
+            "shp: found no directory, expected the directory that `drover cluster init` created",
             "hint: name that directory",
             temp + ": found no `operator/site.yaml`");
   }

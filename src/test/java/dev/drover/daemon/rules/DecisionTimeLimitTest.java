@@ -32,8 +32,7 @@ class DecisionTimeLimitTest {
       InvalidRulesException timeout =
           assertThrows(InvalidRulesException.class, () -> decide(endless, Duration.ofMillis(50)));
       assertTrue(
-          timeout.getMessage().startsWith("rules: found `no decision within"),
-          timeout.getMessage());
+          timeout.getMessage().startsWith("rules: found no decision within"), timeout.getMessage());
     } finally {
       over.set(true);
     }

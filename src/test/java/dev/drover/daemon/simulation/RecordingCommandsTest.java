@@ -234,8 +234,8 @@ class RecordingCommandsTest {
     assertThat(run(0, "history", "--from", data))
         .contains(
             "fence n1",
-            "n2-97.recording.gz: found `a truncated file`",
-            "n2-98.recording.gz: found `damaged data`",
+            "n2-97.recording.gz: found a truncated file",
+            "n2-98.recording.gz: found damaged data",
             "n2-99.recording: found a recording of format `2`");
     assertThat(run(65, "simulate", data.resolve("n2-99.recording")))
         .contains("hint: read it with the release");

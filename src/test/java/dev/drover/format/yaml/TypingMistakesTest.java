@@ -43,11 +43,11 @@ class TypingMistakesTest {
         "operations: {start: {timeout: 1 min}} | c:5:35: found `1 min`, expected a duration such as 30s, 5min or PT1H for timeout hint: did you mean `60s`?",
         "operations: {start: {timeout: 1h30m}} | c:5:35: found `1h30m`, expected a duration such as 30s, 5min or PT1H for timeout",
         "operations: [{operation: monitor, interval: 60s}, {operation: monitor, interval: 1min}] | c:5:55: found `monitor` again with the interval 1min, expected another interval than on line 5, because only the first one is used",
-        "operations: [{operation: monitor, interval: 60s}, {operation: monitor, interval: 60s}] | c:5:17: found `monitor with interval 60s twice`, expected each operation once with the same interval",
+        "operations: [{operation: monitor, interval: 60s}, {operation: monitor, interval: 60s}] | c:5:17: found monitor with interval 60s twice, expected each operation once with the same interval",
         "operations: {monitor: -10foo} | c:5:27: found `-10foo`, expected an interval: a duration such as 30s, 5min or PT1H",
         "operations: {<<: {monitor: 10s}} | c:5:18: found `<<`, expected other keys, because maps are not merged hint: use an alias for the whole map, such as `operations: *name`, or repeat the keys",
         "parameters: {ip: 192,0,2,1} | c:5:26: found `0`, expected a key and its value, such as `0: 1` hint: if the comma before it is part of a value, put that value in quotes",
-        "parameters: {ip: 192.0.2.1\u00a0} | c:5:22: found `a no-break space at the beginning or end of a text`, expected an ordinary space, or quotes around the text",
+        "parameters: {ip: 192.0.2.1\u00a0} | c:5:22: found a no-break space at the beginning or end of a text, expected an ordinary space, or quotes around the text",
         "options: {ip: 192.0.2.1} | c:5:15: found `ip`, expected the name of an option (resource) hint: move agent parameters under `parameters`",
         "params: {ip: 192.0.2.1} | c:5:5: found `params`, expected one of primitive, agent, template, options, parameters, utilization, operations, checks, roles in a primitive hint: did you mean `parameters`?",
       })
@@ -114,7 +114,7 @@ class TypingMistakesTest {
   void opensStoredTextWithWarnings() throws InputException {
     String text = CLUSTER.formatted("operations: {monitor: -10s}", "- {order: [web, web]}");
     List<String> warnings = new ArrayList<>();
-    ClusterFileReader.readStored(text, "c", warning -> warnings.add(warning.found()));
+    ClusterFileReader.readStored(text, "c", warning -> warnings.add(warning.found().toString()));
     assertEquals(List.of("-10s", "the order `web → web`"), warnings);
     assertThrows(
         InputException.class, () -> ClusterFileReader.readStored("nodes: []", "c", w -> {}));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import java.util.List;
 import java.util.Map;
@@ -52,13 +53,13 @@ class YamlTreeReaderTest {
         "a: [1, 2         | 1:9: found `expected ',' or ']', but got <stream end>`, expected YAML hint: check the list or map that begins on line 1 for a missing comma or closing bracket",
         "a:b: 1\\nc:d       | 2:4: found `could not find expected ':'`, expected YAML",
         "a\\n b: 1          | 2:3: found `mapping values are not allowed here`, expected YAML hint: add a space after a colon above, or quote the value that contains a colon",
-        "a:\\n  b: 1\\n\tc: 2 | 3:1: found `a tab`, expected spaces for indentation",
-        "a: x\u0007y        | 1:5: found `the control character U+0007`, expected text without it",
+        "a:\\n  b: 1\\n\tc: 2 | 3:1: found a tab, expected spaces for indentation",
+        "a: x\u0007y        | 1:5: found the control character U+0007, expected text without it",
         "a: \"\\Uffffffff\" | 1:2: found `For input string: \"ffffffff\" under radix 16`, expected YAML",
-        "a: 1\\n---\\nb: 2 | 3:1: found `a second document`, expected one document in a file",
+        "a: 1\\n---\\nb: 2 | 3:1: found a second document, expected one document in a file",
         "a: *x            | 1:4: found `*x`, expected an alias of an anchor above it",
         "a: &x [*x]       | 1:8: found `*x`, expected an alias of an anchor above it",
-        "? [1]\\n: 2       | 1:3: found `a list, map or alias`, expected text as a key",
+        "? [1]\\n: 2       | 1:3: found a list, map or alias, expected text as a key",
       })
   void reportsPositionsOfProblems(String text, String problem) {
     InputException exception =
@@ -70,7 +71,7 @@ class YamlTreeReaderTest {
   @Test
   void rejectsDeepNesting() {
     InputException exception = assertThrows(InputException.class, () -> parse("[".repeat(5_000)));
-    assertEquals("more than 40 levels", exception.problems().get(0).found());
+    assertEquals(new Prose("more than 40 levels"), exception.problems().get(0).found());
     assertEquals(42, exception.problems().get(0).column());
   }
 
@@ -89,7 +90,7 @@ class YamlTreeReaderTest {
 
     InputException exception = assertThrows(InputException.class, () -> parse(text));
 
-    assertEquals("more than 2000000 values", exception.problems().get(0).found());
+    assertEquals(new Prose("more than 2000000 values"), exception.problems().get(0).found());
   }
 
   @Test
@@ -97,7 +98,7 @@ class YamlTreeReaderTest {
     String text = "a: 1\nb: " + "x ".repeat(600_000) + "x";
 
     assertEquals(
-        "test.yaml:2:2: found `a longer value or comment`, expected at most 1048576 characters",
+        "test.yaml:2:2: found a longer value or comment, expected at most 1048576 characters",
         assertThrows(InputException.class, () -> parse(text)).getMessage());
     assertEquals("a map", parse(text.substring(0, 1 << 20)).displayText());
   }

@@ -113,7 +113,7 @@ class RuleLintTest {
       text.append("rule \"r").append(i).append("\"\nwhen\nthen\nend\n");
     }
     assertEquals(
-        List.of("rules: found `10001 rules`, expected at most 10000"),
+        List.of("rules: found 10001 rules, expected at most 10000"),
         RuleLint.checkUniqueNames(
                 new RuleFolder(Path.of("rules"), List.of(file("1-a/a.drl", text.toString()))))
             .stream()

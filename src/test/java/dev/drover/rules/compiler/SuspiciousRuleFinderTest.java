@@ -179,7 +179,7 @@ class SuspiciousRuleFinderTest {
     files.removeIf(file -> file.name().equals("2-fence/usable-nodes.drl"));
     assertEquals(
         List.of(
-            "rules: found `no rule that concludes MemberNodeUnavailable, Usable`, expected one, because these facts are read\n"
+            "rules: found no rule that concludes MemberNodeUnavailable, Usable, expected one, because these facts are read\n"
                 + "hint: restore the built-in file `2-fence/usable-nodes.drl`"),
         describe(new RuleFolder(Path.of("rules"), files)));
 

@@ -55,13 +55,13 @@ class RuleFolderTest {
   void reportsMissingFolder() {
     assertEquals(
         temp
-            + "/none: found `nothing`, expected a directory with rules\nhint: specify the directory with `--rules`",
+            + "/none: found nothing, expected a directory with rules\nhint: specify the directory with `--rules`",
         problem(temp.resolve("none")));
   }
 
   @Test
   void reportsEmptyFolder() {
-    assertThat(problem(temp)).contains("found `no rule files`");
+    assertThat(problem(temp)).contains("found no rule files");
   }
 
   @Test
@@ -78,7 +78,7 @@ class RuleFolderTest {
   void reportsFileThatIsNotUtf8() throws IOException {
     Files.createDirectory(temp.resolve("1-a"));
     Files.write(temp.resolve("1-a/a.drl"), new byte[] {(byte) 0xff, (byte) 0xfe});
-    assertTrue(problem(temp).endsWith("found `invalid UTF-8`, expected text in UTF-8"));
+    assertTrue(problem(temp).endsWith("found invalid UTF-8, expected text in UTF-8"));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.simulator.reader.FeatureSentences.Sentence;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
@@ -198,10 +199,10 @@ class FeatureReaderTest {
   @Test
   void missingTextAndNeedlessTableAreReported() {
     assertEquals(
-        "features/test.feature:5:9: found `the cluster without a text`, expected a text below it, between lines with `\"\"\"`",
+        "features/test.feature:5:9: found `the cluster` without a text, expected a text below it, between lines with `\"\"\"`",
         problems("And the cluster"));
     assertEquals(
-        "features/test.feature:6:7: found `a table`, expected a step without a table; only `Examples:` has one",
+        "features/test.feature:6:7: found a table, expected a step without a table; only `Examples:` has one",
         problems("When quorum is lost", "  | a |"));
   }
 
@@ -220,6 +221,6 @@ class FeatureReaderTest {
         assertThrows(
             InputException.class,
             () -> read("Feature: f\n  Scenario: s\n    When quorum is lost\n"));
-    assertEquals("a scenario without a cluster", invalid.problems().get(0).found());
+    assertEquals(new Prose("a scenario without a cluster"), invalid.problems().get(0).found());
   }
 }

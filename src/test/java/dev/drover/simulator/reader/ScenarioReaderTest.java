@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.Prose;
 import dev.drover.model.config.Configuration;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.Expectation;
@@ -256,7 +257,7 @@ class ScenarioReaderTest {
         findProblem("{cluster-options: {no-quorum-polcy: stop}}", "").suggestion());
     assertEquals(
         "the name of a fencing device", findProblem("{fence-device-fails: web}", "").expected());
-    assertEquals("2 events", findProblem("{standby: a, unstandby: b}", "").found());
+    assertEquals(new Prose("2 events"), findProblem("{standby: a, unstandby: b}", "").found());
     assertEquals(
         "0", findProblem("{fails: {resource: web, operation: stop, code: 0}}", "").found());
     assertEquals("did you mean `all`?", findProblem("{dies: al}", "").suggestion());

@@ -219,7 +219,7 @@ class SiteFileReaderTest {
         site.yaml:5:11: found `a:0`, expected HOST or HOST:PORT, such as 10.0.0.1:7800 or [fd00::1]:7800
         site.yaml:6:8: found `1.2.3.400`, expected HOST or HOST:PORT, such as 10.0.0.1:7800 or [fd00::1]:7800
         site.yaml:7:23: found `1ms`, expected a time from 10ms to 10s
-        site.yaml:8:11: found `min 2s, max 1s`, expected a max that is longer than min""");
+        site.yaml:8:11: found min 2s, max 1s, expected a max that is longer than min""");
   }
 
   @Test
@@ -288,7 +288,7 @@ class SiteFileReaderTest {
   void rejectsWitnessesOnly() {
     assertProblems(
         "{cluster: s, node: a, role: witness, members: {a: {addresses: a, witness: true}}}",
-        "site.yaml:1:47: found `only witnesses`, expected at least one member that can run resources");
+        "site.yaml:1:47: found only witnesses, expected at least one member that can run resources");
   }
 
   @Test
@@ -299,10 +299,10 @@ class SiteFileReaderTest {
             .collect(Collectors.joining(", "));
     assertProblems(
         "{cluster: s, node: n1, role: member, members: {" + many + "}}",
-        "site.yaml:1:47: found `33 members`, expected at most 32");
+        "site.yaml:1:47: found 33 members, expected at most 32");
     assertProblems(
         "{cluster: s, node: a, role: member, members: {a: [b, c, d, e, f, g, h, i, j]}}",
-        "site.yaml:1:50: found `9 addresses`, expected at most 8");
+        "site.yaml:1:50: found 9 addresses, expected at most 8");
   }
 
   @Test

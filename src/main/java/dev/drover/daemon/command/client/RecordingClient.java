@@ -14,6 +14,7 @@ import dev.drover.daemon.recording.RecordingSource;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
@@ -184,10 +185,11 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
   private static <T extends Record> T decode(CommandResponse response, String source, Class<T> type)
       throws IOException, InputException {
     if (response.exitCode() == CommandResponse.INVALID) {
-      throw InputException.described(
+      throw new InputException(
           source,
-          "a file that its member cannot read (%s)"
-              .formatted(response.text().lines().findFirst().orElse("")),
+          new Prose(
+              "a file that its member cannot read (%s)"
+                  .formatted(response.text().lines().findFirst().orElse(""))),
           "a complete recording",
           null);
     }
