@@ -18,6 +18,7 @@ import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
+import dev.drover.format.yaml.ClusterFileComparison.Difference;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
@@ -53,7 +54,7 @@ public record ClusterRestoration(ClusterStore store, ClusterBackup backup, Consu
     ClusterBackup present = ClusterBackup.of(exported);
     RestorePlan plan = RestorePlan.create(present, backup, exported.result().nodes());
     ShownConfiguration saved = new ShownConfiguration(0, backup.configuration());
-    List<String> differences = List.of();
+    List<Difference> differences = List.of();
     ConfigurationText text = current;
     if (plan.hasNewConfiguration()) {
       text = new ConfigurationText(saved.fileName(), saved.text());

@@ -10,6 +10,7 @@ import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.format.InputException;
+import dev.drover.format.yaml.ClusterFileComparison.Difference;
 import dev.drover.format.yaml.ClusterFileMerger;
 import dev.drover.format.yaml.ClusterFileMerger.MergeResult;
 import dev.drover.model.config.Configuration;
@@ -37,7 +38,7 @@ public record FileApplication(
    *
    * @param isChanged whether the settings differ, or there was no configuration
    */
-  public record Outcome(Result result, boolean isChanged, List<String> differences) {}
+  public record Outcome(Result result, boolean isChanged, List<Difference> differences) {}
 
   /** Previews, judges and stores the file. No resource is exempt from {@link Mode#isSafe}. */
   public Outcome send(ClusterStore store, Mode mode) throws IOException, InputException {
@@ -68,7 +69,8 @@ public record FileApplication(
                 notes.add(
                     "warning: the cluster ignores `%s`, which was removed from it"
                         .formatted(node)));
-    List<String> differences = isFirst ? List.of() : present.differences(wanted, store::request);
+    List<Difference> differences =
+        isFirst ? List.of() : present.differences(wanted, store::request);
     boolean isStored = expectedIndex == null && text.text().equals(present.text());
     var preview =
         new PreviewConfiguration(store.toFile(text), List.of(), !mode.isSimulation(), true);
@@ -110,12 +112,12 @@ public record FileApplication(
     }
     Optional<Checkpoint> base = store.checkpoints().find(mark);
     if (!isMerged) {
-      List<String> changes =
+      List<Difference> changes =
           base.isEmpty() ? List.of() : base.get().read().differences(present, store::request);
+      String lines = String.join("\n  ", Difference.lines(changes));
       throw rejection(
           "%s was read at the state %s, but the configuration has changed since%s%nhint: use `--merge` to keep these changes and add yours, or `--force` to overwrite them"
-              .formatted(
-                  name, mark, changes.isEmpty() ? "" : ":\n  " + String.join("\n  ", changes)));
+              .formatted(name, mark, changes.isEmpty() ? "" : ":\n  " + lines));
     }
     if (base.isEmpty()) {
       throw rejection(

@@ -11,6 +11,7 @@ import dev.drover.format.InputFile;
 import dev.drover.format.Sha256;
 import dev.drover.format.xml.PrivateParameters;
 import dev.drover.format.yaml.ClusterFileComparison;
+import dev.drover.format.yaml.ClusterFileComparison.Difference;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.config.Configuration;
 import java.io.IOException;
@@ -108,8 +109,8 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
     CommandResponse send(OperatorRequest request) throws IOException;
   }
 
-  /** Returns a line for each difference of another configuration from this one, without secrets. */
-  public List<String> differences(ShownConfiguration other, Requester cluster)
+  /** Returns the differences of another configuration from this one, without secrets. */
+  public List<Difference> differences(ShownConfiguration other, Requester cluster)
       throws IOException, InputException {
     Configuration before = configuration();
     Configuration after = other.configuration();

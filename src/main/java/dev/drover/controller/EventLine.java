@@ -23,20 +23,27 @@ import org.jspecify.annotations.Nullable;
  * @param isProblem whether an operator should look at it
  * @param decision the decision that the event belongs to; null if it belongs to none
  * @param requested the operation whose assignment this line reports; null for other events
+ * @param author the operator whose command this line reports; null for other events
  */
 public record EventLine(
     String text,
     boolean isProblem,
     @Nullable LeaderToken decision,
-    @Nullable PlannedOperation requested) {
+    @Nullable PlannedOperation requested,
+    @Nullable String author) {
   /** Creates the line of an event other than the assignment of an operation. */
   public EventLine(String text, boolean isProblem, @Nullable LeaderToken decision) {
-    this(text, isProblem, decision, null);
+    this(text, isProblem, decision, null, null);
   }
 
   /** Creates the line of an event that belongs to no decision. */
   public static EventLine info(String text) {
     return new EventLine(text, false, null);
+  }
+
+  /** Creates the line of an operator's command. */
+  public static EventLine command(String author, String text) {
+    return new EventLine(text, false, null, null, author);
   }
 
   /** Creates the line of a problem that belongs to no decision. */
@@ -53,7 +60,7 @@ public record EventLine(
   static EventLine operationRequested(
       PlannedOperation operation, @Nullable String reason, LeaderToken decision) {
     return new EventLine(
-        subject(operation) + " requested" + details(reason), false, decision, operation);
+        subject(operation) + " requested" + details(reason), false, decision, operation, null);
   }
 
   /** Describes an operation that the safety gate keeps from starting on a node. */

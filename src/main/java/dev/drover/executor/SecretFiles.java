@@ -41,6 +41,11 @@ public record SecretFiles(Map<String, String> parameters, @Nullable String probl
     return new SecretFiles(parameters, problem);
   }
 
+  /** Whether the file of a reference contains a valid value. */
+  public static boolean isReadable(String reference) {
+    return reference.startsWith(PREFIX) && readLine(reference.substring(PREFIX.length())) != null;
+  }
+
   private static @Nullable String readLine(String path) {
     try {
       Path file = Path.of(path);

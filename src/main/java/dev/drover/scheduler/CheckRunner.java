@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class CheckRunner implements ConfigurationChecks {
   private static final Pattern REPORTED_FACT =
       Pattern.compile(
-          "\\b(?:AdvisedTimeout|MigratedAgent|MissingAgent|ParameterMistake|ReportedUnit|StartsAtBoot)\\s*\\(");
+          "\\b(?:AdvisedTimeout|MigratedAgent|MissingAgent|MissingSecretFile|ParameterMistake|ReportedUnit|StartsAtBoot)\\s*\\(");
 
   private final RuleEngine rules;
   private final UnaryOperator<List<Object>> allFacts;

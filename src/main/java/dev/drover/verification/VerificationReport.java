@@ -143,9 +143,9 @@ public record VerificationReport(
   }
 
   public String toJson() {
-    return JsonObjectWriter.toJsonWithInlineLists(
+    return JsonObjectWriter.toDocument(
+        FORMAT,
         json -> {
-          json.writeNumber("format", FORMAT);
           json.writeNumber("findingCount", verification.findings().size());
           json.writeList(
               "findings", listed(verification.findings()), finding -> write(json, finding));

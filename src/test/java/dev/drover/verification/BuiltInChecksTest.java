@@ -9,6 +9,7 @@ import dev.drover.model.fact.AdvisedTimeout;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.MigratedAgent;
 import dev.drover.model.fact.MissingAgent;
+import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
 import dev.drover.model.fact.StartsAtBoot;
@@ -441,6 +442,8 @@ class BuiltInChecksTest {
               .butNot(new ParameterMistake("ip", "ip", true, "")),
           reports("parameter-missing", "ip", new ParameterMistake("ip", "nic", true, ""))
               .butNot(new ParameterMistake("ip", "nic", false, "")),
+          reports("secret-file-missing", "off-a", new MissingSecretFile("off-a", "b", "password"))
+              .butNot(),
           reports("starts-at-boot", "web", new StartsAtBoot("web", "a", "systemctl disable web"))
               .butNot(),
           reports(

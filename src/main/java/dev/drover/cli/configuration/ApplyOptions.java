@@ -81,7 +81,8 @@ public final class ApplyOptions {
       if (!outcome.isChanged()) {
         text.println("The configuration does not change.");
       } else if (!outcome.differences().isEmpty()) {
-        text.println("Configuration:\n  " + String.join("\n  ", outcome.differences()));
+        text.println("Configuration:");
+        outcome.differences().forEach(difference -> text.println("  " + difference));
       }
       if (output.isJson()) {
         outcome.result().effect().lines().forEach(err::println);

@@ -5,8 +5,10 @@ import dev.drover.change.ConfigurationChange;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.NodeName;
+import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
+import dev.drover.controller.protocol.OperatorRequest.ListAttributes;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
 import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
@@ -80,8 +82,10 @@ public final class AttributeCommand extends CommandWithSubcommands {
       name = "show",
       description = "Print the attributes of a node.",
       footer = "  drover attribute show node1")
-  int show(@Mixin SiteOption site, @Mixin NodeName node) throws IOException, InputException {
-    return site.createSender().sendAndPrint(new ShowAttributes(node.get()));
+  int show(@Mixin SiteOption site, @Mixin OutputOption output, @Mixin NodeName node)
+      throws IOException, InputException {
+    var request = output.isJson() ? new ListAttributes(node.get()) : new ShowAttributes(node.get());
+    return site.createSender().sendAndPrint(request);
   }
 
   private int changeAttribute(

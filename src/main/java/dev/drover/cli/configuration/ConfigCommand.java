@@ -9,6 +9,7 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
@@ -16,6 +17,8 @@ import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
+import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.format.yaml.ClusterFileComparison.Difference;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
 import java.io.ByteArrayInputStream;
@@ -136,6 +139,7 @@ public final class ConfigCommand extends CommandWithSubcommands {
       footer = {"  drover config diff cluster.yaml", "  drover config diff"})
   int diff(
       @Mixin SiteOption site,
+      @Mixin OutputOption output,
       @Option(names = "--exit-code", description = "Exit with 1 if there is a difference.")
           boolean isCheck,
       @Parameters(
@@ -150,18 +154,25 @@ public final class ConfigCommand extends CommandWithSubcommands {
     try (CommandSession session = sender.openSession()) {
       present = ShownConfiguration.read(session);
     }
-    List<String> differences;
-    if (file != null) {
-      differences = present.differences(new ShownConfiguration(0, read(file).text()), sender::send);
-    } else {
-      List<Checkpoint> checkpoints = checkpoints(site).list();
-      if (checkpoints.isEmpty()) {
-        return sender.print("There is no checkpoint.");
-      }
-      differences = checkpoints.get(0).read().differences(present, sender::send);
+    List<Checkpoint> checkpoints = file == null ? checkpoints(site).list() : List.of();
+    if (file == null && checkpoints.isEmpty() && !output.isJson()) {
+      return sender.print("There is no checkpoint.");
     }
-    sender.print(
-        differences.isEmpty() ? "There is no difference." : String.join("\n", differences));
+    ShownConfiguration before = checkpoints.isEmpty() ? present : checkpoints.get(0).read();
+    var after = file == null ? present : new ShownConfiguration(0, read(file).text());
+    List<Difference> differences = before.differences(after, sender::send);
+    if (output.isJson()) {
+      sender.print(
+          JsonObjectWriter.toDocument(
+              ResultPrinter.FORMAT,
+              json -> {
+                json.writeBoolean("changed", !differences.isEmpty());
+                ResultPrinter.writeDifferences(json, differences);
+              }));
+    } else {
+      String lines = String.join("\n", Difference.lines(differences));
+      sender.print(lines.isEmpty() ? "There is no difference." : lines);
+    }
     return (isCheck && !differences.isEmpty() ? ExitCode.EXPECTATION_FAILED : ExitCode.OK).number();
   }
 

@@ -154,9 +154,9 @@ public final class ListOptions {
   }
 
   private static String json(ClusterDocument document, List<String> sections) {
-    return JsonObjectWriter.toJsonWithInlineLists(
+    return JsonObjectWriter.toDocument(
+        FORMAT,
         json -> {
-          json.writeNumber("format", FORMAT);
           for (String section : sections) {
             YamlNode content = document.section(section);
             if (content != null) {

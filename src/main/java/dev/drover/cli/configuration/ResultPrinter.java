@@ -12,6 +12,7 @@ import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.DurationFormat;
 import dev.drover.format.InputException;
 import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.format.yaml.ClusterFileComparison.Difference;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -127,9 +128,9 @@ record ResultPrinter(
   private String json(String message, @Nullable Result result, List<String> outcome) {
     String effect = result == null ? "" : result.effect();
     ChangePreview preview = result == null ? null : result.preview();
-    return JsonObjectWriter.toJsonWithInlineLists(
+    return JsonObjectWriter.toDocument(
+        FORMAT,
         json -> {
-          json.writeNumber("format", FORMAT);
           json.writeBoolean("applied", result != null && result.isApplied());
           json.writeText("message", message);
           json.writeTextList("notes", result == null ? List.of() : result.notes());
@@ -142,8 +143,21 @@ record ResultPrinter(
           json.writeBoolean(
               "changed", file == null ? result != null && result.isChange() : file.isChanged());
           if (file != null) {
-            json.writeTextList("differences", file.differences());
+            writeDifferences(json, file.differences());
           }
+        });
+  }
+
+  /** Writes differences as lines, and with their whole values. */
+  static void writeDifferences(JsonObjectWriter json, List<Difference> all) throws IOException {
+    json.writeTextList("differences", Difference.lines(all));
+    json.writeList(
+        "changes",
+        all,
+        each -> {
+          json.writeTextList("path", each.path());
+          json.writeTree("before", each.before());
+          json.writeTree("after", each.after());
         });
   }
 }

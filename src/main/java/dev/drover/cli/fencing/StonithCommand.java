@@ -1,6 +1,7 @@
 package dev.drover.cli.fencing;
 
 import dev.drover.cli.agents.ResourceAgentCommands;
+import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.configuration.CleanupCommands;
 import dev.drover.cli.configuration.FailCountCommand;
@@ -34,7 +35,10 @@ public final class StonithCommand extends StonithConfigurationCommands {
       name = "history",
       description = "List which nodes were fenced, when, by which device, and what failed.",
       footer = "  drover stonith history")
-  int history(@Mixin SiteOption site) throws IOException, InputException {
-    return StatusCommand.printPart(site, Part.FENCING, "No node has been fenced.");
+  int history(@Mixin SiteOption site, @Mixin OutputOption output)
+      throws IOException, InputException {
+    return output.isJson()
+        ? StatusCommand.printJson(site, "/format", "/fencing")
+        : StatusCommand.printPart(site, Part.FENCING, "No node has been fenced.");
   }
 }

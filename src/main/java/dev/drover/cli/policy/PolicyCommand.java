@@ -83,9 +83,9 @@ public final class PolicyCommand extends CommandWithSubcommands {
     if (output.isJson()) {
       boolean isApplied = exitCode == ExitCode.OK.number() && !isSkipped && !deployment.isDryRun();
       out.print(
-          JsonObjectWriter.toJsonWithInlineLists(
+          JsonObjectWriter.toDocument(
+              PolicySummary.FORMAT,
               json -> {
-                json.writeNumber("format", PolicySummary.FORMAT);
                 json.writeBoolean("changed", !isSame);
                 json.writeBoolean("applied", isApplied);
               }));

@@ -24,9 +24,9 @@ final class PolicySummary {
   /** Returns the kind and the files of stored rules as JSON. */
   static String toJson(StoredRules rules) {
     String ownKind = rules.isPolicy() ? "policy" : "copy";
-    return JsonObjectWriter.toJsonWithInlineLists(
+    return JsonObjectWriter.toDocument(
+        FORMAT,
         json -> {
-          json.writeNumber("format", FORMAT);
           json.writeText("kind", rules.isBuiltIn() ? "built-in" : ownKind);
           json.writeTexts("files", rules.toFiles());
         });

@@ -2,21 +2,19 @@ package dev.drover.cli.setup;
 
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.InputException;
-import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
-import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -234,6 +232,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
       footer = "  drover cluster node list")
   int list(
       @Mixin SiteOption site,
+      @Mixin OutputOption output,
       @Parameters(arity = "0..1", paramLabel = "DIR", description = OPTIONAL_FOLDER_TEXT)
           @Nullable Path folderPath)
       throws IOException, InputException, InterruptedException {
@@ -248,20 +247,10 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
                   Duration.ZERO,
                   spec.commandLine().getOut(),
                   spec.commandLine().getErr())) {
-            for (SiteConfiguration.Member member : client.nodes().members()) {
-              client.print(
-                  "%s: %s at %s"
-                      .formatted(
-                          member.name(),
-                          member.role().text(),
-                          member.addresses().stream()
-                              .map(Address::toString)
-                              .collect(Collectors.joining(", "))));
-            }
-            client.nodes().workerNodes().forEach(worker -> client.print(worker + ": worker node"));
-            if (!client.progress().isEmpty()) {
-              client.print(client.progress());
-            }
+            client.print(
+                output.isJson()
+                    ? NodeListing.toJson(client.nodes())
+                    : NodeListing.toText(client.nodes(), client.progress()));
           }
         });
   }

@@ -60,9 +60,9 @@ public final class HistoryCommand implements Callable<Integer> {
       PrintWriter out = spec.commandLine().getOut();
       if (output.isJson()) {
         out.print(
-            JsonObjectWriter.toJsonWithInlineLists(
+            JsonObjectWriter.toDocument(
+                HistoryReport.FORMAT,
                 json -> {
-                  json.writeNumber("format", HistoryReport.FORMAT);
                   json.writeList(
                       "decisions", selected, summary -> HistoryReport.writeMembers(json, summary));
                   HistoryReport.writeGaps(json, list.gaps());

@@ -95,14 +95,18 @@ final class OpenHistory implements AutoCloseable {
         list.recordings(),
         list.gaps().stream()
             .map(gap -> new RecordingList.Gap(gap.kind(), gap.node(), withArchiveNames(gap.text())))
-            .toList());
+            .toList(),
+        list.nodesChangedAt());
   }
 
   /** Lists the recordings, with further gaps for those that no longer exist. */
   RecordingList listWithDeletions(Instant since) throws IOException {
-    RecordingList list = list(since).withDeletedRepetitions();
+    return withFormerNodes(list(since).withDeletedRepetitions(), since);
+  }
+
+  private RecordingList withFormerNodes(RecordingList list, Instant since) {
     return source instanceof RecordingClient client
-        ? list.withFormerNodes(client.nodes(), since)
+        ? list.withFormerNodes(client.nodes(), since, Instant.now())
         : list;
   }
 
@@ -129,8 +133,7 @@ final class OpenHistory implements AutoCloseable {
           "found `%s` after `--at`, expected a time such as `03:12`, `'2026-01-31 03:12 Europe/Berlin'` or `2h`, or an id from `drover history`"
               .formatted(at));
     }
-    RecordingList list = listWithDeletions(Instant.MIN);
-    warnAbout(list.gaps());
+    RecordingList list = list(Instant.MIN).withDeletedRepetitions();
     List<RecordingSummary> all = list.recordings();
     int count = all.size();
     while (count > 0
@@ -139,6 +142,8 @@ final class OpenHistory implements AutoCloseable {
             : !all.get(count - 1).id().equals(at))) {
       count--;
     }
+    // A former node matters only if it could have decided after the selected recording.
+    warnAbout(withFormerNodes(list, count == 0 ? Instant.EPOCH : all.get(count - 1).time()).gaps());
     if (count == 0) {
       String wanted =
           time.map(typed -> "until " + typed.end().truncatedTo(ChronoUnit.SECONDS))

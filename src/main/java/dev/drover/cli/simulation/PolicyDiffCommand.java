@@ -178,9 +178,9 @@ public final class PolicyDiffCommand implements Callable<Integer> {
   }
 
   private String toJson() {
-    return JsonObjectWriter.toJsonWithInlineLists(
+    return JsonObjectWriter.toDocument(
+        HistoryReport.FORMAT,
         json -> {
-          json.writeNumber("format", HistoryReport.FORMAT);
           json.writeNumber("replayed", replayedCount);
           json.writeList(
               "decisions",

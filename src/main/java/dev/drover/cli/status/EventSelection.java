@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -33,7 +35,8 @@ public record EventSelection(Instant since, List<String> names, boolean onlyProb
         String text =
             "%s (%d times since %s)".formatted(last.text, series.size(), series.get(0).time);
         kept.set(
-            kept.lastIndexOf(last), new ReceivedEvent(last.index, last.time, last.isProblem, text));
+            kept.lastIndexOf(last),
+            new ReceivedEvent(last.index, last.time, last.isProblem, text, last.author));
         series.subList(1, series.size() - 1).forEach(kept::remove);
       }
     }
@@ -52,12 +55,15 @@ public record EventSelection(Instant since, List<String> names, boolean onlyProb
    *
    * @param index the log index of the event
    * @param isProblem whether an operator should look at it; true if that is unknown
+   * @param author who has sent the command; empty for other events
    */
-  public record ReceivedEvent(long index, Instant time, boolean isProblem, String text) {
+  public record ReceivedEvent(
+      long index, Instant time, boolean isProblem, String text, String author) {
     /** A name may contain points and hyphens, but does not end with them. */
     private static final String NAME_CHARACTER = "[\\p{L}\\p{N}_]";
 
-    private static final Pattern LINE = Pattern.compile("\\d{1,18} \\S+ .*");
+    private static final Pattern LINE =
+        Pattern.compile("(\\d{1,18}) (\\S+) (?:([-!])(\\S*) )?(.*)");
 
     /** Always has three decimals, so that times sort as text. */
     private static final DateTimeFormatter TIME =
@@ -67,21 +73,20 @@ public record EventSelection(Instant since, List<String> names, boolean onlyProb
     public static List<ReceivedEvent> parseAll(String lines) {
       return lines
           .lines()
-          .filter(line -> LINE.matcher(line).matches())
+          .map(LINE::matcher)
+          .filter(Matcher::matches)
           .map(ReceivedEvent::parse)
           .toList();
     }
 
     /** Reads a line. A leader of the first release does not mark problems. */
-    private static ReceivedEvent parse(String line) {
-      String[] parts = line.split(" ", 3);
-      String text = parts[2];
-      boolean isMarked = text.startsWith("- ") || text.startsWith("! ");
+    private static ReceivedEvent parse(Matcher line) {
       return new ReceivedEvent(
-          Long.parseLong(parts[0]),
-          Instant.parse(parts[1]),
-          !text.startsWith("- "),
-          isMarked ? text.substring(2) : text);
+          Long.parseLong(line.group(1)),
+          Instant.parse(line.group(2)),
+          !"-".equals(line.group(3)),
+          line.group(5),
+          Objects.requireNonNullElse(line.group(4), ""));
     }
 
     private boolean names(String name) {
@@ -110,6 +115,7 @@ public record EventSelection(Instant since, List<String> names, boolean onlyProb
                 json.writeText("time", TIME.format(time));
                 json.writeBoolean("problem", isProblem);
                 json.writeText("text", text);
+                json.writeText("operator", author.isEmpty() ? null : author);
                 for (var kind : namesByKind.entrySet()) {
                   var mentioned =
                       kind.getValue().stream().filter(text::contains).filter(this::names);

@@ -92,7 +92,7 @@ public final class EventsCommand implements Callable<Integer> {
     long lastIndex = 0;
     while (true) {
       try {
-        ClusterMessage.CommandResponse response = session.send(new ShowEvents(lastIndex, true));
+        var response = session.send(new ShowEvents(lastIndex, true, true));
         // Only a missing leader is worth waiting for; a removed operator stays removed.
         boolean isRetried =
             follow && response.exitCode() == ClusterMessage.CommandResponse.UNAVAILABLE;

@@ -1,6 +1,7 @@
 package dev.drover.cli.status;
 
 import dev.drover.cli.common.CommandWithSubcommands;
+import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.InputException;
 import dev.drover.format.report.ClusterStatusReport.Part;
@@ -16,7 +17,11 @@ public final class QuorumCommand extends CommandWithSubcommands {
       name = "status",
       description = "Show the leader, the votes, and which members are reachable.",
       footer = "  drover quorum status")
-  int status(@Mixin SiteOption site) throws IOException, InputException {
-    return StatusCommand.printPart(site, Part.QUORUM, "");
+  int status(@Mixin SiteOption site, @Mixin OutputOption output)
+      throws IOException, InputException {
+    return output.isJson()
+        ? StatusCommand.printJson(
+            site, "/format", "/status/quorate", "/coordinator", "/votes", "/daemons")
+        : StatusCommand.printPart(site, Part.QUORUM, "");
   }
 }

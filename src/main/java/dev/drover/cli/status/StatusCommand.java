@@ -1,5 +1,6 @@
 package dev.drover.cli.status;
 
+import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SiteOption;
@@ -8,12 +9,14 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
+import dev.drover.format.JsonValues;
 import dev.drover.format.PrintableText;
 import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.format.report.MonitoringStatusXml;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -111,6 +114,15 @@ public final class StatusCommand implements Callable<Integer> {
     CommandSender sender = site.createSender();
     CommandResponse response = sender.send(new ShowStatus(false, true, false, part));
     return sender.print(response.text().isEmpty() ? response.withText(none) : response);
+  }
+
+  /** Prints the members of the status at some JSON pointers, and returns the exit code. */
+  public static int printJson(SiteOption site, String... pointers)
+      throws IOException, InputException {
+    CommandSender sender = site.createSender();
+    String status =
+        FailedCommandException.requireSuccess(sender.send(ShowStatus.full(true))).text();
+    return sender.print(PrintableText.of(JsonValues.select(status, List.of(pointers))));
   }
 
   private int print(CommandSender sender, CommandResponse response) {

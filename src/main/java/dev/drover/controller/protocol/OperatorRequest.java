@@ -103,19 +103,26 @@ public sealed interface OperatorRequest {
    *
    * @param afterIndex the log index of the last event that the operator has seen; 0 for none
    * @param isMarked whether to mark problems
+   * @param hasAuthors whether the author of a command follows the mark
    */
-  record ShowEvents(long afterIndex, boolean isMarked) implements OperatorRequest {
+  record ShowEvents(long afterIndex, boolean isMarked, boolean hasAuthors)
+      implements OperatorRequest {
     public static final String VERB = "events";
+
+    public ShowEvents(long afterIndex, boolean isMarked) {
+      this(afterIndex, isMarked, false);
+    }
 
     @Override
     public Encoded encode() {
-      return new Encoded(VERB, NONE.with("after", afterIndex).withFlag("marked", isMarked));
+      var flags = NONE.withFlag("marked", isMarked).withFlag("authors", hasAuthors);
+      return new Encoded(VERB, flags.with("after", afterIndex));
     }
 
     public static ShowEvents read(CommandArguments arguments) {
       String after = arguments.values().getOrDefault("after", "0");
-      return new ShowEvents(
-          after.matches("\\d{1,18}") ? Long.parseLong(after) : 0, arguments.has("marked"));
+      long index = after.matches("\\d{1,18}") ? Long.parseLong(after) : 0;
+      return new ShowEvents(index, arguments.has("marked"), arguments.has("authors"));
     }
   }
 
@@ -527,6 +534,10 @@ public sealed interface OperatorRequest {
   record ShowAttributes(String node) implements OperatorRequest {
     public static final String VERB = "attribute-show";
   }
+
+  /** Shows all attributes of a node as JSON, without secrets. */
+  @Verb("attribute-list")
+  record ListAttributes(String node) implements OperatorRequest {}
 
   /** Lists the agents of all nodes. */
   @Verb("agent-list")

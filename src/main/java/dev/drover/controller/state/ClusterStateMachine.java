@@ -8,9 +8,10 @@ import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.model.StoredName;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies log entries in order, so that every member computes the same cluster state. Not
@@ -123,7 +124,8 @@ public final class ClusterStateMachine {
             change.text(),
             snapshot.overrides(),
             new LastChange(change.author(), change.time()),
-            appendEvents(index, change.time(), Change.CONFIGURATION, List.of(event))));
+            appendEvents(
+                index, change.time(), change.author(), Change.CONFIGURATION, List.of(event))));
     if (change.removals() != null) {
       applyOverrides(
           index, new LogEntry.OverrideChange(change.removals(), change.author(), change.time()));
@@ -145,7 +147,8 @@ public final class ClusterStateMachine {
             index,
             change.files(),
             new LastChange(change.author(), change.time()),
-            appendEvents(index, change.time(), Change.CONFIGURATION, List.of(event))));
+            appendEvents(
+                index, change.time(), change.author(), Change.CONFIGURATION, List.of(event))));
     return EntryResult.applied(index);
   }
 
@@ -154,12 +157,14 @@ public final class ClusterStateMachine {
       return EntryResult.rejected(
           index, "the nodes were changed concurrently\nhint: run the command again");
     }
+    var running = change.nodes().change();
+    String author = running == null ? null : running.author();
     replaceSnapshot(
         snapshot.withNodes(
             index,
             change.nodes(),
             ListedNodes.retain(snapshot.overrides(), change.nodes()),
-            appendEvents(index, change.time(), Change.CONFIGURATION, List.of(change.event()))));
+            appendEvents(index, change.time(), author, Change.NODES, List.of(change.event()))));
     return EntryResult.applied(index);
   }
 
@@ -184,7 +189,7 @@ public final class ClusterStateMachine {
             snapshot.configurationText(),
             Overrides.change(snapshot.overrides(), change.overrides(), change.time()),
             new LastChange(change.author(), change.time()),
-            appendEvents(index, change.time(), Change.OVERRIDE, events)));
+            appendEvents(index, change.time(), change.author(), Change.OVERRIDE, events)));
   }
 
   private void applyStatus(long index, LogEntry.StatusChange change) {
@@ -198,19 +203,19 @@ public final class ClusterStateMachine {
 
   private static Stream<ClusterEvent> events(long index, LogEntry.StatusChange change) {
     List<Integer> problems = change.problems();
-    return IntStream.range(0, change.events().size())
-        .mapToObj(
-            position ->
-                new ClusterEvent(
-                    index,
-                    change.time(),
-                    change.events().get(position),
-                    problems == null ? null : problems.contains(position),
-                    null));
+    List<ClusterEvent> events = new ArrayList<>();
+    for (String text : change.events()) {
+      Boolean isProblem = problems == null ? null : problems.contains(events.size());
+      String author = change.authors() == null ? null : change.authors().get(text);
+      events.add(new ClusterEvent(index, change.time(), text, isProblem, null, null, author));
+    }
+    return events.stream();
   }
 
-  private List<ClusterEvent> appendEvents(long index, long time, Change kind, List<String> lines) {
-    return append(lines.stream().map(line -> new ClusterEvent(index, time, line, false, kind)));
+  private List<ClusterEvent> appendEvents(
+      long index, long time, @Nullable String by, Change kind, List<String> lines) {
+    return append(
+        lines.stream().map(line -> new ClusterEvent(index, time, line, false, kind, null, by)));
   }
 
   private List<ClusterEvent> append(Stream<ClusterEvent> added) {

@@ -37,6 +37,12 @@ public record ClusterStateSnapshot(
     @StoredName("changed") @Nullable LastChange lastChange,
     @Nullable NodeList nodes) {
 
+  /** Returns when the list of nodes changed last, in milliseconds since 1970; null if unknown. */
+  public @Nullable Long findLastChangeOfNodes() {
+    var changes = events.stream().filter(event -> event.change == ClusterEvent.Change.NODES);
+    return changes.map(ClusterEvent::time).max(Long::compare).orElse(null);
+  }
+
   /** Returns the version of the list of nodes; 0 if it was never changed. */
   public long nodesVersion() {
     return nodes == null ? 0 : nodes.version();
@@ -160,6 +166,7 @@ public record ClusterStateSnapshot(
    *     recorded the event
    * @param change what a command has changed; null for other events
    * @param repetition the events that this one stands for; null among the latest events
+   * @param author who has sent the command; null for other events, and those of older releases
    */
   public record ClusterEvent(
       long index,
@@ -167,14 +174,11 @@ public record ClusterStateSnapshot(
       @StoredName("line") String text,
       @Nullable Boolean problem,
       @Nullable Change change,
-      @Nullable Repetition repetition) {
-    public ClusterEvent(
-        long index, long time, String text, @Nullable Boolean problem, @Nullable Change change) {
-      this(index, time, text, problem, change, null);
-    }
+      @Nullable Repetition repetition,
+      @Nullable String author) {
 
     ClusterEvent with(Repetition folded) {
-      return new ClusterEvent(index, time, text, problem, change, folded);
+      return new ClusterEvent(index, time, text, problem, change, folded, author);
     }
 
     /** Counts the events with the same {@link EventRetention#patternOf pattern} since a time. */
@@ -186,8 +190,9 @@ public record ClusterStateSnapshot(
 
     /** The kinds of change. Agents set overrides too, which must not displace the others. */
     public enum Change {
-      /** A new configuration file, policy or list of nodes. */
+      /** A new configuration file or policy. */
       CONFIGURATION,
+      NODES,
       OVERRIDE
     }
   }

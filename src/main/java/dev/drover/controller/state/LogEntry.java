@@ -53,18 +53,20 @@ public sealed interface LogEntry {
    * @param time in milliseconds since 1970
    * @param problems the positions of events that an operator should look at, from 0; null from a
    *     leader of an older release
+   * @param authors the operators of commands, by the text of their events; null if there is none
    */
   record StatusChange(
       StatusPatch patch,
       @StoredName("news") List<String> events,
       @StoredName("fencings") List<FencingRecord> fencingRecords,
       @StoredName("at") long time,
-      @Nullable List<Integer> problems)
+      @Nullable List<Integer> problems,
+      @Nullable Map<String, String> authors)
       implements LogEntry {
     /** Creates a change without problems. */
     public StatusChange(
         StatusPatch patch, List<String> events, List<FencingRecord> fencingRecords, long time) {
-      this(patch, events, fencingRecords, time, List.of());
+      this(patch, events, fencingRecords, time, List.of(), null);
     }
 
     /** Creates a change without fencing records and problems. */
@@ -81,7 +83,7 @@ public sealed interface LogEntry {
       if (!patches.isEmpty()) {
         return List.of(
             new StatusChange(patches.get(0), List.of(), time),
-            new StatusChange(patches.get(1), events, fencingRecords, time, problems));
+            new StatusChange(patches.get(1), events, fencingRecords, time, problems, authors));
       }
       if (events.size() < 2) {
         return List.of();
@@ -89,13 +91,14 @@ public sealed interface LogEntry {
       int middle = events.size() / 2;
       return List.of(
           new StatusChange(
-              patch, events.subList(0, middle), List.of(), time, problemsIn(0, middle)),
+              patch, events.subList(0, middle), List.of(), time, problemsIn(0, middle), authors),
           new StatusChange(
               patch.withoutNodes(),
               events.subList(middle, events.size()),
               fencingRecords,
               time,
-              problemsIn(middle, events.size())));
+              problemsIn(middle, events.size()),
+              authors));
     }
 
     /** Returns the positions of problems in a part of the events. */

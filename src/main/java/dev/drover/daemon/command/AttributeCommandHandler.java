@@ -2,6 +2,7 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.ListAttributes;
 import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
 import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.controller.state.StatusDraft;
@@ -10,6 +11,7 @@ import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
+import dev.drover.format.report.JsonMasking;
 import dev.drover.model.status.ClusterState;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -95,6 +97,13 @@ final class AttributeCommandHandler {
     ClusterState state = request.state();
     NameCheck.checkNode(state.configuration(), command.node());
     request.respondOk(TransientAttributeUpdates.format(state, command.node(), clock.instant()));
+  }
+
+  void list(ListAttributes command, LeaderCommandContext request) {
+    ClusterState state = request.state();
+    NameCheck.checkNode(state.configuration(), command.node());
+    String json = TransientAttributeUpdates.toJson(state, command.node(), clock.instant());
+    request.respondOk(JsonMasking.mask(json, ReaderResponseMasking.secrets(state)));
   }
 
   /** The status that a leader changes as long as it leads. Equal for the same leadership. */

@@ -67,7 +67,8 @@ final class CommandHandlers {
     migration = new MigrationHandler(dependencies, survey, stored);
     exporter = new StateExporter(replicatedState, rules, queryThread);
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
-    recordings = new RecordingHandler(context, rules.recorder(), privateParameters);
+    recordings =
+        new RecordingHandler(context, replicatedState, rules.recorder(), privateParameters);
     verification = new VerificationHandler(context, stored, rules, survey);
     locations = new LocationCommandHandler(context, stored, rules, verification);
     configuration =
@@ -120,10 +121,7 @@ final class CommandHandlers {
 
   void showEvents(ShowEvents command, LeaderCommandContext request) {
     request.respondOk(
-        EventFormatter.formatSince(
-            replicatedState.current().snapshot().events(),
-            command.afterIndex(),
-            command.isMarked()));
+        EventFormatter.formatSince(replicatedState.current().snapshot().events(), command));
   }
 
   void checkRules(CommandRequest command, Consumer<CommandResponse> respond) {

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.ArgumentBinding;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -47,7 +48,7 @@ public final class CommandRouter {
     }
 
     void changeStatus(Consumer<StatusDraft> edit, String event, Instant now) {
-      leader.clusterController().changeStatus(edit, event, now);
+      leader.clusterController().changeStatus(edit, EventLine.command(requestedBy, event), now);
     }
 
     void reject(String reason) {

@@ -20,6 +20,7 @@ import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.protocol.OperatorRequest.FenceNode;
 import dev.drover.controller.protocol.OperatorRequest.FinishMigration;
 import dev.drover.controller.protocol.OperatorRequest.ListAgents;
+import dev.drover.controller.protocol.OperatorRequest.ListAttributes;
 import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
@@ -104,6 +105,7 @@ final class CommandTable {
     onLeader(ShowConfigurationIndex.class, READ, all -> all.configuration::showIndex);
     onLeader(ConfirmConfigurationIndex.class, OPERATE, all -> all.configuration::confirmIndex);
     onLeader(ShowAttributes.class, READ, all -> all.attributes::show);
+    onLeader(ListAttributes.class, READ, all -> all.attributes::list);
     onLeader(ListAgents.class, READ, all -> all.agentCatalogue::list);
     onLeader(ShowAgentMetadata.class, READ, all -> all.agentCatalogue::showMetadata);
     // With masked passwords, a preview would contain restarts because of them.

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
 import dev.drover.controller.state.EventRetention;
 import java.time.Instant;
@@ -12,37 +13,37 @@ final class EventFormatter {
   private EventFormatter() {}
 
   /**
-   * Formats each event as {@code INDEX TIME LINE}. A line marks where events may be missing.
+   * Formats each event as {@code INDEX TIME LINE}. A line marks where events may be missing. On
+   * request, a mark follows the time: {@code !} for a problem, else {@code -}, and then the author.
    *
    * @param kept all events that are kept, the oldest first
-   * @param index the log index of the last event that is not to be formatted; 0 for none
-   * @param isMarked whether a mark follows the time: {@code !} for a problem, else {@code -}
    */
-  static String formatSince(List<ClusterEvent> kept, long index, boolean isMarked) {
+  static String formatSince(List<ClusterEvent> kept, ShowEvents request) {
     List<ClusterEvent> events = new ArrayList<>(kept);
     int cut = kept.size() - EventRetention.MAX_EVENTS;
     if (cut >= 0) {
       String notice =
           "earlier events were missed: only the last %d are kept"
               .formatted(EventRetention.MAX_EVENTS);
-      events.add(
-          cut, new ClusterEvent(kept.get(cut).index(), kept.get(cut).time(), notice, true, null));
+      ClusterEvent next = kept.get(cut);
+      events.add(cut, new ClusterEvent(next.index(), next.time(), notice, true, null, null, null));
     }
     return events.stream()
-        .filter(event -> event.index() > index)
-        .map(event -> format(event, isMarked))
+        .filter(event -> event.index() > request.afterIndex())
+        .map(event -> format(event, request))
         .collect(Collectors.joining("\n"));
   }
 
   /** An event of an older release counts as a problem, because it may be one. */
-  private static String format(ClusterEvent event, boolean isMarked) {
-    String mark = Boolean.FALSE.equals(event.problem()) ? "- " : "! ";
+  private static String format(ClusterEvent event, ShowEvents request) {
+    String mark = Boolean.FALSE.equals(event.problem()) ? "-" : "!";
+    String author = request.hasAuthors() && event.author() != null ? event.author() : "";
     ClusterEvent.Repetition folded = event.repetition();
     return event.index()
         + " "
         + Instant.ofEpochMilli(event.time())
         + " "
-        + (isMarked ? mark : "")
+        + (request.isMarked() ? mark + author + " " : "")
         + event.text().replaceAll("\\s*\n\\s*", "; ")
         + (folded == null || folded.count() == 1
             ? ""

@@ -58,7 +58,7 @@ record FencingConfirmationHandler(
         .nodeConfirmedOff(
             node,
             status -> FencingEffects.markDown(status.node(node)),
-            EventLine.info(by + " confirms that " + node + " is down"),
+            EventLine.command(by, by + " confirms that " + node + " is down"),
             true,
             context.clock().instant());
   }

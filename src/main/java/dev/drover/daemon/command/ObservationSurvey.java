@@ -1,17 +1,23 @@
 package dev.drover.daemon.command;
 
+import static dev.drover.daemon.execution.AgentQuestionHandler.SECRETS_COMMAND;
+
 import dev.drover.change.ObservationCollector;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.command.NodeSurvey.Question;
 import dev.drover.daemon.diagnosis.SingleNodeServices;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.InstalledAgentInventory;
+import dev.drover.executor.SecretFiles;
 import dev.drover.executor.UnitName;
 import dev.drover.executor.systemd.UnitDefinitions;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ConfigurationSettings;
+import dev.drover.model.config.ConfigurationSettings.Setting;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.fact.FindingText;
+import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.verification.Observations;
 import java.util.ArrayList;
@@ -23,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Lists what the checks need to know from the nodes, and turns the answers into facts. */
 final class ObservationSurvey {
@@ -51,7 +58,10 @@ final class ObservationSurvey {
     }
   }
 
-  /** Adds the questions whether some agents are installed, and about their units and metadata. */
+  /**
+   * Adds the questions whether some agents are installed, and about their units, metadata and
+   * secret files.
+   */
   void askAboutAgents(Configuration configuration, Predicate<String> isWanted) {
     ObservationCollector all = new ObservationCollector(configuration);
     List<String> wanted = all.agents().stream().filter(isWanted).toList();
@@ -76,6 +86,15 @@ final class ObservationSurvey {
       }
     }
     askAboutMetadata(all.agentsWithMetadata().stream().filter(isWanted).toList());
+    var files = asArguments(secretFiles(configuration).map(Setting::value).toList());
+    if (!wanted.isEmpty() && !files.isEmpty()) {
+      nodes.forEach(node -> questions.add(new Question(node, SECRETS_COMMAND, files)));
+    }
+  }
+
+  private static Stream<Setting> secretFiles(Configuration configuration) {
+    return ConfigurationSettings.list(configuration).stream()
+        .filter(setting -> SecretFiles.isReference(setting.name(), setting.value()));
   }
 
   void askAboutMetadata(List<String> agents) {
@@ -135,6 +154,8 @@ final class ObservationSurvey {
       CommandResponse answer = answers.get(question);
       if (answer != null) {
         add(question, answer, configuration, collector);
+      } else if (question.command().equals(SECRETS_COMMAND)) {
+        collector.addUnchecked("the secret files on " + question.node() + ": no answer");
       } else if (!question.command().equals(AgentQuestionHandler.METADATA_COMMAND)) {
         silentNodes.add(question.node());
       }
@@ -171,6 +192,12 @@ final class ObservationSurvey {
       case AgentQuestionHandler.AUTOSTART_COMMAND ->
           SingleNodeServices.startedAtBoot(
                   configuration, Map.of(node, answer.text().lines().toList()))
+              .forEach(collector::addFact);
+      case SECRETS_COMMAND ->
+          secretFiles(configuration)
+              .filter(each -> question.arguments().containsKey(each.value()))
+              .filter(each -> answer.text().lines().noneMatch(each.value()::equals))
+              .map(each -> new MissingSecretFile(each.owner().name(), node, each.name()))
               .forEach(collector::addFact);
       default -> {
         UnitDefinitions units = new UnitDefinitions(answer.text());

@@ -8,6 +8,7 @@ import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.recording.DecisionRecorder;
 import dev.drover.daemon.recording.Recording;
 import dev.drover.daemon.recording.RecordingFolder;
@@ -17,8 +18,9 @@ import dev.drover.daemon.recording.RecordingMask;
 import dev.drover.format.InputException;
 import dev.drover.format.xml.PrivateParameters;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Sends this member's recordings to operators, compressed and in Base64. It needs no leader, and
@@ -35,6 +37,7 @@ final class RecordingHandler {
   }
 
   private final NodeContext context;
+  private final ReplicatedState state;
   private final DecisionRecorder recorder;
   private final RecordingFolder folder;
   private final PrivateParameterSurvey privateParameters;
@@ -42,8 +45,12 @@ final class RecordingHandler {
   private int maskingCount;
 
   RecordingHandler(
-      NodeContext context, DecisionRecorder recorder, PrivateParameterSurvey privateParameters) {
+      NodeContext context,
+      ReplicatedState state,
+      DecisionRecorder recorder,
+      PrivateParameterSurvey privateParameters) {
     this.context = context;
+    this.state = state;
     this.recorder = recorder;
     this.folder = new RecordingFolder(recorder.folder());
     this.privateParameters = privateParameters;
@@ -52,22 +59,19 @@ final class RecordingHandler {
 
   void list(CommandRequest request, Consumer<CommandResponse> respond) {
     ListRecordings command = ListRecordings.read(new CommandArguments(request.arguments()));
+    Long nodesChangedAt = state.current().snapshot().findLastChangeOfNodes();
     answer(
         command.member(),
         request,
         respond,
         () -> {
           RecordingList found = folder.list(command.since());
-          Stream<RecordingList.Gap> unreadable =
-              found.gaps().stream()
-                  .map(
-                      gap ->
-                          new RecordingList.Gap(
-                              gap.kind(), context.node(), context.node() + ": " + gap.text()));
-          return encode(
-              new RecordingList(
-                  found.recordings(),
-                  Stream.concat(recorder.findGaps().stream(), unreadable).toList()));
+          List<RecordingList.Gap> gaps = new ArrayList<>(recorder.findGaps());
+          String node = context.node();
+          for (RecordingList.Gap gap : found.gaps()) {
+            gaps.add(new RecordingList.Gap(gap.kind(), node, node + ": " + gap.text()));
+          }
+          return encode(new RecordingList(found.recordings(), gaps, nodesChangedAt));
         });
   }
 

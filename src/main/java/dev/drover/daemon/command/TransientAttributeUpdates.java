@@ -1,6 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
@@ -304,15 +305,32 @@ final class TransientAttributeUpdates {
    * Formats all attributes of a node as {@code NAME=VALUE}, and marks transient and private ones.
    */
   static String format(ClusterState state, String node, Instant at) {
-    Map<String, String> lines = new TreeMap<>();
-    state.configuration().nodes().stream()
-        .filter(each -> each.name().equals(node))
-        .map(each -> SettingResolver.resolve(each.attributes(), ConditionContext.atTime(at)))
-        .forEach(values -> values.forEach((name, value) -> lines.put(name, name + "=" + value)));
+    Map<String, String> lines = permanentValues(state, node, at);
+    lines.replaceAll((name, value) -> name + "=" + value);
     privateValues(state, node)
         .forEach((name, value) -> lines.putIfAbsent(name, name + "=" + value + " (private)"));
     values(state, node)
         .forEach((name, value) -> lines.put(name, name + "=" + value + " (transient)"));
     return String.join("\n", lines.values());
+  }
+
+  /** Formats all attributes of a node as JSON, with an object for each kind. */
+  static String toJson(ClusterState state, String node, Instant at) {
+    return JsonObjectWriter.toDocument(
+        1,
+        json -> {
+          json.writeTexts("permanent", permanentValues(state, node, at));
+          json.writeTexts("transient", values(state, node));
+          json.writeTexts("private", privateValues(state, node));
+        });
+  }
+
+  private static Map<String, String> permanentValues(ClusterState state, String node, Instant at) {
+    Map<String, String> values = new TreeMap<>();
+    state.configuration().nodes().stream()
+        .filter(each -> each.name().equals(node))
+        .map(each -> SettingResolver.resolve(each.attributes(), ConditionContext.atTime(at)))
+        .forEach(values::putAll);
+    return values;
   }
 }

@@ -5,10 +5,12 @@ import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.AssessmentReport;
+import dev.drover.format.report.ClusterStatusData.FailCountEntry;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
+import dev.drover.model.Score;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.Decision;
@@ -182,7 +184,8 @@ final class ResourceProblems extends ProblemSearch {
             .orElse("");
     String text =
         "%s %s on %s%s: %s."
-            .formatted(consequence, whatFailed(failed), nodes, time, reason(failed.result()));
+                .formatted(consequence, whatFailed(failed), nodes, time, reason(failed.result()))
+            + describeFailCount(name);
     // A cleanup would cancel the fencing, which is the recovery from that failure.
     String command =
         hasFailedOnNodeBeingFenced(name)
@@ -200,6 +203,15 @@ final class ResourceProblems extends ProblemSearch {
         isBlocked || isStopped
             ? ClusterProblem.error(name, text, command)
             : ClusterProblem.warning(name, text, command));
+  }
+
+  /** Counts repeated failures on all nodes. An infinite fail count is a ban, not a number. */
+  private String describeFailCount(String name) {
+    var counts =
+        FailCountEntry.of(observation.state().status()).stream()
+            .filter(each -> InstanceName.primitiveOf(each.resource()).equals(name));
+    Score sum = counts.map(FailCountEntry::count).reduce(Score.ZERO, Score::plus);
+    return sum.value() > 1 && !sum.equals(Score.INFINITY) ? " Its fail count is " + sum + "." : "";
   }
 
   private boolean hasFailedOnNodeBeingFenced(String name) {

@@ -9,6 +9,7 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.SecretFiles;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,9 @@ public final class AgentQuestionHandler {
   /** Asks for the milliseconds since this machine has booted; 0 if they are unknown. */
   public static final String UPTIME_COMMAND = "member-uptime";
 
+  /** Asks which of the arguments refer to a secret file that this node can read. */
+  public static final String SECRETS_COMMAND = "member-secret-files";
+
   /** All questions. */
   public static final List<String> COMMANDS =
       List.of(
@@ -51,7 +56,8 @@ public final class AgentQuestionHandler {
           METADATA_COMMAND,
           AUTOSTART_COMMAND,
           UNITS_COMMAND,
-          UPTIME_COMMAND);
+          UPTIME_COMMAND,
+          SECRETS_COMMAND);
 
   /** The argument with the name of an agent. */
   public static final String AGENT = "agent";
@@ -64,6 +70,7 @@ public final class AgentQuestionHandler {
   private final String node;
   private final NodeEventLoop loop;
   private final Machine machine;
+  private final Executor fileReader;
   private final @Nullable InstalledAgents installedAgents;
   private final ResourceAgent resourceAgent;
   private final @Nullable AutostartFinder autostartFinder;
@@ -83,6 +90,7 @@ public final class AgentQuestionHandler {
     this.node = context.node();
     this.loop = context.loop();
     this.machine = context.machine();
+    this.fileReader = machine.newThread("secret-files");
     this.installedAgents = installedAgents;
     this.resourceAgent = resourceAgent;
     this.autostartFinder = autostartFinder;
@@ -107,6 +115,7 @@ public final class AgentQuestionHandler {
                   installedAgents == null ? "" : String.join("\n", installedAgents.findAll())));
       case UPTIME_COMMAND ->
           respond.accept(CommandResponse.ok(Long.toString(machine.uptime().toMillis())));
+      case SECRETS_COMMAND -> fileReader.execute(() -> listReadableSecrets(request, respond));
       case METADATA_COMMAND ->
           requestMetadata(request.arguments().getOrDefault(AGENT, ""), respond);
       case AUTOSTART_COMMAND, UNITS_COMMAND -> {
@@ -131,6 +140,12 @@ public final class AgentQuestionHandler {
       }
     }
     return true;
+  }
+
+  /** Runs outside the event loop, because a file system may hang. */
+  private void listReadableSecrets(CommandRequest request, Consumer<CommandResponse> respond) {
+    var readable = request.arguments().keySet().stream().filter(SecretFiles::isReadable).toList();
+    loop.execute(() -> respond.accept(CommandResponse.ok(String.join("\n", readable))));
   }
 
   private void requestMetadata(String agentName, Consumer<CommandResponse> respond) {

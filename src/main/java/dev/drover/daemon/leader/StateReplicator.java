@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -133,10 +134,17 @@ final class StateReplicator {
             .filter(position -> eventLines.get(position).isProblem())
             .boxed()
             .toList();
-    for (byte[] part :
-        split(
-            new LogEntry.StatusChange(
-                patch, eventTexts, List.copyOf(fencingRecords), at, problems))) {
+    Map<String, String> authors = new TreeMap<>();
+    eventLines.forEach(line -> authors.compute(line.text(), (text, former) -> line.author()));
+    var change =
+        new LogEntry.StatusChange(
+            patch,
+            eventTexts,
+            List.copyOf(fencingRecords),
+            at,
+            problems,
+            authors.isEmpty() ? null : authors);
+    for (byte[] part : split(change)) {
       appends.add(append(part));
     }
     fencingRecords.clear();

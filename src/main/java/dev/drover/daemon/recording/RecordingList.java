@@ -1,6 +1,7 @@
 package dev.drover.daemon.recording;
 
 import dev.drover.transport.peer.NodeList;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,8 +15,14 @@ import org.jspecify.annotations.Nullable;
  * The recordings of one or more members, oldest first.
  *
  * @param gaps why recordings are missing from the list
+ * @param nodesChangedAt when the list of nodes changed last, in milliseconds since 1970; null if
+ *     unknown
  */
-public record RecordingList(List<RecordingSummary> recordings, List<Gap> gaps) {
+public record RecordingList(
+    List<RecordingSummary> recordings, List<Gap> gaps, @Nullable Long nodesChangedAt) {
+  /** How long a list without a start time mentions a change of nodes. */
+  private static final Duration NOTICE_PERIOD = Duration.ofDays(30);
+
   /**
    * A reason why recordings are missing.
    *
@@ -44,6 +51,10 @@ public record RecordingList(List<RecordingSummary> recordings, List<Gap> gaps) {
     recordings = recordings.stream().sorted(RecordingSummary.BY_TIME).toList();
   }
 
+  public RecordingList(List<RecordingSummary> recordings, List<Gap> gaps) {
+    this(recordings, gaps, null);
+  }
+
   /** Creates a list without recordings. */
   public static RecordingList ofGap(Gap.Kind kind, String node, String text) {
     return new RecordingList(List.of(), List.of(new Gap(kind, node, text)));
@@ -66,8 +77,15 @@ public record RecordingList(List<RecordingSummary> recordings, List<Gap> gaps) {
         : with(found.values());
   }
 
-  /** Adds a gap for each node that may have taken decisions since a time out of the cluster. */
-  public RecordingList withFormerNodes(NodeList nodes, Instant since) {
+  /**
+   * Adds a gap for each node that may have taken decisions since a time out of the cluster. A start
+   * of {@link Instant#MIN} means that none was given.
+   */
+  public RecordingList withFormerNodes(NodeList nodes, Instant start, Instant now) {
+    Instant since = start.equals(Instant.MIN) ? now.minus(NOTICE_PERIOD) : start;
+    if (nodesChangedAt != null && Instant.ofEpochMilli(nodesChangedAt).isBefore(since)) {
+      return this;
+    }
     List<Gap> found = new ArrayList<>();
     for (String node : nodes.certifiedSince().keySet()) {
       Instant joined = Instant.ofEpochMilli(nodes.certifiedSince().get(node));
@@ -84,12 +102,15 @@ public record RecordingList(List<RecordingSummary> recordings, List<Gap> gaps) {
   }
 
   private RecordingList with(Collection<Gap> more) {
-    return new RecordingList(recordings, Stream.concat(gaps.stream(), more.stream()).toList());
+    return new RecordingList(
+        recordings, Stream.concat(gaps.stream(), more.stream()).toList(), nodesChangedAt);
   }
 
   public static RecordingList merge(List<RecordingList> lists) {
+    Stream<Long> times = lists.stream().flatMap(list -> Stream.ofNullable(list.nodesChangedAt));
     return new RecordingList(
         lists.stream().flatMap(list -> list.recordings.stream()).toList(),
-        lists.stream().flatMap(list -> list.gaps.stream()).toList());
+        lists.stream().flatMap(list -> list.gaps.stream()).toList(),
+        times.max(Long::compare).orElse(null));
   }
 }

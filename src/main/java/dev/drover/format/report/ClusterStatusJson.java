@@ -29,11 +29,8 @@ public final class ClusterStatusJson {
 
   /** Writes only fail counts. */
   public static String ofFailCounts(List<FailCountEntry> counts) {
-    return JsonObjectWriter.toJsonWithInlineLists(
-        json -> {
-          json.writeNumber("format", FORMAT);
-          json.writeList("failures", counts, new ClusterStatusJson(json)::write);
-        });
+    return JsonObjectWriter.toDocument(
+        FORMAT, json -> json.writeList("failures", counts, new ClusterStatusJson(json)::write));
   }
 
   /** Writes only what is wrong. */

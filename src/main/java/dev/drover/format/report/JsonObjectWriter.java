@@ -51,6 +51,15 @@ public final class JsonObjectWriter {
     return toJson(new DefaultPrettyPrinter(), members);
   }
 
+  /** Writes the result of a command, which begins with the version of its format. */
+  public static String toDocument(int format, MembersWriter members) {
+    return toJsonWithInlineLists(
+        json -> {
+          json.writeNumber("format", format);
+          members.write(json);
+        });
+  }
+
   /** Writes one object as a single line. */
   public static String toJsonLine(MembersWriter members) {
     return toJson(new MinimalPrettyPrinter(), members);
@@ -126,9 +135,11 @@ public final class JsonObjectWriter {
   }
 
   /** Writes a part of a YAML file, whose values are texts. */
-  public void writeTree(String name, YamlNode node) throws IOException {
-    out.writeFieldName(name);
-    writeTree(node);
+  public void writeTree(String name, @Nullable YamlNode node) throws IOException {
+    if (node != null) {
+      out.writeFieldName(name);
+      writeTree(node);
+    }
   }
 
   private void writeTree(YamlNode node) throws IOException {

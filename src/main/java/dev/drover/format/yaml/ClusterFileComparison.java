@@ -14,25 +14,46 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the differences between two configurations, one in each line. */
+/** Lists the differences between two configurations. */
 public final class ClusterFileComparison {
   private static final int MAX_VALUE_LENGTH = 120;
 
   /** Stands for a secret during the comparison, so that a changed one is found. */
   private static final Pattern NUMBERED_MASK = Pattern.compile("\\*{3}\\d+\\*{3}");
 
-  private final List<String> lines = new ArrayList<>();
+  /**
+   * A part that was added, removed or changed.
+   *
+   * @param before null for an addition
+   * @param after null for a removal
+   */
+  public record Difference(List<String> path, @Nullable YamlNode before, @Nullable YamlNode after) {
+    /** Returns a line that begins with {@code +}, {@code -} or {@code ~}. Long values are cut. */
+    @Override
+    public String toString() {
+      String place = String.join(" / ", path);
+      if (before == null) {
+        return "+ " + place + text(after);
+      }
+      return after == null
+          ? "- " + place + text(before)
+          : "~ " + place + text(before) + " ->" + text(after).replaceFirst("^:", "");
+    }
+
+    public static List<String> lines(List<Difference> all) {
+      return all.stream().map(Difference::toString).toList();
+    }
+  }
+
+  private final List<Difference> found = new ArrayList<>();
 
   private ClusterFileComparison() {}
 
-  /**
-   * Returns a line for each difference. It begins with {@code +} for an addition, {@code -} for a
-   * removal, and {@code ~} for another value. Form and comments of files do not matter. Secrets are
-   * masked.
-   */
-  public static List<String> differences(
+  /** Returns the differences, with masked secrets. Form and comments of files do not matter. */
+  public static List<Difference> differences(
       Configuration before, Configuration after, BiPredicate<AgentId, String> isPrivate) {
     Map<String, Integer> numbers = new HashMap<>();
     UnaryOperator<String> mask =
@@ -40,10 +61,10 @@ public final class ClusterFileComparison {
             Secrets.MASK + numbers.computeIfAbsent(secret, added -> numbers.size()) + Secrets.MASK;
     ClusterFileComparison comparison = new ClusterFileComparison();
     comparison.compare(
-        "",
+        List.of(),
         tree(Secrets.replace(before, isPrivate, mask)),
         tree(Secrets.replace(after, isPrivate, mask)));
-    return comparison.lines.stream().map(ClusterFileComparison::withoutNumbers).toList();
+    return comparison.found;
   }
 
   private static YamlNode tree(Configuration configuration) {
@@ -54,33 +75,25 @@ public final class ClusterFileComparison {
     }
   }
 
-  private void compare(String path, @Nullable YamlNode before, @Nullable YamlNode after) {
+  private void compare(List<String> path, @Nullable YamlNode before, @Nullable YamlNode after) {
     if (YamlEditor.hasSameContent(before, after)) {
       return;
     }
-    if (before == null) {
-      lines.add("+ " + path + text(after));
-    } else if (after == null) {
-      lines.add("- " + path + text(before));
-    } else {
-      Optional<Map<String, YamlNode>> itemsBefore = NamedItems.of(before);
-      Optional<Map<String, YamlNode>> itemsAfter = NamedItems.of(after);
-      int count = lines.size();
-      if (itemsBefore.isPresent() && itemsAfter.isPresent()) {
-        compareItems(path, itemsBefore.get(), itemsAfter.get());
-      }
-      if (lines.size() == count) {
-        lines.add("~ " + path + text(before) + " ->" + text(after).replaceFirst("^:", ""));
+    var itemsBefore = Optional.ofNullable(before).flatMap(NamedItems::of).orElse(null);
+    var itemsAfter = Optional.ofNullable(after).flatMap(NamedItems::of).orElse(null);
+    int count = found.size();
+    if (itemsBefore != null && itemsAfter != null) {
+      Set<String> names = new LinkedHashSet<>(itemsBefore.keySet());
+      names.addAll(itemsAfter.keySet());
+      for (String name : names) {
+        var inner = Stream.concat(path.stream(), Stream.of(withoutNumbers(name))).toList();
+        compare(inner, itemsBefore.get(name), itemsAfter.get(name));
       }
     }
-  }
-
-  private void compareItems(
-      String path, Map<String, YamlNode> before, Map<String, YamlNode> after) {
-    Set<String> names = new LinkedHashSet<>(before.keySet());
-    names.addAll(after.keySet());
-    String prefix = path.isEmpty() ? "" : path + " / ";
-    names.forEach(name -> compare(prefix + name, before.get(name), after.get(name)));
+    if (found.size() == count) {
+      YamlNode former = before == null ? null : withoutNumbers(before);
+      found.add(new Difference(path, former, after == null ? null : withoutNumbers(after)));
+    }
   }
 
   /** Returns a value after a colon, on one line; nothing for a missing value. */
@@ -88,9 +101,13 @@ public final class ClusterFileComparison {
     if (shown == null || (shown instanceof YamlNode.Scalar scalar && scalar.isMissing())) {
       return "";
     }
-    String text = withoutNumbers(YamlNodes.toLine(shown));
+    String text = YamlNodes.toLine(shown);
     return ": "
         + (text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH) + "…");
+  }
+
+  private static YamlNode withoutNumbers(YamlNode node) {
+    return YamlNodes.replaceTexts(node, ClusterFileComparison::withoutNumbers);
   }
 
   private static String withoutNumbers(String text) {

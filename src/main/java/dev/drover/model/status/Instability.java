@@ -19,6 +19,7 @@ import java.util.function.LongPredicate;
 public record Instability(String resource, String text) {
   private static final int MIN_COUNT = 6;
   private static final int MINUTES = 15;
+  private static final String ADVICE = "; set `migration-threshold` to move it sooner";
 
   /** Finds them by their recent moves and failures. Operators and lost nodes do not count. */
   public static List<Instability> findAll(ReportedClusterStatus status, Instant now) {
@@ -42,7 +43,7 @@ public record Instability(String resource, String text) {
         failures.merge(times.resource(), count, Math::max);
       }
     }
-    failures.forEach((resource, count) -> add(all, resource, "failing", count, ""));
+    failures.forEach((resource, count) -> add(all, resource, "failing", count, ADVICE));
     return all;
   }
 

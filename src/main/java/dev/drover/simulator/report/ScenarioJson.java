@@ -23,9 +23,9 @@ public final class ScenarioJson {
 
   /** Creates the JSON document. */
   public static String of(Scenario scenario, List<StepReport> steps) {
-    return JsonObjectWriter.toJsonWithInlineLists(
+    return JsonObjectWriter.toDocument(
+        DecisionJson.FORMAT,
         json -> {
-          json.writeNumber("format", DecisionJson.FORMAT);
           json.writeText("scenario", scenario.name());
           json.writeBoolean("holds", steps.stream().allMatch(StepReport::holds));
           json.writeList("steps", steps, new ScenarioJson(json)::writeStep);

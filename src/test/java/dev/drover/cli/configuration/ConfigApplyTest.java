@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.drover.change.ConfigurationCheckpoints;
 import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.Drover;
@@ -226,6 +228,64 @@ class ConfigApplyTest {
       process.destroyForcibly();
     }
     return process.exitValue() + " " + Files.readString(folder.resolve("output"));
+  }
+
+  private JsonNode json(String command) throws Exception {
+    String result = live(command + " --output-as=json");
+    assertThat(result).startsWith("0 {");
+    return new ObjectMapper().readTree(result.substring(2));
+  }
+
+  @Test
+  void listsFieldsAsJson() throws Exception {
+    String text = TestScripts.TWO_NODE_CONFIGURATION;
+    assertThat(apply(text, "--wait=1min")).startsWith("0 ");
+    live("attribute set a rack r1");
+    live("attribute set --transient a rack r2");
+    live("attribute set a password abc");
+    JsonNode attributes = json("attribute show a");
+    assertEquals("r1", attributes.at("/permanent/rack").asText());
+    assertEquals("r2", attributes.at("/transient/rack").asText());
+    assertEquals("***", attributes.at("/permanent/password").asText());
+
+    JsonNode quorum = json("quorum status");
+    assertTrue(quorum.get("quorate").asBoolean());
+    assertEquals(2, quorum.at("/votes/expected").asInt());
+    assertEquals("{\"format\":1,\"fencing\":[]}", json("stonith history").toString());
+    JsonNode nodes = json("cluster node list");
+    assertThat(nodes.findValuesAsText("role")).containsExactly("member", "member", "agent");
+    assertThat(nodes.at("/nodes/0/addresses/0").asText()).startsWith("127.");
+
+    assertThat(live("resource refresh web")).startsWith("0 ");
+    assertThat(live("events --output-as=json"))
+        .contains("is `r1`\",\"operator\":\"ann\"", "by ann\",\"operator\":\"ann\"")
+        .contains("start succeeded\",\"nodes\"");
+
+    String color = "red".repeat(100);
+    Path file = Files.writeString(folder.resolve("c.yaml"), withLamp(color, "hunter22"));
+    JsonNode diff = json("config diff " + file);
+    assertTrue(diff.get("changed").asBoolean());
+    assertEquals("[\"resources\",\"lamp\"]", diff.at("/changes/0/path").toString());
+    assertEquals(color, diff.at("/changes/0/after/parameters/color").asText());
+    assertEquals("***", diff.at("/changes/0/after/parameters/password").asText());
+    assertTrue(diff.at("/changes/0/before").isMissingNode());
+  }
+
+  private static String withLamp(String color, String password) {
+    String lamp =
+        "  - {primitive: lamp, agent: 'ocf:test:lamp', parameters: {color: %s, password: '%s'}}\n";
+    return TestScripts.TWO_NODE_CONFIGURATION.replace(
+        "constraints:", lamp.formatted(color, password) + "constraints:");
+  }
+
+  @Test
+  void reportsAMissingSecretFile() throws Exception {
+    Path secret = folder.resolve("secret");
+    assertThat(apply(withLamp("red", "secret-file:" + secret), "--force"))
+        .containsOnlyOnce("lamp: the file for `password` is missing or invalid on a, b");
+    assertThat(live("cluster verify")).contains("secret-file-missing");
+    Files.writeString(secret, "hunter22\n");
+    assertThat(live("cluster verify")).doesNotContain("secret-file-missing", "hunter22");
   }
 
   @Test

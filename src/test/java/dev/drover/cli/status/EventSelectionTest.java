@@ -65,7 +65,11 @@ class EventSelectionTest {
     for (int i = 0; i < 20; i++) {
       events.add(
           new ReceivedEvent(
-              i, Instant.ofEpochSecond(i == 19 ? 7200 : i), true, i == 5 ? "lost" : "pid " + i));
+              i,
+              Instant.ofEpochSecond(i == 19 ? 7200 : i),
+              true,
+              i == 5 ? "lost" : "pid " + i,
+              ""));
     }
     assertEquals(
         List.of("pid 0", "lost", "pid 18 (18 times since 1970-01-01T00:00:00Z)", "pid 19"),

@@ -19,6 +19,7 @@ import dev.drover.controller.protocol.OperatorRequest.ExportMigrationState;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.protocol.OperatorRequest.FinishMigration;
 import dev.drover.controller.protocol.OperatorRequest.ListAgents;
+import dev.drover.controller.protocol.OperatorRequest.ListAttributes;
 import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
@@ -101,6 +102,7 @@ class OperatorRequestTest {
               "attribute-set {dampening=0, name=x, node=a}",
               new SetAttribute("a", "x", null, Duration.ZERO)),
           entry("attribute-show {node=a}", new ShowAttributes("a")),
+          entry("attribute-list {node=a}", new ListAttributes("a")),
           entry("agent-list {}", new ListAgents()),
           entry("agent-metadata {agent=lsb:web}", new ShowAgentMetadata("lsb:web")),
           entry("ticket-set {state=granted, ticket=t}", new SetTicket("t", "granted")),

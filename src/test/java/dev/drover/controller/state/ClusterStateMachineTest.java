@@ -149,7 +149,8 @@ class ClusterStateMachineTest {
         {"patch": {"quorate": true, "nodes": [], "tickets": []}, "news": ["x"], "fencings": [], "at": 6000}""");
     assertEquals(5000, stateMachine.snapshot().overrides().get(0).changedAt());
     List<ClusterEvent> events = stateMachine.snapshot().events();
-    assertEquals(new ClusterEvent(5, 6000, "x", null, null), events.get(events.size() - 1));
+    assertEquals(
+        new ClusterEvent(5, 6000, "x", null, null, null, null), events.get(events.size() - 1));
   }
 
   /** Applies an entry as it is stored: the number of its type, and JSON. */
@@ -187,13 +188,33 @@ class ClusterStateMachineTest {
     assertEquals(
         List.of(
             new ClusterEvent(
-                3, 0, "ann: applied the configuration `a.yaml`", false, Change.CONFIGURATION),
-            new ClusterEvent(4, 5000, "ann: `standby` of pcmk1 is `on`", false, Change.OVERRIDE),
+                3,
+                0,
+                "ann: applied the configuration `a.yaml`",
+                false,
+                Change.CONFIGURATION,
+                null,
+                "ann"),
             new ClusterEvent(
-                5, 5000, "ann: `standby` of pcmk1 is no longer overridden", false, Change.OVERRIDE),
-            new ClusterEvent(6, 7000, "bob: applied custom rules", false, Change.CONFIGURATION),
+                4, 5000, "ann: `standby` of pcmk1 is `on`", false, Change.OVERRIDE, null, "ann"),
             new ClusterEvent(
-                7, 8000, "bob: applied the built-in rules", false, Change.CONFIGURATION)),
+                5,
+                5000,
+                "ann: `standby` of pcmk1 is no longer overridden",
+                false,
+                Change.OVERRIDE,
+                null,
+                "ann"),
+            new ClusterEvent(
+                6, 7000, "bob: applied custom rules", false, Change.CONFIGURATION, null, "bob"),
+            new ClusterEvent(
+                7,
+                8000,
+                "bob: applied the built-in rules",
+                false,
+                Change.CONFIGURATION,
+                null,
+                "bob")),
         stateMachine.snapshot().events());
     assertEquals(
         new LastChange("bob", 8000), stateMachine.snapshot().lastChange(), "the last was refused");

@@ -32,7 +32,7 @@ class CommandPermissionsTest {
   /** The lowest role that may send each command. */
   private static final String ROLES =
       """
-      read: status why events config-show config-show-masked config-index attribute-show
+      read: status why events config-show config-show-masked config-index attribute-show attribute-list
       read: agent-list agent-metadata
       read: recording-list recording-show recording-show-masked recording-rules
       operate: config-plan config-plan-without config-apply config-apply-states amend amend-for

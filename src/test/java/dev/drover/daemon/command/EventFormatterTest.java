@@ -2,6 +2,7 @@ package dev.drover.daemon.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
 import dev.drover.controller.state.EventRetention;
 import java.util.List;
@@ -12,12 +13,12 @@ import org.junit.jupiter.api.Test;
 class EventFormatterTest {
   private static List<ClusterEvent> events(long index, int count) {
     return LongStream.range(index, index + count)
-        .mapToObj(each -> new ClusterEvent(each, 0, "line " + each, false, null))
+        .mapToObj(each -> new ClusterEvent(each, 0, "line " + each, false, null, null, null))
         .toList();
   }
 
   private static List<String> formatSince(long index, List<ClusterEvent> kept) {
-    return EventFormatter.formatSince(kept, index, false).lines().toList();
+    return EventFormatter.formatSince(kept, new ShowEvents(index, false)).lines().toList();
   }
 
   @Test
@@ -49,21 +50,22 @@ class EventFormatterTest {
   void marksProblemsOnRequest() {
     List<ClusterEvent> kept =
         List.of(
-            new ClusterEvent(1, 0, "web on a: start requested", false, null),
-            new ClusterEvent(2, 0, "web on a: start failed", true, null),
-            new ClusterEvent(3, 0, "of an older release", null, null));
+            new ClusterEvent(1, 0, "web on a: start requested", false, null, null, null),
+            new ClusterEvent(2, 0, "web on a: start failed", true, null, null, null),
+            new ClusterEvent(3, 0, "of an older release", null, null, null, null));
     assertEquals(
         """
         1 1970-01-01T00:00:00Z - web on a: start requested
         2 1970-01-01T00:00:00Z ! web on a: start failed
         3 1970-01-01T00:00:00Z ! of an older release""",
-        EventFormatter.formatSince(kept, 0, true));
+        EventFormatter.formatSince(kept, new ShowEvents(0, true)));
   }
 
   @Test
   void foldedEventHasItsCount() {
     var folded =
-        new ClusterEvent(7, 9000, "lost", true, null, new ClusterEvent.Repetition("lost", 3, 0));
+        new ClusterEvent(
+            7, 9000, "lost", true, null, new ClusterEvent.Repetition("lost", 3, 0), null);
     assertEquals(
         List.of("7 1970-01-01T00:00:09Z lost (3 times since 1970-01-01T00:00:00Z)"),
         formatSince(0, List.of(folded)));

@@ -234,7 +234,12 @@ class TransientAttributeUpdatesTest {
     byte[] entry =
         MessageCodec.encode(
             new LogEntry.StatusChange(
-                StatusPatch.between(before, state.status()), List.of(), List.of(), 0, List.of()));
+                StatusPatch.between(before, state.status()),
+                List.of(),
+                List.of(),
+                0,
+                List.of(),
+                null));
     StatusPatch patch = ((LogEntry.StatusChange) MessageCodec.decodeEntry(entry)).patch();
     assertEquals(Map.of("pingd", "1"), patch.applyTo(before).nodes().get(0).privateAttributes());
     leader.change(status -> status.node("a").daemonRestarted(), "restarted");

@@ -150,10 +150,22 @@ class RecordingWriterTest {
   void removedNodeLeavesAGap() {
     NodeList nodes = new NodeList(1, List.of(), List.of("n1", "n2"), Map.of(), null);
     RecordingList none = RecordingList.merge(List.of());
-    assertThat(none.withFormerNodes(nodes, Instant.MIN).gaps()).isEmpty();
-    assertThat(none.withFormerNodes(nodes.without("n1"), Instant.MIN).gaps())
+    assertThat(none.withFormerNodes(nodes, Instant.MIN, Instant.EPOCH).gaps()).isEmpty();
+    assertThat(none.withFormerNodes(nodes.without("n1"), Instant.MIN, Instant.EPOCH).gaps())
         .singleElement()
         .asString()
         .contains("n1 was removed");
+
+    Instant removal = Instant.parse("2026-01-01T00:00:00Z");
+    Instant later = Instant.parse("2026-02-01T00:00:00Z");
+    NodeList rest = nodes.without("n1");
+    RecordingList dated =
+        RecordingList.merge(
+                List.of(none, new RecordingList(List.of(), List.of(), removal.toEpochMilli())))
+            .withDeletedRepetitions();
+    assertThat(dated.withFormerNodes(rest, Instant.MIN, removal).gaps()).hasSize(1);
+    assertThat(dated.withFormerNodes(rest, Instant.MIN, later).gaps()).isEmpty();
+    assertThat(dated.withFormerNodes(rest, removal.minusSeconds(1), later).gaps()).hasSize(1);
+    assertThat(dated.withFormerNodes(rest, removal.plusSeconds(1), later).gaps()).isEmpty();
   }
 }

@@ -8,6 +8,7 @@ import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.model.fact.AdvisedTimeout;
 import dev.drover.model.fact.MissingAgent;
+import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
 import dev.drover.model.fact.StartsAtBoot;
@@ -30,6 +31,7 @@ class IsolatedChecksTest {
           new Voters(List.of("a", "b"), List.of(), false),
           new AdvisedTimeout("web", "start", 900_000),
           new MissingAgent("web", "a", ""),
+          new MissingSecretFile("web", "a", "password"),
           new ParameterMistake("web", "port", true, ""),
           new ReportedUnit("web", "b", "oneshot", false, "run", "", 900_000),
           new StartsAtBoot("web", "b", "systemctl disable web"));

@@ -117,6 +117,7 @@ class HealthChecksTest {
       cluster.awaitLog("check `height` failed");
       assertThat(cluster.status()).doesNotContain("keeps failing");
       cluster.awaitStatus("web keeps failing: at least 6 times in 15 minutes");
+      assertThat(cluster.status()).contains("set `migration-threshold`", "Its fail count is 6.");
     }
   }
 

@@ -23,9 +23,12 @@ class ClusterFileMergerTest {
 
   private static List<String> differences(String before, String after) throws Exception {
     return ClusterFileComparison.differences(
-        ClusterFileReader.read(before, "before").configuration(),
-        ClusterFileReader.read(after, "after").configuration(),
-        Secrets.WITHOUT_METADATA);
+            ClusterFileReader.read(before, "before").configuration(),
+            ClusterFileReader.read(after, "after").configuration(),
+            Secrets.WITHOUT_METADATA)
+        .stream()
+        .map(Object::toString)
+        .toList();
   }
 
   private static MergeResult merge(String changed, String present) throws Exception {

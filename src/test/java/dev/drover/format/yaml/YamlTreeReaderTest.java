@@ -100,6 +100,6 @@ class YamlTreeReaderTest {
     assertEquals(
         "test.yaml:2:2: found a longer value or comment, expected at most 1048576 characters",
         assertThrows(InputException.class, () -> parse(text)).getMessage());
-    assertEquals("a map", parse(text.substring(0, 1 << 20)).displayText());
+    assertEquals(new Prose("a map"), parse(text.substring(0, 1 << 20)).displayText());
   }
 }
