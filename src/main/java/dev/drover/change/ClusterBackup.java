@@ -221,6 +221,6 @@ public record ClusterBackup(
   }
 
   private static InputException problem(String source, String found, String expected) {
-    return new InputException(source, new Prose(found), expected, null);
+    return new InputException(source, new Prose(found), expected);
   }
 }

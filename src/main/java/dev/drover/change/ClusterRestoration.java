@@ -65,8 +65,7 @@ public record ClusterRestoration(ClusterStore store, ClusterBackup backup, Consu
       PolicySupport.require(new StoredRules(backup.rules()), store::request);
       if (mode.isSafe()) {
         throw new FailedCommandException(
-            CommandResponse.rejected(
-                "nothing was changed: the backup has other rules, so `--safe` cannot tell what would stop or move\nhint: omit `--safe`"));
+            "nothing was changed: the backup has other rules, so `--safe` cannot tell what would stop or move\nhint: omit `--safe`");
       }
     }
     var file = new ConfigurationFile(text.name(), text.text(), store.isForced(), true);

@@ -240,8 +240,7 @@ public final class ClusterStore implements ConfigurationStore {
         && Long.parseLong(FailedCommandException.requireSuccess(response).text())
             != shown.index()) {
       throw new FailedCommandException(
-          CommandResponse.rejected(
-              "the configuration was changed concurrently\nhint: run the command again"));
+          "the configuration was changed concurrently\nhint: run the command again");
     }
   }
 

@@ -15,6 +15,11 @@ public final class FailedCommandException extends IOException {
     exitCode = response.exitCode();
   }
 
+  /** Rejects a command without asking the cluster. */
+  public FailedCommandException(String reason) {
+    this(CommandResponse.rejected(reason));
+  }
+
   /**
    * Returns a response that reports success.
    *

@@ -5,7 +5,6 @@ import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationChange.Target;
 import dev.drover.change.ConfigurationCheckpoints.Checkpoint;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
@@ -57,7 +56,8 @@ public record FileApplication(
           "%s is for the cluster `%s`, but this is `%s`"
               .formatted(file.name(), name, store.cluster());
       if (!isFirst && !store.isForced()) {
-        throw rejection(problem + "\nhint: check the file and `--site`, or use `--force`");
+        throw new FailedCommandException(
+            problem + "\nhint: check the file and `--site`, or use `--force`");
       }
       notes.add("warning: " + problem);
     }
@@ -103,7 +103,7 @@ public record FileApplication(
     String text = ShownConfiguration.withoutMark(file.text());
     String mark = ShownConfiguration.markIn(file.text()).orElse(null);
     if (isMerged && mark == null) {
-      throw rejection(
+      throw new FailedCommandException(
           name
               + " has no mark, so it cannot be merged\nhint: start from the output of `drover config show --mark`");
     }
@@ -115,12 +115,12 @@ public record FileApplication(
       List<Difference> changes =
           base.isEmpty() ? List.of() : base.get().read().differences(present, store::request);
       String lines = String.join("\n  ", Difference.lines(changes));
-      throw rejection(
+      throw new FailedCommandException(
           "%s was read at the state %s, but the configuration has changed since%s%nhint: use `--merge` to keep these changes and add yours, or `--force` to overwrite them"
               .formatted(name, mark, changes.isEmpty() ? "" : ":\n  " + lines));
     }
     if (base.isEmpty()) {
-      throw rejection(
+      throw new FailedCommandException(
           "the state %s is not among the checkpoints on this machine, so %s cannot be merged"
               .formatted(mark, name));
     }
@@ -128,14 +128,10 @@ public record FileApplication(
     MergeResult merged =
         ClusterFileMerger.merge(base.get().read().clusterFile(), own, present.clusterFile());
     if (!merged.conflicts().isEmpty()) {
-      throw rejection(
+      throw new FailedCommandException(
           "both %s and others have changed:\n  %s\nNothing was applied"
               .formatted(name, String.join("\n  ", merged.conflicts())));
     }
     return new ConfigurationText("cluster.yaml", merged.text());
-  }
-
-  private static FailedCommandException rejection(String reason) {
-    return new FailedCommandException(CommandResponse.rejected(reason));
   }
 }

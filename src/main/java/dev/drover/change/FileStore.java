@@ -57,8 +57,7 @@ public final class FileStore implements ConfigurationStore {
   public static ConfigurationText read(Path file) throws IOException, InputException {
     String text = readText(file);
     if (!InputFile.isXml(text) && ScenarioReader.isScenario(text, file.toString())) {
-      throw new InputException(
-          file.toString(), new Prose("a scenario"), "a cluster file or a CIB", null);
+      throw new InputException(file.toString(), new Prose("a scenario"), "a cluster file or a CIB");
     }
     return new ConfigurationText(file.toString(), text);
   }

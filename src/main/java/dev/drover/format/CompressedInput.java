@@ -52,7 +52,7 @@ public final class CompressedInput {
      */
     public InputException describe(String source) {
       return new InputException(
-          source, new Prose("damaged " + format + " data"), "a complete " + format + " file", null);
+          source, new Prose("damaged " + format + " data"), "a complete " + format + " file");
     }
   }
 

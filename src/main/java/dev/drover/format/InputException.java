@@ -86,6 +86,10 @@ public final class InputException extends Exception {
     this(new InputProblem(source, 0, 0, found, expected, suggestion));
   }
 
+  public InputException(String source, CharSequence found, String expected) {
+    this(source, found, expected, null);
+  }
+
   public InputException(InputProblem problem) {
     this(List.of(problem));
   }

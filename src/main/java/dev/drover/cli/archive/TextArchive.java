@@ -130,6 +130,6 @@ final class TextArchive {
   }
 
   private static InputException problem(Path file, String found, String expected) {
-    return new InputException(file.toString(), new Prose(found), expected, null);
+    return new InputException(file.toString(), new Prose(found), expected);
   }
 }

@@ -1,6 +1,5 @@
 package dev.drover.cli.common;
 
-import dev.drover.change.ClusterStore;
 import dev.drover.change.FailedCommandException;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.OperatorRequest;
@@ -41,16 +40,6 @@ public record CommandSender(CommandClient client, PrintWriter out, PrintWriter e
     ClusterMessage.CommandResponse response = send(request);
     boolean isSilent = response.exitCode() == ExitCode.OK.number() && response.text().isEmpty();
     return isSilent ? print("done") : print(response);
-  }
-
-  /**
-   * Sends a command that changes the configuration, and prints the new index of the configuration.
-   * If the change does not have the expected effect, the response also explains that.
-   *
-   * @return the exit code of the response
-   */
-  public int sendChange(OperatorRequest request) throws IOException {
-    return print(ClusterStore.describeChange(send(request)));
   }
 
   /**

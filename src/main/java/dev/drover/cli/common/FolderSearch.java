@@ -36,7 +36,7 @@ public final class FolderSearch {
     for (Path path : paths) {
       List<Path> found = Files.isDirectory(path) ? findBelow(path, filter) : List.of(path);
       if (found.isEmpty()) {
-        throw new InputException(path.toString(), new Prose(missing), expected, null);
+        throw new InputException(path.toString(), new Prose(missing), expected);
       }
       files.addAll(found);
     }

@@ -6,8 +6,8 @@ import dev.drover.format.PrintableText;
 import dev.drover.format.report.DecisionJson;
 import dev.drover.format.report.JsonObjectWriter;
 import java.io.IOException;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,9 +19,10 @@ public final class HistoryReport {
   public static final int FORMAT = 1;
 
   private static final int MAX_ACTIONS_IN_LINE = 3;
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
+
+  /** Always has three decimals, so that times sort as text. */
+  public static final DateTimeFormatter TIME =
+      new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
   private HistoryReport() {}
 

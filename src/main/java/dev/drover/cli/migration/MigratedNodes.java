@@ -58,7 +58,7 @@ record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
     for (CorosyncCluster.Node node : corosync.nodes()) {
       String name = findName(node, members, file);
       if (all.nodes.containsKey(name)) {
-        throw new InputException(file, "the node `" + name + "` twice", "each node once", null);
+        throw new InputException(file, "the node `" + name + "` twice", "each node once");
       }
       for (String host : node.hosts()) {
         if (!addressed.contains(name) && Address.parse(host, 1).isEmpty()) {
@@ -86,8 +86,7 @@ record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
       }
     }
     if (all.namesOf(PeerRole.MEMBER).isEmpty()) {
-      throw new InputException(
-          file, "no `node` with a vote, here or in the CIB", "at least one", null);
+      throw new InputException(file, "no `node` with a vote, here or in the CIB", "at least one");
     }
     configuration.allResources().forEach(all::addRemoteNode);
     if (!corosync.witnessHost().isEmpty()) {

@@ -3,7 +3,6 @@ package dev.drover.cli.migration;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.Polling;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.controller.protocol.OperatorRequest.ExportMigrationState;
@@ -43,7 +42,7 @@ record MigratingCluster(CommandSession session) implements AutoCloseable {
 
   /** Returns the failure of a command that does not apply in this state. */
   static FailedCommandException rejection(String reason) {
-    return new FailedCommandException(CommandResponse.rejected(reason));
+    return new FailedCommandException(reason);
   }
 
   /** Returns the names of the nodes that are online. */

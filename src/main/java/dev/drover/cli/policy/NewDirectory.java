@@ -91,7 +91,7 @@ final class NewDirectory {
   private static Path prepare(Path folder, String name) throws IOException, InputException {
     Path file = folder.resolve(name).normalize();
     if (!file.startsWith(folder)) {
-      throw new InputException("the rules", name, "a path below their directory", null);
+      throw new InputException("the rules", name, "a path below their directory");
     }
     Files.createDirectories(file.resolveSibling(""));
     return file;

@@ -181,8 +181,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
       throw new InputException(
           source.toString(),
           new Prose("more than " + MAX_OTHER_FILES + " files"),
-          "a directory of rules and their tests",
-          null);
+          "a directory of rules and their tests");
     }
     Map<String, Path> byName = new TreeMap<>();
     for (Path file : found) {

@@ -1,5 +1,6 @@
 package dev.drover.cli.setup;
 
+import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
@@ -66,17 +67,17 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
         throw new UsageException("found `" + timeoutSeconds + "` seconds, expected 0 or more");
       }
       return new NodeChangeClient(
-          client,
-          folders,
-          Duration.ofSeconds(timeoutSeconds),
-          spec.commandLine().getOut(),
-          spec.commandLine().getErr());
+          senderOf(client, spec), folders, Duration.ofSeconds(timeoutSeconds));
     }
 
     NodeChangeClient open(SiteOption site, @Nullable Path folder)
         throws IOException, GeneralSecurityException, InputException {
       return open(createClient(site, folder), foldersOf(folder));
     }
+  }
+
+  private static CommandSender senderOf(CommandClient client, CommandSpec spec) {
+    return new CommandSender(client, spec.commandLine().getOut(), spec.commandLine().getErr());
   }
 
   private static CommandClient createClient(SiteOption site, @Nullable Path folder)
@@ -103,8 +104,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
       throw new InputException(
           String.valueOf(folder),
           String.valueOf(unusable.getMessage()),
-          "the certificates and keys that `drover cluster init` created",
-          null);
+          "the certificates and keys that `drover cluster init` created");
     }
     return ExitCode.OK.number();
   }
@@ -240,13 +240,8 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
     return run(
         folderPath,
         () -> {
-          try (NodeChangeClient client =
-              new NodeChangeClient(
-                  createClient(site, folderPath),
-                  foldersOf(folderPath),
-                  Duration.ZERO,
-                  spec.commandLine().getOut(),
-                  spec.commandLine().getErr())) {
+          CommandSender sender = senderOf(createClient(site, folderPath), spec);
+          try (var client = new NodeChangeClient(sender, foldersOf(folderPath), Duration.ZERO)) {
             client.print(
                 output.isJson()
                     ? NodeListing.toJson(client.nodes())

@@ -1,5 +1,6 @@
 package dev.drover.cli.setup;
 
+import dev.drover.change.ClusterStore;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
@@ -68,8 +69,7 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
       throw new InputException(
           folderPath.toString(),
           String.valueOf(unusable.getMessage()),
-          "the certificate and key of the cluster's authority",
-          null);
+          "the certificate and key of the cluster's authority");
     } catch (IllegalArgumentException invalid) {
       throw new UsageException(invalid);
     }
@@ -110,7 +110,8 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
     }
     CommandSender sender = site.createSender();
     warnIfUnknown(sender, name, folderPath);
-    return sender.sendChange(new OverrideConfiguration(OperatorRevocation.of(name)));
+    var revocation = new OverrideConfiguration(OperatorRevocation.of(name));
+    return sender.print(ClusterStore.describeChange(sender.send(revocation)));
   }
 
   /** An unknown name is removed too, because the operator's directory may have been deleted. */

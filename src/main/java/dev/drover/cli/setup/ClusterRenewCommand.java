@@ -105,8 +105,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
           folderPath.toString(),
           String.valueOf(unusable.getMessage()),
           "a certificate of `%s`, and the authority that issued it"
-              .formatted(String.join("`, `", names)),
-          null);
+              .formatted(String.join("`, `", names)));
     } catch (IllegalArgumentException invalid) {
       throw new UsageException(invalid);
     }

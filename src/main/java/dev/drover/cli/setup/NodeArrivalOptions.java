@@ -2,7 +2,6 @@ package dev.drover.cli.setup;
 
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.UsageException;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.InputException;
@@ -114,8 +113,7 @@ final class NodeArrivalOptions {
       if (isInstalled || waits || !isAwaited) {
         client.awaitArrival(name, isInstalled);
         if (client.nodes().wasRemoved(name)) {
-          throw new FailedCommandException(
-              CommandResponse.rejected("the addition of `%s` was cancelled".formatted(name)));
+          throw new FailedCommandException("the addition of `%s` was cancelled".formatted(name));
         }
         client.print(
             client.nodes().equals(before)

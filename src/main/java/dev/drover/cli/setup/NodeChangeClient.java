@@ -2,7 +2,7 @@ package dev.drover.cli.setup;
 
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.InterruptionNotice;
-import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.configuration.ConfiguredNodes;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -11,7 +11,6 @@ import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.transport.peer.NodeList;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,12 +28,10 @@ final class NodeChangeClient implements AutoCloseable {
   /** Shorter steps are normal, and their advice would only alarm. */
   private static final Duration QUIET_TIME = Duration.ofSeconds(30);
 
-  private final CommandClient client;
+  private final CommandSender sender;
   private final CommandSession session;
   private final @Nullable NodeFolders folders;
   private final Duration timeout;
-  private final PrintWriter out;
-  private final PrintWriter err;
   private NodeList nodes;
   private String progress = "";
 
@@ -44,20 +41,13 @@ final class NodeChangeClient implements AutoCloseable {
    * @param folders null if the cluster's directory is not on this machine
    * @param timeout the limit of each wait
    */
-  NodeChangeClient(
-      CommandClient client,
-      @Nullable NodeFolders folders,
-      Duration timeout,
-      PrintWriter out,
-      PrintWriter err)
+  NodeChangeClient(CommandSender sender, @Nullable NodeFolders folders, Duration timeout)
       throws IOException, GeneralSecurityException {
-    this.client = client;
+    this.sender = sender;
     this.folders = folders;
     this.timeout = timeout;
-    this.out = out;
-    this.err = err;
-    this.nodes = client.site().nodeList();
-    this.session = client.open();
+    this.nodes = sender.client().site().nodeList();
+    this.session = sender.openSession();
     try {
       send(new OperatorRequest.ShowNodes());
     } catch (IOException | GeneralSecurityException e) {
@@ -81,8 +71,7 @@ final class NodeChangeClient implements AutoCloseable {
     CommandResponse response = session.send(request);
     if (response.result().isUnknownCommand()) {
       throw new FailedCommandException(
-          CommandResponse.rejected(
-              "the leader runs an older release that cannot change nodes\nhint: upgrade all nodes first"));
+          "the leader runs an older release that cannot change nodes\nhint: upgrade all nodes first");
     }
     use(FailedCommandException.requireSuccess(response));
   }
@@ -91,8 +80,7 @@ final class NodeChangeClient implements AutoCloseable {
     NodeList list = response.result().nodes();
     if (list == null) {
       throw new FailedCommandException(
-          CommandResponse.rejected(
-              "a member runs an older release that cannot change nodes\nhint: upgrade all nodes first"));
+          "a member runs an older release that cannot change nodes\nhint: upgrade all nodes first");
     }
     // A leader that was just deposed may know less than the previous response.
     if (list.version() >= nodes.version()) {
@@ -132,8 +120,8 @@ final class NodeChangeClient implements AutoCloseable {
         "the change of nodes continues in the cluster\nhint: run this command again to finish it, or `drover cluster node cancel`");
     NodeList.Change change = nodes.change();
     if (change != null && !isReached.test(nodes)) {
-      err.println(change.describe() + " ...");
-      err.flush();
+      sender.err().println(change.describe() + " ...");
+      sender.err().flush();
     }
     while (!isReached.test(nodes)) {
       String step = currentStep.get();
@@ -141,8 +129,8 @@ final class NodeChangeClient implements AutoCloseable {
       if ((isTimedOut || System.nanoTime() - stepStart >= QUIET_TIME.toNanos())
           && !step.equals(printed)) {
         printed = step;
-        err.println(step);
-        err.flush();
+        sender.err().println(step);
+        sender.err().flush();
       }
       if (isTimedOut) {
         throw new FailedCommandException(
@@ -181,16 +169,14 @@ final class NodeChangeClient implements AutoCloseable {
       throws IOException, GeneralSecurityException, InterruptedException {
     await(list -> !list.isIn(NodeList.Phase.LEAVING, node), this::progress);
     if (!hasLeft.test(nodes)) {
-      throw new FailedCommandException(
-          CommandResponse.rejected("the removal of `%s` was cancelled".formatted(node)));
+      throw new FailedCommandException("the removal of `%s` was cancelled".formatted(node));
     }
     if (nodes.wasRemoved(node)) {
       configuredNodes()
           .remove(node)
           .ifPresent(
               problem ->
-                  Diagnostics.warning(
-                      err,
+                  sender.warn(
                       "the configuration still names `%s`, which the cluster ignores: %s%nhint: fix that, and run `drover cluster node remove %1$s` to delete it under `nodes`"
                           .formatted(node, problem)));
     }
@@ -216,19 +202,17 @@ final class NodeChangeClient implements AutoCloseable {
         .add(node)
         .ifPresent(
             problem ->
-                Diagnostics.warning(
-                    err,
+                sender.warn(
                     "the configuration does not name `%s` yet: %s%nhint: add it under `nodes`, so that constraints can name it"
                         .formatted(node, problem)));
   }
 
   private ConfiguredNodes configuredNodes() {
-    return new ConfiguredNodes(new CommandClient(client.site().withNodes(nodes)));
+    return new ConfiguredNodes(new CommandClient(sender.client().site().withNodes(nodes)));
   }
 
   void print(String line) {
-    out.println(line);
-    out.flush();
+    sender.print(line);
   }
 
   @Override

@@ -86,8 +86,7 @@ record ExploredCluster(
       throw new InputException(
           file.toString(),
           new Prose(Files.isDirectory(file) ? "a directory" : "a feature"),
-          "a cluster file, a CIB or a scenario file",
-          null);
+          "a cluster file, a CIB or a scenario file");
     }
     Supplier<Scheduler> scheduler = SchedulerLoader.loadInBackground(rulesFolder, err);
     SimulationInput input = SimulationInput.read(file);
@@ -180,7 +179,7 @@ record ExploredCluster(
       String name, ClusterState state, Instant time, TransitionPlanner planner, Origin origin)
       throws InputException {
     if (state.configuration().nodes().stream().noneMatch(node -> node.kind() == NodeKind.MEMBER)) {
-      throw new InputException(name, new Prose("no member"), "a configuration with nodes", null);
+      throw new InputException(name, new Prose("no member"), "a configuration with nodes");
     }
     StartingPoint start = StartingPoint.of(name, state, time, planner);
     return new ExploredCluster(

@@ -6,10 +6,10 @@ import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.TypedTime;
 import dev.drover.cli.common.UsageException;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.command.client.RecordingClient;
 import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.daemon.recording.RecordingList;
+import dev.drover.daemon.recording.RecordingList.Gap;
 import dev.drover.daemon.recording.RecordingSource;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.InputException;
@@ -29,18 +29,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The recordings that a command reads: those of the running cluster, a report or a directory. */
-final class OpenHistory implements AutoCloseable {
+record OpenHistory(RecordingSource source, UnpackedArchives archives, CommandSpec spec)
+    implements AutoCloseable {
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9][\\w.-]*-\\d+");
-
-  private final RecordingSource source;
-  private final UnpackedArchives archives;
-  private final CommandSpec spec;
-
-  private OpenHistory(RecordingSource source, UnpackedArchives archives, CommandSpec spec) {
-    this.source = source;
-    this.archives = archives;
-    this.spec = spec;
-  }
 
   /**
    * Opens recordings.
@@ -77,15 +68,10 @@ final class OpenHistory implements AutoCloseable {
                   new InputException(
                       given.toString(),
                       new Prose("no recordings"),
-                      "a report of `drover cluster report`, or the data directory of a member",
-                      null));
+                      "a report of `drover cluster report`, or the data directory of a member"));
     } catch (UncheckedIOException unreadable) {
       throw unreadable.getCause();
     }
-  }
-
-  RecordingSource source() {
-    return source;
   }
 
   /** Lists the recordings since a time. */
@@ -94,7 +80,7 @@ final class OpenHistory implements AutoCloseable {
     return new RecordingList(
         list.recordings(),
         list.gaps().stream()
-            .map(gap -> new RecordingList.Gap(gap.kind(), gap.node(), withArchiveNames(gap.text())))
+            .map(gap -> new Gap(gap.kind(), gap.node(), withArchiveNames(gap.text())))
             .toList(),
         list.nodesChangedAt());
   }
@@ -115,7 +101,7 @@ final class OpenHistory implements AutoCloseable {
   }
 
   /** Prints a warning for each gap. */
-  void warnAbout(List<RecordingList.Gap> gaps) {
+  void warnAbout(List<Gap> gaps) {
     gaps.forEach(
         gap -> Diagnostics.warning(spec.commandLine().getErr(), PrintableText.of(gap.text())));
   }
@@ -153,9 +139,8 @@ final class OpenHistory implements AutoCloseable {
               ? ""
               : "; the oldest is from " + all.get(0).time().truncatedTo(ChronoUnit.SECONDS);
       throw new FailedCommandException(
-          CommandResponse.rejected(
-              "no decision is recorded %s%s%nhint: run `drover history` to list them"
-                  .formatted(wanted, oldest)));
+          "no decision is recorded %s%s%nhint: run `drover history` to list them"
+              .formatted(wanted, oldest));
     }
     return all.subList(0, count);
   }

@@ -10,6 +10,7 @@ import dev.drover.cli.common.UsageException;
 import dev.drover.daemon.recording.RecordedPlan;
 import dev.drover.daemon.recording.Recording;
 import dev.drover.daemon.recording.RecordingList;
+import dev.drover.daemon.recording.RecordingList.Gap;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
@@ -72,7 +73,7 @@ public final class PolicyDiffCommand implements Callable<Integer> {
   private record Difference(RecordingSummary summary, List<String> removed, List<String> added) {}
 
   private final List<Difference> differences = new ArrayList<>();
-  private final List<RecordingList.Gap> gaps = new ArrayList<>();
+  private final List<Gap> gaps = new ArrayList<>();
   private int replayedCount;
 
   @Override
@@ -99,16 +100,13 @@ public final class PolicyDiffCommand implements Callable<Integer> {
             compare(recordings.source().read(summary), replay);
           }
         } catch (InputException invalid) {
-          gaps.add(
-              new RecordingList.Gap(
-                  RecordingList.Gap.Kind.UNREADABLE,
-                  summary.node(),
-                  recordings.withArchiveNames(String.valueOf(invalid.getMessage()))));
+          String text = recordings.withArchiveNames(String.valueOf(invalid.getMessage()));
+          gaps.add(new Gap(Gap.Kind.UNREADABLE, summary.node(), text));
         } catch (IOException failed) {
           silentMembers.add(summary.node());
           gaps.add(
-              new RecordingList.Gap(
-                  RecordingList.Gap.Kind.NO_ANSWER,
+              new Gap(
+                  Gap.Kind.NO_ANSWER,
                   summary.node(),
                   "`%s` and the later decisions of its member are not replayed: %s"
                       .formatted(summary.id(), failed.getMessage())));

@@ -68,7 +68,7 @@ final class ScenarioSelection {
     if (!FeatureReader.isFeature(file)) {
       if (wanted != null) {
         throw new InputException(
-            file.toString(), "`--scenario` with this file", "a feature (`*.feature`)", null);
+            file.toString(), "`--scenario` with this file", "a feature (`*.feature`)");
       }
       return List.of(SimulationInput.read(file));
     }
@@ -79,7 +79,7 @@ final class ScenarioSelection {
       selected = selectByOption(selected, wanted);
       if (selected.isEmpty()) {
         throw new InputException(
-            file.toString(), wanted, "the name or line of a scenario" + list(all), null);
+            file.toString(), wanted, "the name or line of a scenario" + list(all));
       }
     }
     return selected.stream()
@@ -118,7 +118,7 @@ final class ScenarioSelection {
       List<Scenario> found = atLine(all, line);
       if (found.isEmpty()) {
         throw new InputException(
-            file.toString(), new Prose("line " + line), "the line of a scenario" + list(all), null);
+            file.toString(), new Prose("line " + line), "the line of a scenario" + list(all));
       }
       found.stream().filter(scenario -> !selected.contains(scenario)).forEach(selected::add);
     }

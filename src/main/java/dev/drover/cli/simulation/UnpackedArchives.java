@@ -62,10 +62,7 @@ final class UnpackedArchives implements AutoCloseable {
         remaining -= entry.getSize();
         if (++files > MAX_FILES || remaining < 0) {
           throw new InputException(
-              archive.toString(),
-              new Prose("a larger archive"),
-              "at most 10000 files and 512 MB",
-              null);
+              archive.toString(), new Prose("a larger archive"), "at most 10000 files and 512 MB");
         }
         byte[] bytes = tar.readNBytes((int) entry.getSize());
         if (target.endsWith(CLUSTER_FILE)
@@ -84,8 +81,7 @@ final class UnpackedArchives implements AutoCloseable {
       throw new InputException(
           archive.toString(),
           new Prose("no file to simulate"),
-          "an archive with CIBs or cluster files",
-          null);
+          "an archive with CIBs or cluster files");
     }
     return folder;
   }

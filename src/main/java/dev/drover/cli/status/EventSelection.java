@@ -1,14 +1,12 @@
 package dev.drover.cli.status;
 
+import dev.drover.cli.common.HistoryReport;
 import dev.drover.controller.state.EventRetention;
 import dev.drover.daemon.recording.Recurrences;
 import dev.drover.format.report.JsonObjectWriter;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -65,10 +63,6 @@ public record EventSelection(Instant since, List<String> names, boolean onlyProb
     private static final Pattern LINE =
         Pattern.compile("(\\d{1,18}) (\\S+) (?:([-!])(\\S*) )?(.*)");
 
-    /** Always has three decimals, so that times sort as text. */
-    private static final DateTimeFormatter TIME =
-        new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
-
     /** Reads events. A leader of the first release may send an event with several lines. */
     public static List<ReceivedEvent> parseAll(String lines) {
       return lines
@@ -99,7 +93,7 @@ public record EventSelection(Instant since, List<String> names, boolean onlyProb
 
     /** Returns the event as one line. */
     String toText() {
-      return index + " " + TIME.format(time) + " " + text;
+      return index + " " + HistoryReport.TIME.format(time) + " " + text;
     }
 
     /** Returns the event as a JSON object in one line. */
@@ -112,7 +106,7 @@ public record EventSelection(Instant since, List<String> names, boolean onlyProb
       return JsonObjectWriter.toJsonLine(
               json -> {
                 json.writeNumber("index", index);
-                json.writeText("time", TIME.format(time));
+                json.writeText("time", HistoryReport.TIME.format(time));
                 json.writeBoolean("problem", isProblem);
                 json.writeText("text", text);
                 json.writeText("operator", author.isEmpty() ? null : author);

@@ -34,14 +34,6 @@ public record ResponseData(
     @StoredName("unknownCommand") boolean isUnknownCommand,
     @Nullable NodeList nodes,
     @Nullable String release) {
-  /** Creates data without the list of nodes. */
-  public ResponseData(
-      @Nullable ConfigurationState configuration,
-      @Nullable ChangePreview preview,
-      @Nullable CommittedChange change,
-      boolean isUnknownCommand) {
-    this(configuration, preview, change, isUnknownCommand, null, null);
-  }
 
   /** Returns the data with a list of nodes. */
   public ResponseData withNodes(NodeList list) {
@@ -49,9 +41,10 @@ public record ResponseData(
   }
 
   /** Says only that the leader has understood all arguments of this release. */
-  public static final ResponseData EMPTY = new ResponseData(null, null, null, false);
+  public static final ResponseData EMPTY = new ResponseData(null, null, null, false, null, null);
 
-  public static final ResponseData UNKNOWN_COMMAND = new ResponseData(null, null, null, true);
+  public static final ResponseData UNKNOWN_COMMAND =
+      new ResponseData(null, null, null, true, null, null);
 
   /**
    * Describes a shown configuration.
@@ -64,7 +57,8 @@ public record ResponseData(
       long index, int commentLength, List<ConfigurationOverride> overrides) {
     /** Creates a successful response with this data. */
     public CommandResponse toResponse(String text) {
-      return CommandResponse.ok(text).withData(new ResponseData(this, null, null, false));
+      return CommandResponse.ok(text)
+          .withData(new ResponseData(this, null, null, false, null, null));
     }
   }
 
@@ -113,7 +107,8 @@ public record ResponseData(
 
     /** Creates a successful response with this data. */
     public CommandResponse toResponse(String text) {
-      return CommandResponse.ok(text).withData(new ResponseData(null, this, null, false));
+      return CommandResponse.ok(text)
+          .withData(new ResponseData(null, this, null, false, null, null));
     }
   }
 
@@ -128,7 +123,7 @@ public record ResponseData(
     public CommandResponse toResponse() {
       return CommandResponse.ok(
               explanation.isEmpty() ? Long.toString(index) : index + "\n" + explanation)
-          .withData(new ResponseData(null, null, this, false));
+          .withData(new ResponseData(null, null, this, false, null, null));
     }
   }
 }

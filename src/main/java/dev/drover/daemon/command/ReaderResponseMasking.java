@@ -12,6 +12,7 @@ import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -54,14 +55,10 @@ final class ReaderResponseMasking {
   }
 
   private static String maskAttributes(String lines) {
-    return ATTRIBUTE
-        .matcher(lines)
-        .replaceAll(
-            attribute ->
-                Matcher.quoteReplacement(
-                    attribute.group(1)
-                        + "="
-                        + Secrets.maskValue(attribute.group(1), attribute.group(2))
-                        + (attribute.group(3) == null ? "" : attribute.group(3))));
+    return ATTRIBUTE.matcher(lines).replaceAll(line -> "$1=" + maskValue(line) + "$3");
+  }
+
+  private static String maskValue(MatchResult line) {
+    return Matcher.quoteReplacement(Secrets.maskValue(line.group(1), line.group(2)));
   }
 }

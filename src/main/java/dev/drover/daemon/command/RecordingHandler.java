@@ -14,6 +14,7 @@ import dev.drover.daemon.recording.Recording;
 import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.daemon.recording.RecordingFormat;
 import dev.drover.daemon.recording.RecordingList;
+import dev.drover.daemon.recording.RecordingList.Gap;
 import dev.drover.daemon.recording.RecordingMask;
 import dev.drover.format.InputException;
 import dev.drover.format.xml.PrivateParameters;
@@ -66,10 +67,10 @@ final class RecordingHandler {
         respond,
         () -> {
           RecordingList found = folder.list(command.since());
-          List<RecordingList.Gap> gaps = new ArrayList<>(recorder.findGaps());
+          List<Gap> gaps = new ArrayList<>(recorder.findGaps());
           String node = context.node();
-          for (RecordingList.Gap gap : found.gaps()) {
-            gaps.add(new RecordingList.Gap(gap.kind(), node, node + ": " + gap.text()));
+          for (Gap gap : found.gaps()) {
+            gaps.add(new Gap(gap.kind(), node, node + ": " + gap.text()));
           }
           return encode(new RecordingList(found.recordings(), gaps, nodesChangedAt));
         });

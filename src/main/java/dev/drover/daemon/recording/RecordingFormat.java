@@ -154,8 +154,7 @@ public final class RecordingFormat {
         throw new InputException(
             source,
             new Prose(isTruncated ? "a truncated file" : "damaged data"),
-            "a complete recording",
-            null);
+            "a complete recording");
       }
     }
   }
@@ -163,7 +162,7 @@ public final class RecordingFormat {
   private static void checkVersion(String firstLine, String source) throws InputException {
     Matcher version = FIRST_LINE.matcher(firstLine);
     if (!version.matches()) {
-      throw new InputException(source, new Prose("another format"), "a recording of Drover", null);
+      throw new InputException(source, new Prose("another format"), "a recording of Drover");
     }
     if (Integer.parseInt(version.group(1)) > VERSION) {
       throw new InputException(

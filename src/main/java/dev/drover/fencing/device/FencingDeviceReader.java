@@ -221,14 +221,9 @@ public final class FencingDeviceReader {
     }
 
     private void addUnknownParameter(String name) {
-      problems.add(
-          new InputProblem(
-              "fencing device " + device,
-              0,
-              0,
-              name,
-              "a parameter of the cluster",
-              OptionMistake.ofName(name, OptionScope.FENCE_DEVICE).suggestion()));
+      String hint = OptionMistake.ofName(name, OptionScope.FENCE_DEVICE).suggestion();
+      String source = "fencing device " + device;
+      problems.add(new InputProblem(source, 0, 0, name, "a parameter of the cluster", hint));
     }
 
     private void addProblem(

@@ -61,7 +61,7 @@ public record CorosyncCluster(
       throws InputException {
     CorosyncSection root = CorosyncSection.parse(text, file);
     if (root.all("totem").isEmpty()) {
-      throw new InputException(file, "no section `totem`", "a corosync.conf", null);
+      throw new InputException(file, "no section `totem`", "a corosync.conf");
     }
     CorosyncSection totem = root.child("totem");
     List<Node> nodes = new ArrayList<>();

@@ -76,11 +76,6 @@ public record ClusterStatusData(
       withoutVote = List.copyOf(withoutVote);
     }
 
-    /** Creates votes that match the site file. */
-    public Votes(int present, int expected) {
-      this(present, expected, List.of(), List.of());
-    }
-
     /** Returns how many votes make a quorum. */
     public int majority() {
       return expected / 2 + 1;

@@ -53,10 +53,6 @@ public record NodeList(
     public NewNode {
       PeerIdentity.checkName("node", name);
     }
-
-    public PeerRole role() {
-      return voter == null ? PeerRole.WORKER : voter.role();
-    }
   }
 
   /** The steps of a change. A replacement takes all three, an addition the last two. */

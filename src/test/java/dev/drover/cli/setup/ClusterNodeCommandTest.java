@@ -3,9 +3,11 @@ package dev.drover.cli.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drover.cli.common.CommandSender;
 import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.daemon.command.client.RecordingClient;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -13,6 +15,7 @@ import dev.drover.transport.peer.SiteFileWriter;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,11 +83,10 @@ class ClusterNodeCommandTest extends ClusterCommandTestBase {
           .applyConfiguration(CONFIGURATION + "constraints: [{locate: web, on: box, score: 5}]\n");
       try (NodeChangeClient client =
           new NodeChangeClient(
-              new CommandClient(operator),
+              new CommandSender(
+                  new CommandClient(operator), new PrintWriter(out), new PrintWriter(err)),
               null,
-              Duration.ZERO,
-              new PrintWriter(out),
-              new PrintWriter(err))) {
+              Duration.ZERO)) {
         client.send(new ChangeNodes(null, new NodeList.NewNode("box", null, 1000), true, true));
 
         assertThatThrownBy(() -> client.awaitArrival("box", true))
@@ -93,6 +95,14 @@ class ClusterNodeCommandTest extends ClusterCommandTestBase {
         assertThatThrownBy(() -> client.awaitArrival("box", false))
             .hasMessageContaining("has not ended within 0 s");
         assertThat(err.toString()).contains("copy its directory");
+
+        assertThat(NodeListing.toJson(client.nodes())).contains("\"change\" : \"joining\"");
+        assertThat(NodeListing.toText(client.nodes(), ""))
+            .startsWith("a: member at ")
+            .endsWith("\nbox: worker node");
+        try (var recordings = new RecordingClient(operator, false)) {
+          assertThat(recordings.list(Instant.MIN).nodesChangedAt()).isPositive();
+        }
 
         client.printRemoval("box", "box");
         assertThat(out.toString())

@@ -66,7 +66,7 @@ class ClusterProblemFinderTest {
   private static Scheduler scheduler;
 
   private String leader = "a";
-  private Votes votes = new Votes(3, 3);
+  private Votes votes = new Votes(3, 3, List.of(), List.of());
   private ReplicationState replication = replication(null, null);
   private ClusterState state;
   private final List<ConfigurationOverride> overrides = new ArrayList<>();
@@ -227,7 +227,7 @@ class ClusterProblemFinderTest {
 
   @Test
   void missingMember() {
-    votes = new Votes(2, 3);
+    votes = new Votes(2, 3, List.of(), List.of());
     others.put("w", node("w", false));
     assertProblems(
         "ERROR w: w has been unreachable at 10.0.0.w:7800 and 10.1.0.w:7800 since 2026-02-28 22:00:00Z: power it on if it is off, or else start its daemon. $ ssh w systemctl start drover",
@@ -262,13 +262,13 @@ class ClusterProblemFinderTest {
   @Test
   void lostQuorum() {
     leader = null;
-    votes = new Votes(1, 3);
+    votes = new Votes(1, 3, List.of(), List.of());
     others.put("b", node("b", false));
     others.put("w", node("w", false));
     assertEquals(
         "ERROR cluster: There is no quorum (1 of 3 votes): no service is started, moved or recovered until more members are back. $ null",
         problems().get(0));
-    votes = new Votes(1, 2);
+    votes = new Votes(1, 2, List.of(), List.of());
     others.remove("w");
     assertEquals(
         "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back, or you have checked and confirmed that it is off. $ drover fence confirm --it-is-off b",
@@ -298,7 +298,7 @@ class ClusterProblemFinderTest {
   @Test
   void newClusterThatLacksMember() {
     leader = null;
-    votes = new Votes(2, 3);
+    votes = new Votes(2, 3, List.of(), List.of());
     others.put("w", node("w", false));
     replication =
         replication(new UnopenedLog(UnopenedLog.Reason.NEW_CLUSTER, List.of("w"), ""), null);
@@ -310,7 +310,7 @@ class ClusterProblemFinderTest {
   @Test
   void memberThatWaitsForOthersAfterBoot() {
     leader = null;
-    votes = new Votes(1, 3);
+    votes = new Votes(1, 3, List.of(), List.of());
     others.put("b", node("b", false));
     others.put("w", node("w", false));
     replication =
@@ -319,7 +319,7 @@ class ClusterProblemFinderTest {
     assertEquals(
         "ERROR cluster: a waits for one of b and w, which may have continued while a was off: until then, no service is started, moved or recovered. $ ssh b systemctl start drover",
         problems().get(0));
-    votes = new Votes(1, 2);
+    votes = new Votes(1, 2, List.of(), List.of());
     others.remove("w");
     replication =
         replication(new UnopenedLog(UnopenedLog.Reason.MAYBE_OUTDATED, List.of("b"), ""), null);
@@ -350,7 +350,7 @@ class ClusterProblemFinderTest {
   @Test
   void survivorThatMayNotContinueAlone() {
     leader = null;
-    votes = new Votes(1, 2);
+    votes = new Votes(1, 2, List.of(), List.of());
     others.remove("w");
     others.put("b", node("b", false));
     replication = replication(null, "no contact with `b` since this machine was booted");

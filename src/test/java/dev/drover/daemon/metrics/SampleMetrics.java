@@ -184,7 +184,7 @@ final class SampleMetrics implements AutoCloseable {
                     new ClusterObservation(
                         NOW,
                         "a",
-                        new Votes(2, 3),
+                        new Votes(2, 3, List.of(), List.of()),
                         new ReplicationState(
                             "a", null, null, List.of(), Map.of(), List.of(), null, null, false),
                         state,

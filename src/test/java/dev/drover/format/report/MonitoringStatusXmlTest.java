@@ -80,7 +80,7 @@ class MonitoringStatusXmlTest {
             "c",
             scheduler.decide(cluster, NOW).assessment(),
             leader,
-            new ClusterStatusData.Votes(1, 2),
+            new ClusterStatusData.Votes(1, 2, List.of(), List.of()),
             NOW,
             NOW.minusSeconds(60),
             "ann",

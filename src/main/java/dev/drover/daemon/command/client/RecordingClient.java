@@ -10,6 +10,7 @@ import dev.drover.daemon.recording.RecordedRules;
 import dev.drover.daemon.recording.Recording;
 import dev.drover.daemon.recording.RecordingFormat;
 import dev.drover.daemon.recording.RecordingList;
+import dev.drover.daemon.recording.RecordingList.Gap;
 import dev.drover.daemon.recording.RecordingSource;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.DaemonThreads;
@@ -103,11 +104,11 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
       }
     }
     RecordingList all = RecordingList.merge(lists);
-    if (all.gaps().stream().filter(gap -> gap.kind() == RecordingList.Gap.Kind.NO_ANSWER).count()
+    if (all.gaps().stream().filter(gap -> gap.kind() == Gap.Kind.NO_ANSWER).count()
         == sessions.size()) {
       throw new IOException(
           all.gaps().stream()
-              .map(RecordingList.Gap::text)
+              .map(Gap::text)
               .collect(
                   Collectors.joining(
                       "\n",
@@ -130,7 +131,7 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
             .orElse("")
             .replace(CommandClientConnections.NO_MEMBER_RESPONDS, "");
     return RecordingList.ofGap(
-        RecordingList.Gap.Kind.NO_ANSWER,
+        Gap.Kind.NO_ANSWER,
         member,
         "%s did not answer, so its decisions are missing (%s)".formatted(member, cause));
   }
@@ -143,15 +144,14 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
         || (response.exitCode() == CommandResponse.REJECTED
             && session.send(new ShowConfigurationIndex()).succeeded())) {
       return RecordingList.ofGap(
-          RecordingList.Gap.Kind.OLDER_RELEASE,
+          Gap.Kind.OLDER_RELEASE,
           member,
           member + " runs an older release, which records no decisions");
     }
     try {
       return decode(response, "the history of " + member, RecordingList.class);
     } catch (InputException invalid) {
-      return RecordingList.ofGap(
-          RecordingList.Gap.Kind.UNREADABLE, member, String.valueOf(invalid.getMessage()));
+      return RecordingList.ofGap(Gap.Kind.UNREADABLE, member, String.valueOf(invalid.getMessage()));
     }
   }
 
@@ -190,8 +190,7 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
           new Prose(
               "a file that its member cannot read (%s)"
                   .formatted(response.text().lines().findFirst().orElse(""))),
-          "a complete recording",
-          null);
+          "a complete recording");
     }
     if (!response.succeeded()) {
       throw new IOException(response.text());
