@@ -1,6 +1,5 @@
 package dev.drover.scheduler;
 
-import dev.drover.format.Prose;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Active;
 import dev.drover.model.fact.Ban;
@@ -229,8 +228,7 @@ final class WaitFacts {
             .anyMatch(each -> each.name().length() + each.subject().length() > MAX_TEXT)) {
       String limit =
           "at most %d, of up to %d characters".formatted(TrackedCondition.MAX_COUNT, MAX_TEXT);
-      throw new InvalidRulesException(
-          RuleProblem.of("rules", new Prose(all.size() + " facts ConditionHolds"), limit, null));
+      throw new InvalidRulesException(RuleProblem.of("rules", "ConditionHolds", limit, null));
     }
     return Set.copyOf(all);
   }
