@@ -419,6 +419,37 @@ class RaftContractTest {
   }
 
   @Test
+  void joinedMemberLeadsAloneOnlyAfterItHasCaughtUp() throws Exception {
+    TestNode first = start(2);
+    TestNode joined = cluster.followers().get(0);
+    LogFolder folder = new LogFolder(joined.folder);
+    result(first.replica().removeOther(joined.name()));
+    joined.stop();
+    joined.rejoinEmpty(first.replica().logIdentity());
+    assertTrue(folder.isCatchingUp());
+    result(first.replica().addMember(joined.member));
+    first.appendAndWait("one");
+    joined.awaitEntries(List.of("one"));
+    assertTrue(joined.replica().isComplete());
+    result(first.replica().transferLeadership(Set.of(joined.name())));
+    awaitLeadership(joined);
+    result(joined.replica().removeOther(first.name()));
+    first.stop();
+    joined.stop();
+    joined.open();
+    awaitLeadership(joined);
+
+    // A later transfer that is interrupted at this point leaves the same entries.
+    joined.stop();
+    folder.setCatchingUp(true);
+    joined.open();
+
+    cluster.changeSignal.await(
+        "it gives up", () -> joined.leadershipListener.failure().isPresent());
+    assertTrue(folder.isDropped());
+  }
+
+  @Test
   void survivorContinuesAloneAndOtherMemberRejoinsEmpty() throws Exception {
     TestNode survivor = start(2);
     TestNode fenced = cluster.followers().get(0);

@@ -27,6 +27,16 @@ public record FencingActionDetails(
         readSeconds(action, Action.SKIPPABLE_FENCING_DELAY));
   }
 
+  /** Returns the same fencing with one and a half times the delay. */
+  public FencingActionDetails longerByHalf() {
+    Duration half = delay.dividedBy(2);
+    return new FencingActionDetails(
+        target,
+        action,
+        delay.plus(half),
+        skippableDelay.isZero() ? skippableDelay : skippableDelay.plus(half));
+  }
+
   private static Duration readSeconds(Action action, String parameter) {
     String seconds = action.parameters().getOrDefault(parameter, "0");
     return seconds.matches("\\d{1,6}")

@@ -53,9 +53,7 @@ record FencingRequestHandler(
       return "it is a guest node\nhint: restart the resource that hosts it";
     } else if (!target.online() && target.uncleanReason() == null) {
       return "it is offline already";
-    } else if (!command.isForced()
-        && RequestedFencing.operator(request.state(), node).isEmpty()
-        && !nodeStops.hasQuorumWithout(List.of(node), nodeStops.leavingNodes(request))) {
+    } else if (!command.isForced() && !nodeStops.hasQuorumWithout(List.of(node), request)) {
       return "the cluster would have no quorum without it\nhint: use `--force` to fence it anyway";
     }
     StatusDraft requested = new StatusDraft(request.state());

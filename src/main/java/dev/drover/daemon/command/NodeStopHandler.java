@@ -44,7 +44,7 @@ final class NodeStopHandler {
     checkNames(nodes);
     Set<String> remaining = new HashSet<>(reachable);
     nodes.forEach(remaining::remove);
-    if (!command.isForced() && !remaining.isEmpty() && !hasQuorumWithout(nodes, leaving)) {
+    if (!command.isForced() && !remaining.isEmpty() && !hasQuorumWithout(nodes, request)) {
       request.reject(
           "%s would have no quorum without %s, and might stop all resources%nhint: use `--all` to stop the whole cluster, or `--force` to proceed anyway"
               .formatted(
@@ -67,21 +67,23 @@ final class NodeStopHandler {
   }
 
   /** Returns the nodes that are about to leave the cluster. */
-  Set<String> leavingNodes(LeaderCommandContext request) {
+  private Set<String> leavingNodes(LeaderCommandContext request) {
     Instant now = dependencies.context().monotonicClock().instant();
     stoppedNodes.values().removeIf(time -> time.plus(REQUEST_TIME).isBefore(now));
     Set<String> leaving = new HashSet<>(LeadershipTransfer.nodesShuttingDown(request.state()));
     leaving.addAll(stoppedNodes.keySet());
-    dependencies.context().site().memberNames().stream()
-        .filter(member -> RequestedFencing.operator(request.state(), member).isPresent())
-        .forEach(leaving::add);
     return leaving;
   }
 
-  boolean hasQuorumWithout(List<String> nodes, Set<String> leaving) {
+  boolean hasQuorumWithout(List<String> nodes, LeaderCommandContext request) {
+    Set<String> leaving = leavingNodes(request);
     Set<String> voters =
         dependencies.membership().voters().names().stream()
             .filter(voter -> isConnected(voter) && !leaving.contains(voter))
+            .filter(
+                voter ->
+                    nodes.contains(voter)
+                        || RequestedFencing.operator(request.state(), voter).isEmpty())
             .collect(Collectors.toSet());
     boolean areBothPresent = voters.size() == 2;
     nodes.forEach(voters::remove);

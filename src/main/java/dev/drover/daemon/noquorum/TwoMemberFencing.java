@@ -128,7 +128,8 @@ final class TwoMemberFencing {
 
   /**
    * Returns the delay on which the other member relies if it lacks the latest configuration.
-   * Without it, both would fence at once.
+   * Without it, both would fence at once. It is longer by half, because that member may have the
+   * latest configuration after all, and wait by that.
    */
   private Optional<FencingActionDetails> findCommittedDelay() {
     ClusterState known = knownState.get();
@@ -136,7 +137,11 @@ final class TwoMemberFencing {
     return committed.equals(known.configuration())
         ? Optional.empty()
         : findDelayedFencing(
-            peer, planner, new ClusterState(committed, known.status()), context.clock().instant());
+                peer,
+                planner,
+                new ClusterState(committed, known.status()),
+                context.clock().instant())
+            .map(FencingActionDetails::longerByHalf);
   }
 
   /** Returns whether the member is being fenced, or will be again. */

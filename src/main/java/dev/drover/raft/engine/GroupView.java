@@ -49,6 +49,12 @@ public interface GroupView {
    */
   boolean hasAllCommittedEntries();
 
+  /**
+   * Checks whether this member leads, or has learnt from a leader how far the log is committed. A
+   * request that does not fit this member's log tells it nothing.
+   */
+  boolean knowsCommitOfLeader();
+
   /** Returns the previous voters during a membership change, and otherwise none. */
   List<RaftMember> previousVoters();
 

@@ -151,6 +151,15 @@ public record RatisGroupView(LogIdentity logIdentity, RaftServer.Division divisi
   }
 
   @Override
+  public boolean knowsCommitOfLeader() {
+    var self = division.getId().toByteString();
+    return ownTerm().isPresent()
+        || division.getCommitInfos().stream()
+            .anyMatch(
+                known -> !known.getServer().getId().equals(self) && known.getCommitIndex() > 0);
+  }
+
+  @Override
   public boolean hasAllCommittedEntries() {
     if (division.getInfo().getLifeCycleState() != LifeCycle.State.RUNNING) {
       return false;

@@ -384,11 +384,14 @@ public final class RaftReplica implements AutoCloseable {
   }
 
   /**
-   * Checks whether a joined log ends at a time when this member was the only voter. Raft would let
-   * it elect itself beside the real leader.
+   * Checks whether a joined log ends at a time when this member was the only voter, or was adding
+   * the second. Ratis would let it elect itself beside the real leader.
    */
-  private boolean endsInFormerSoleVote() {
-    return isCatchingUp && isOnlyVoter();
+  private boolean endsInFormerSoleVote(GroupView openGroup) {
+    List<RaftMember> self = List.of(replicaDependencies.self());
+    // A leader clears the flag before it changes the voters, so the flag is read last.
+    return (openGroup.voters().equals(self) || openGroup.previousVoters().equals(self))
+        && isCatchingUp;
   }
 
   private void dropUnfinishedLog() {
@@ -401,9 +404,10 @@ public final class RaftReplica implements AutoCloseable {
   }
 
   private boolean hasContact(GroupView openGroup) {
-    return !endsInFormerSoleVote()
+    return !endsInFormerSoleVote(openGroup)
         && openGroup.hasMajorityContact()
-        && openGroup.hasAllCommittedEntries();
+        && openGroup.hasAllCommittedEntries()
+        && (!isCatchingUp || openGroup.knowsCommitOfLeader());
   }
 
   private boolean hadContact(GroupView openGroup) throws IOException {
@@ -526,7 +530,9 @@ public final class RaftReplica implements AutoCloseable {
     }
     if (!replicaDependencies.self().isWitness()) {
       Optional<EpochAndTerm> epochAndTerm = openGroup.ownTerm();
-      if (epochAndTerm.isPresent() && endsInFormerSoleVote()) {
+      boolean isElected =
+          epochAndTerm.isPresent() || replicaDependencies.self().name().equals(openGroup.leader());
+      if (isElected && endsInFormerSoleVote(openGroup)) {
         dropUnfinishedLog();
       } else if (epochAndTerm.isPresent()) {
         return new LeadershipStatus(epochAndTerm.get(), null);

@@ -257,7 +257,6 @@ final class ModelNode implements RaftNode, GroupView {
     election = null;
     hasMajorityContact = true;
     lastLeaderMillis = time.millis();
-    knownCommitIndex = Math.max(knownCommitIndex, request.commitIndex());
     postponeElection();
     setLeader(request.leader());
     int index = request.previousIndex();
@@ -265,6 +264,7 @@ final class ModelNode implements RaftNode, GroupView {
       respond(request, false, Math.min(index - 1, log.lastIndex()));
       return;
     }
+    knownCommitIndex = Math.max(knownCommitIndex, request.commitIndex());
     if (!request.entries().isEmpty() && !mayWrite()) {
       return;
     }
@@ -505,6 +505,11 @@ final class ModelNode implements RaftNode, GroupView {
   @Override
   public List<RaftMember> previousVoters() {
     return log.voters().previous();
+  }
+
+  @Override
+  public boolean knowsCommitOfLeader() {
+    return ownTerm().isPresent() || knownCommitIndex > 0;
   }
 
   @Override
