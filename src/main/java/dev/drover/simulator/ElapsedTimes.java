@@ -37,8 +37,8 @@ public final class ElapsedTimes {
                 lines.add(
                     "  %s to %s  %s"
                         .formatted(
-                            elapsed(step, action.startTime()),
-                            elapsed(step, action.endTime()),
+                            format(step.startTime(), action.startTime()),
+                            format(step.startTime(), action.endTime()),
                             PerformedActionLog.describe(action))));
     if (actions.size() > MAX_ACTIONS) {
       lines.add("  and " + (actions.size() - MAX_ACTIONS) + " more");
@@ -47,8 +47,9 @@ public final class ElapsedTimes {
     return lines;
   }
 
-  private static String elapsed(StepReport step, Instant time) {
-    Duration elapsed = Duration.between(step.startTime(), time);
+  /** Returns the hours, minutes and seconds since a start. */
+  public static String format(Instant start, Instant time) {
+    Duration elapsed = Duration.between(start, time);
     return String.format(
         Locale.ROOT,
         "%d:%02d:%02d",

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** A writer for a terminal that shows colours. {@link Highlighter} colours text for no other. */
-public final class ColorWriter extends PrintWriter {
+public final class ColorWriter extends TerminalWriter {
   ColorWriter(OutputStream stream) {
-    super(stream, true, StandardCharsets.UTF_8);
+    super(stream);
   }
 
   /**
@@ -25,11 +25,13 @@ public final class ColorWriter extends PrintWriter {
   }
 
   static PrintWriter open(OutputStream stream, Path link, Map<String, String> environment) {
+    if (!isTerminal(link)) {
+      return new PrintWriter(stream, true, StandardCharsets.UTF_8);
+    }
     return environment.getOrDefault("NO_COLOR", "").isEmpty()
             && !environment.getOrDefault("TERM", "dumb").equals("dumb")
-            && isTerminal(link)
         ? new ColorWriter(stream)
-        : new PrintWriter(stream, true, StandardCharsets.UTF_8);
+        : new TerminalWriter(stream);
   }
 
   /** Checks one stream, which {@link System#console()} cannot do. */

@@ -6,6 +6,7 @@ import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.TerminalWriter;
 import dev.drover.cli.common.UsageException;
 import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.daemon.recording.RecordingSummary;
@@ -63,6 +64,9 @@ public final class SimulateCommand implements Callable<Integer> {
   private static final Set<String> SAVE_OPTIONS =
       Set.of("--save-dotfile", "--save-graph", "--save-output");
 
+  /** The options that ask for another report than the timeline. */
+  private static final Set<String> REPORT_OPTIONS = Set.of("--explain", "--output-as", "--profile");
+
   /** The options that change the input or the plan of a cluster, but not of a scenario. */
   private static final Set<String> CLUSTER_OPTIONS =
       Set.of(
@@ -104,6 +108,12 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Option(names = "--explain", description = "Show the rules and facts that led to each change.")
   private boolean explain;
+
+  @Option(
+      names = "--timeline",
+      description =
+          "Show a scenario as a short timeline with reasons and downtimes. This is the default on a terminal, where --output-as=text shows the full report.")
+  private boolean timeline;
 
   @Option(
       names = {"-t", "--set-datetime"},
@@ -214,6 +224,9 @@ public final class SimulateCommand implements Callable<Integer> {
     if (outputFolder != null) {
       rejectOptions("--output-dir", SAVE_OPTIONS);
     }
+    if (timeline) {
+      rejectOptions("--timeline", REPORT_OPTIONS);
+    }
     if (outputFormat == SimulationFormat.HTML) {
       rejectOptions("--output-as=html", Set.of("--run"));
     }
@@ -250,7 +263,7 @@ public final class SimulateCommand implements Callable<Integer> {
     }
     Path path = paths.isEmpty() ? null : paths.get(0);
     String option = at == null ? String.valueOf(path) : "--at";
-    rejectOptions(option, Set.of("--profile", "--output-dir", "--scenario"));
+    rejectOptions(option, Set.of("--profile", "--output-dir", "--scenario", "--timeline"));
     if (scenarioFile != null) {
       Stream.of(CLUSTER_OPTIONS, SAVE_OPTIONS, Set.of("--set-datetime", "--output-as", "--explain"))
           .forEach(options -> rejectOptions("--save-scenario", options));
@@ -280,13 +293,17 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private SimulationRunner createRunner(Supplier<Scheduler> scheduler) {
+    boolean isOnTerminal =
+        outputFolder == null && spec.commandLine().getOut() instanceof TerminalWriter;
+    boolean asTimeline = timeline || (isOnTerminal && givenOptions(REPORT_OPTIONS).isEmpty());
     return new SimulationRunner(
         scheduler,
         rulesFolder,
         selection,
         injectionOptions,
         fixedTime,
-        new SimulationRunner.OutputOptions(!planOnly, showScores, explain, outputFormat));
+        new SimulationRunner.OutputOptions(
+            !planOnly, showScores, explain, asTimeline, outputFormat));
   }
 
   private int simulate(List<Path> files, Supplier<Scheduler> scheduler, UnpackedArchives archives)
@@ -343,6 +360,9 @@ public final class SimulateCommand implements Callable<Integer> {
       print(result, archives::withArchiveNames);
       if (result.simulatedDecision() == null) {
         warnAboutIgnoredOptions(file);
+      } else if (timeline) {
+        String warning = "`%s` is not a scenario, so `--timeline` has no effect".formatted(file);
+        Diagnostics.warning(spec.commandLine().getErr(), warning);
       }
       saveOptions.save(
           result,

@@ -18,6 +18,7 @@ import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.page.SimulationPage;
 import dev.drover.simulator.page.SimulationPage.PageSource;
+import dev.drover.simulator.page.TextTimeline;
 import dev.drover.simulator.preview.SimulatedDecision;
 import dev.drover.simulator.preview.StatusInjections.UnknownNameException;
 import dev.drover.simulator.preview.TransitionPreview;
@@ -41,7 +42,11 @@ import org.jspecify.annotations.Nullable;
 final class SimulationRunner {
   /** The parts that a report contains, and its format. */
   record OutputOptions(
-      boolean carryOut, boolean showScores, boolean explain, SimulationFormat format) {}
+      boolean carryOut,
+      boolean showScores,
+      boolean explain,
+      boolean timeline,
+      SimulationFormat format) {}
 
   /**
    * The result of one input.
@@ -304,7 +309,10 @@ final class SimulationRunner {
             ScenarioDecisions.forScenario(scheduler(), outputOptions.explain, scenario), scenario);
     return new Result(
         switch (outputOptions.format) {
-          case TEXT -> ScenarioReport.of(scenario.name(), steps, outputOptions.explain);
+          case TEXT ->
+              outputOptions.timeline
+                  ? TextTimeline.of(scenario, steps)
+                  : ScenarioReport.of(scenario.name(), steps, outputOptions.explain);
           case JSON -> ScenarioJson.of(scenario, steps);
           case HTML -> SimulationPage.of(scenario, steps, createPageSource(file, input));
         },

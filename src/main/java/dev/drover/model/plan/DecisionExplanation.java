@@ -98,6 +98,11 @@ public interface DecisionExplanation {
     return Optional.empty();
   }
 
+  /** Returns in a few words why an action changes the role or the node of a primitive. */
+  default Optional<String> explainAction(Action action) {
+    return Optional.empty();
+  }
+
   /** The reason why a move or ban has no effect, and the parts of the cluster state behind it. */
   record IneffectiveMove(String sentence, List<StateReference> references) {}
 }

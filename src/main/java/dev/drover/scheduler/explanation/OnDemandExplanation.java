@@ -3,6 +3,7 @@ package dev.drover.scheduler.explanation;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
@@ -125,6 +126,17 @@ public final class OnDemandExplanation implements DecisionExplanation {
         : Optional.of(
             Sentences.toRemember(
                 new ResourceExplainer(known, resource).explainDeparture(role, node)));
+  }
+
+  @Override
+  public Optional<String> explainAction(Action action) {
+    String resource = action.resource();
+    String node = action.node();
+    return resource == null || node == null || context().primitivesNamed(resource).isEmpty()
+        ? Optional.empty()
+        : new ResourceExplainer(context(), resource)
+            .explainTask(action.task().known(), node)
+            .map(Sentences::brief);
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.RequiredChangeFinder.Goal;
 import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.Answer.State;
@@ -181,6 +182,37 @@ final class ResourceExplainer {
             .findAll(main, isPromotable ? Role.PROMOTED : Role.STARTED)
             .map(moved -> Sentences.past(answer.subject(), moved))
             .toList());
+  }
+
+  /** Returns why a primitive gets a task on a node; empty if the task changes no role. */
+  Optional<Reason> explainTask(Task task, String node) {
+    Optional<ResourceAssessment> clone = context.findPromotableClone(name);
+    return switch (task) {
+      case START, MIGRATE_FROM -> Optional.of(explainStart(node));
+      case STOP, MIGRATE_TO -> Optional.of(explainDeparture(Role.STARTED, node));
+      case PROMOTE ->
+          clone.flatMap(
+              it -> context.promotions.explainChoice(it, context.nodeNamed(node).orElseThrow()));
+      case DEMOTE ->
+          context
+              .past
+              .findTrigger(main)
+              .or(() -> Optional.of(explainDeparture(Role.PROMOTED, node)));
+      default -> Optional.empty();
+    };
+  }
+
+  private Reason explainStart(String node) {
+    if (main.activeOn().isEmpty()) {
+      ResourceAssessment root = context.outermost(main);
+      return root.kind() == ResourceKind.CLONE
+          ? Reason.Topic.LACKS_INSTANCE.of(root.id())
+          : context.placements.explain(main, node);
+    }
+    String source = main.activeOn().get(0);
+    return context.onlineNodes.contains(source)
+        ? explainDeparture(Role.STARTED, source)
+        : Reason.Topic.WAS_LOST.of(source);
   }
 
   /** Returns why the resource leaves a node, or gives up its role there and takes it again. */

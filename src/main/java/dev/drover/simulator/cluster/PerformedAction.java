@@ -4,6 +4,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.status.OcfExitCode;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,15 @@ public record PerformedAction(
     boolean isResultLost) {
   public Action action() {
     return executed.action();
+  }
+
+  /** Returns whether an agent stops or demotes a primitive on one of these nodes. */
+  public boolean stops(String primitive, Collection<String> nodes) {
+    return action().kind() == Action.ExecutorKind.RESOURCE
+        && action().task().isStopOrDemote()
+        && nodes.contains(action().node())
+        && service != null
+        && ServiceNames.isInstanceOf(service, primitive);
   }
 
   /**

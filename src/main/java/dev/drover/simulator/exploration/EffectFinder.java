@@ -3,8 +3,6 @@ package dev.drover.simulator.exploration;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.Role;
 import dev.drover.model.config.ResourceConfig;
-import dev.drover.model.plan.Action;
-import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
@@ -203,21 +201,11 @@ final class EffectFinder {
     Stream<Instant> stops =
         steps.stream()
             .flatMap(step -> step.performedActions().stream())
-            .filter(performed -> stopsService(performed, formerNodes))
+            .filter(action -> primitives.stream().anyMatch(name -> action.stops(name, formerNodes)))
             .map(PerformedAction::startTime);
     return Optional.of(
         Duration.between(
             stops.reduce(lost, (one, other) -> one.isBefore(other) ? one : other), restored));
-  }
-
-  private boolean stopsService(PerformedAction performed, List<String> nodes) {
-    Action action = performed.action();
-    String name = performed.service();
-    return action.kind() == ExecutorKind.RESOURCE
-        && action.task().isStopOrDemote()
-        && nodes.contains(action.node())
-        && name != null
-        && primitives.stream().anyMatch(primitive -> ServiceNames.isInstanceOf(name, primitive));
   }
 
   private Stream<ResourceAssessment> assessedParts(PartitionView view) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Describes events and actions as a page lists them. */
 final class OccurrenceFactory {
   /** The tasks that change no service. */
-  private static final Set<TaskName> ROUTINE_TASKS = Set.of(Task.MONITOR, Task.NOTIFY, Task.CANCEL);
+  static final Set<TaskName> ROUTINE_TASKS = Set.of(Task.MONITOR, Task.NOTIFY, Task.CANCEL);
 
   private OccurrenceFactory() {}
 
@@ -69,7 +69,9 @@ final class OccurrenceFactory {
         isFencing ? OccurrenceKind.FENCING : OccurrenceKind.ACTION,
         action.node(),
         service,
-        describe(action, service) + (outcome == null ? "" : ": " + outcome),
+        describeTask(action, service)
+            + describeFencing(action)
+            + (outcome == null ? "" : ": " + outcome),
         action.reason(),
         outcome != null,
         outcome == null && ROUTINE_TASKS.contains(action.task()),
@@ -85,10 +87,15 @@ final class OccurrenceFactory {
         to,
         performed.action(),
         performed.service(),
-        performed.succeeded()
-            ? null
-            : performed.isResultLost() ? "no answer" : describeFailure(performed.executed()),
+        describeOutcome(performed),
         decision);
+  }
+
+  /** Returns how an action has failed; null if it succeeded. */
+  static @Nullable String describeOutcome(PerformedAction performed) {
+    return performed.succeeded()
+        ? null
+        : performed.isResultLost() ? "no answer" : describeFailure(performed.executed());
   }
 
   /** Returns whether an action switches a node off. */
@@ -104,17 +111,20 @@ final class OccurrenceFactory {
             : "");
   }
 
-  private static String describe(Action action, @Nullable String service) {
+  /** Returns how a node is fenced, in parentheses; empty for any other action. */
+  static String describeFencing(Action action) {
+    if (!isFencing(action)) {
+      return "";
+    }
+    FencingActionDetails details = FencingActionDetails.of(action);
+    String limit = details.skippableDelay().isZero() ? "" : "up to ";
+    String delay = ", after a delay of %s%d s".formatted(limit, details.delay().toSeconds());
+    return " (%s%s)".formatted(details.action(), details.delay().isZero() ? "" : delay);
+  }
+
+  static String describeTask(Action action, @Nullable String service) {
     if (action.kind() == ExecutorKind.FENCE) {
-      FencingActionDetails details = FencingActionDetails.of(action);
-      String delay =
-          details.delay().isZero()
-              ? ""
-              : ", after a delay of %s%d s"
-                  .formatted(
-                      details.skippableDelay().isZero() ? "" : "up to ",
-                      details.delay().toSeconds());
-      return isFencing(action) ? "fence (%s%s)".formatted(details.action(), delay) : "unfence";
+      return isFencing(action) ? "fence" : "unfence";
     }
     String task =
         switch (action.task().known()) {

@@ -1,5 +1,6 @@
 package dev.drover.simulator.report;
 
+import dev.drover.format.report.Columns;
 import dev.drover.simulator.Violation;
 import dev.drover.simulator.exploration.Effect;
 import dev.drover.simulator.exploration.Exploration;
@@ -11,13 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes the result of an exploration as text. */
 public final class ExplorationReport {
   /** A wider table is written as a list of the affected services. */
-  private static final int MAX_WIDTH = 130;
+  private static final int MAX_WIDTH = 128;
 
   private static final int MAX_LISTED = 8;
 
@@ -62,24 +62,9 @@ public final class ExplorationReport {
               row.effects().stream().map(this::cell),
               String.join(", ", row.fenced())));
     }
-    int[] widths =
-        IntStream.range(0, lines.get(0).size())
-            .map(
-                column ->
-                    2 + lines.stream().mapToInt(line -> line.get(column).length()).max().orElse(0))
-            .toArray();
-    if (IntStream.of(widths).sum() <= MAX_WIDTH) {
-      for (List<String> line : lines) {
-        text.append(
-                IntStream.range(0, widths.length)
-                    .mapToObj(
-                        column ->
-                            line.get(column)
-                                + " ".repeat(widths[column] - line.get(column).length()))
-                    .collect(Collectors.joining())
-                    .stripTrailing())
-            .append('\n');
-      }
+    List<String> aligned = Columns.align(lines);
+    if (aligned.stream().allMatch(line -> line.length() <= MAX_WIDTH)) {
+      aligned.forEach(line -> text.append(line).append('\n'));
     } else {
       table.rows().forEach(this::appendAsList);
     }

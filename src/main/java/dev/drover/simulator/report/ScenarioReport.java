@@ -10,6 +10,7 @@ import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.cluster.PerformedAction;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -36,20 +37,18 @@ public final class ScenarioReport {
     for (int i = 0; i < steps.size(); i++) {
       report.writeStep(i + 1, steps.get(i));
     }
-    long expectationCount =
-        steps.stream().mapToLong(step -> step.expectationResults().size()).sum();
-    long heldCount =
-        steps.stream()
-            .flatMap(step -> step.expectationResults().stream())
-            .filter(ExpectationResult::holds)
-            .count();
-    report.writeLine("");
+    return report.text + "\n" + summarize(name, steps) + "\n";
+  }
+
+  /** Returns the line that says how many expectations have passed. */
+  public static String summarize(String name, List<StepReport> steps) {
+    List<ExpectationResult> results =
+        steps.stream().flatMap(step -> step.expectationResults().stream()).toList();
+    long passed = results.stream().filter(ExpectationResult::holds).count();
     long otherProblems =
         steps.stream().mapToLong(step -> step.violations().size() + step.errors().size()).sum();
-    report.writeLine(
-        "%s of %s expectations passed in %s".formatted(heldCount, expectationCount, name)
-            + (otherProblems == 0 ? "" : ", but there are safety violations or errors"));
-    return report.text.toString();
+    return "%s of %s expectations passed in %s".formatted(passed, results.size(), name)
+        + (otherProblems == 0 ? "" : ", but there are safety violations or errors");
   }
 
   private void writeStep(int number, StepReport step) {
@@ -76,7 +75,7 @@ public final class ScenarioReport {
       text.append(AssessmentReport.revisedStatus(view.assessment())).append('\n');
     }
     ElapsedTimes.describe(step).forEach(this::writeLine);
-    writeExpectationResults(step);
+    describeResults(step, true).forEach(this::writeLine);
   }
 
   private void writeRound(DecisionRound round) {
@@ -95,9 +94,13 @@ public final class ScenarioReport {
 
   private void writeRepetitions(int times) {
     if (times > 0) {
-      writeLine("(repeated " + times + (times == 1 ? " time)" : " times)"));
-      writeLine("");
+      writeLine(describeRepetitions(times) + "\n");
     }
+  }
+
+  /** Returns the line that stands for repetitions of the lines before it. */
+  public static String describeRepetitions(int times) {
+    return "(repeated " + times + (times == 1 ? " time)" : " times)");
   }
 
   private static boolean isSame(DecisionRound one, DecisionRound other) {
@@ -109,18 +112,21 @@ public final class ScenarioReport {
             .equals(other.performedActions().stream().map(PerformedAction::executed).toList());
   }
 
-  private void writeExpectationResults(StepReport step) {
-    for (ExpectationResult expectationResult : step.expectationResults()) {
-      writeLine(
-          (expectationResult.holds() ? "  passed: " : "  FAILED: ")
-              + expectationResult.expectation().description());
-      if (expectationResult.actual() != null) {
-        writeLine("          " + expectationResult.actual());
+  /** Returns the lines about the expectations, violations, errors and notes of a step. */
+  public static List<String> describeResults(StepReport step, boolean withPassed) {
+    List<String> lines = new ArrayList<>();
+    for (ExpectationResult result : step.expectationResults()) {
+      if (!result.holds()) {
+        lines.add("  FAILED: " + result.expectation().description());
+        lines.add("          " + result.actual());
+      } else if (withPassed) {
+        lines.add("  passed: " + result.expectation().description());
       }
     }
-    step.violations().forEach(violation -> writeLine("  SAFETY VIOLATION: " + violation));
-    step.errors().forEach(error -> writeLine("  ERROR: " + error));
-    step.notes().forEach(note -> writeLine("  note: " + note));
+    step.violations().forEach(violation -> lines.add("  SAFETY VIOLATION: " + violation));
+    step.errors().forEach(error -> lines.add("  ERROR: " + error));
+    step.notes().forEach(note -> lines.add("  note: " + note));
+    return lines;
   }
 
   private void writeLine(String line) {

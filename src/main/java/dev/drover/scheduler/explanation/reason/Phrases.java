@@ -127,6 +127,7 @@ final class Phrases {
       case GUEST_RECOVERY -> "that recovers its guest node %s";
       case FAILURE_INSIDE -> "%s, which runs inside it, has failed";
       case IN_CONTAINER -> "it belongs to the container %s";
+      case LACKS_INSTANCE -> "%s needs another instance";
       case NO_SUCH_INSTANCE -> "%s has no such instance";
       case NO_PEER -> "%s, which must start first, has no instance on its node";
       case PRIMARY_BLOCKED -> "it must run with %s, which cannot take its role";

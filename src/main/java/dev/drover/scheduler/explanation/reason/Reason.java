@@ -167,6 +167,7 @@ public sealed interface Reason {
     GUEST_RECOVERY,
     FAILURE_INSIDE,
     IN_CONTAINER,
+    LACKS_INSTANCE,
     NO_SUCH_INSTANCE,
     NO_PEER,
     PRIMARY_BLOCKED,

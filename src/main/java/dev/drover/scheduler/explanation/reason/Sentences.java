@@ -24,6 +24,8 @@ public final class Sentences {
   /** The number of words that are remembered of why a resource has moved. */
   private static final int MAX_REMEMBERED_WORDS = 21;
 
+  private static final int MAX_BRIEF_WORDS = 16;
+
   private Sentences() {}
 
   /** Returns the first sentence of an answer, with as much detail as fits. */
@@ -47,6 +49,11 @@ public final class Sentences {
   /** Returns a clause with all details. */
   public static String clause(Reason reason) {
     return Wording.FULL.of(reason);
+  }
+
+  /** Returns only the setting, rule or event that decided, for a cell of a table. */
+  public static String brief(Reason reason) {
+    return fit(wording -> wording.brief(reason), MAX_BRIEF_WORDS);
   }
 
   /** Returns a line with the reason for a resource's place. */

@@ -30,6 +30,7 @@ import dev.drover.scheduler.explanation.reason.Reason.FailureCount;
 import dev.drover.scheduler.explanation.reason.Reason.FatalFailure;
 import dev.drover.scheduler.explanation.reason.Reason.HeldAfterStop;
 import dev.drover.scheduler.explanation.reason.Reason.Joint;
+import dev.drover.scheduler.explanation.reason.Reason.Link;
 import dev.drover.scheduler.explanation.reason.Reason.LocationBan;
 import dev.drover.scheduler.explanation.reason.Reason.MemberBanned;
 import dev.drover.scheduler.explanation.reason.Reason.MissedPromotion;
@@ -538,6 +539,27 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
             .map(" because of "::concat)
             .orElseGet(() -> ", because " + of(arrived.reason()));
     return of(moved) + (is(Length.SHORTER) ? "" : "; it stays" + stay);
+  }
+
+  /** Words only the nearest cause, or else the setting or rule that decided. */
+  String brief(Reason cited) {
+    Reason reason = cited.bare();
+    if (reason instanceof Each each && each.causes().size() == 1) {
+      return brief(each.causes().get(0));
+    } else if (reason instanceof Tie tie) {
+      return "equal scores; " + of(tie.reason());
+    } else if (reason instanceof NeedsFencing fencing) {
+      return "the fencing of " + fencing.node();
+    } else if (reason instanceof Via via
+        && (via.link() == Link.PRIMARY_THERE || via.link() == Link.PROMOTED_THERE)) {
+      return "it follows " + via.name();
+    } else if (reason instanceof Colocated apart
+        && apart.further() == null
+        && apart.rule() == null
+        && apart.colocation().score().isNegative()) {
+      return "it must stay apart from " + other(apart);
+    }
+    return decider(reason).orElseGet(() -> of(reason));
   }
 
   String toRemember(Reason reason) {

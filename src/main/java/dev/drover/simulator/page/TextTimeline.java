@@ -1,0 +1,119 @@
+package dev.drover.simulator.page;
+
+import dev.drover.format.report.Columns;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.InstanceName;
+import dev.drover.simulator.ElapsedTimes;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.cluster.PerformedAction;
+import dev.drover.simulator.report.ScenarioReport;
+import dev.drover.simulator.scenario.Scenario;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Writes a scenario for a terminal: events, actions with their reasons, and downtimes. */
+public final class TextTimeline {
+  private record Row(Instant start, Instant end, List<String> cells) {}
+
+  private final Instant start;
+  private final List<String> services;
+  private final List<List<String>> table = new ArrayList<>();
+
+  private TextTimeline(Instant start, List<String> services) {
+    this.start = start;
+    this.services = services;
+    table.add(List.of("Time", "Event or action", "Node", "Reason"));
+  }
+
+  /** Creates the timeline of a scenario. */
+  public static String of(Scenario scenario, List<StepReport> steps) {
+    TextTimeline timeline = new TextTimeline(scenario.startTime(), findServices(steps));
+    steps.forEach(timeline::addStep);
+    Instant end = steps.get(steps.size() - 1).endTime();
+    String downtimes =
+        timeline.services.stream()
+            .map(service -> new Downtime(service, steps).describe(end))
+            .collect(Collectors.joining(", "));
+    return "Scenario %s\n\n%s\n\nDowntime: %s\n%s\n"
+        .formatted(
+            scenario.name(),
+            String.join("\n", Columns.align(timeline.table)),
+            downtimes.isEmpty() ? "none" : downtimes,
+            ScenarioReport.summarize(scenario.name(), steps));
+  }
+
+  private static List<String> findServices(List<StepReport> steps) {
+    return steps.stream()
+        .flatMap(step -> step.rounds().stream())
+        .flatMap(round -> round.decision().assessment().allResources())
+        .filter(resource -> resource.agent() != null && !resource.agent().isFenceDevice())
+        .map(ResourceAssessment::baseName)
+        .distinct()
+        .toList();
+  }
+
+  private void addStep(StepReport step) {
+    List<Row> rows = new ArrayList<>();
+    for (StepReport.AppliedEvent applied : step.appliedEvents()) {
+      rows.add(new Row(applied.time(), applied.time(), List.of(applied.event().description())));
+    }
+    for (StepReport.DecisionRound round : step.rounds()) {
+      round.performedActions().stream()
+          .filter(this::isShown)
+          .forEach(performed -> rows.add(toRow(performed, round.decision())));
+    }
+    rows.sort(Comparator.comparing(Row::end).thenComparing(Row::start));
+    int repetitions = 0;
+    for (int i = 0; i < rows.size(); i++) {
+      Row row = rows.get(i);
+      if (repetitions == 0) {
+        addLine(row.end, row.cells);
+      }
+      if (i + 1 < rows.size() && rows.get(i + 1).cells.equals(row.cells)) {
+        repetitions++;
+      } else if (repetitions > 0) {
+        addLine(row.end, List.of("  " + ScenarioReport.describeRepetitions(repetitions)));
+        repetitions = 0;
+      }
+    }
+    ScenarioReport.describeResults(step, false).forEach(line -> table.add(List.of(line)));
+  }
+
+  private void addLine(Instant time, List<String> cells) {
+    List<String> line = new ArrayList<>(cells);
+    line.add(0, ElapsedTimes.format(start, time));
+    table.add(line);
+  }
+
+  /** Routine operations, and those of fencing devices, matter only if they fail. */
+  private boolean isShown(PerformedAction performed) {
+    Action action = performed.action();
+    String service = performed.service();
+    boolean isRoutine =
+        OccurrenceFactory.ROUTINE_TASKS.contains(action.task())
+            || (service != null && !services.contains(InstanceName.primitiveOf(service)));
+    return action.kind() != Action.ExecutorKind.PSEUDO && !(isRoutine && performed.succeeded());
+  }
+
+  private static Row toRow(PerformedAction performed, Decision decision) {
+    Action action = performed.action();
+    String outcome = OccurrenceFactory.describeOutcome(performed);
+    String task = OccurrenceFactory.describeTask(action, performed.service());
+    String reason =
+        decision.explanation().explainAction(action).orElse(Objects.toString(action.reason(), ""));
+    // A lost result follows the event that caused the loss.
+    return new Row(
+        performed.isResultLost() ? performed.endTime() : performed.startTime(),
+        performed.endTime(),
+        List.of(
+            "  " + task + (outcome == null ? "" : ": " + outcome),
+            Objects.toString(action.node(), ""),
+            reason + OccurrenceFactory.describeFencing(action)));
+  }
+}

@@ -1,0 +1,120 @@
+package dev.drover.cli.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.Drover;
+import dev.drover.cli.common.TerminalWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests when {@code drover simulate} prints a timeline, and what that says. */
+class TimelineOptionTest {
+  private static final String PAIR = "scenarios/validator-pair/";
+  private static final String FAILOVER = PAIR + "active-node-loses-power.yaml";
+
+  @TempDir private Path folder;
+
+  @Test
+  void terminalShowsTheFailoverOnOneScreen() {
+    String timeline = onTerminal(FAILOVER);
+    assertThat(timeline).isEqualTo(piped("--timeline " + FAILOVER)).doesNotContain("fence-pcmk");
+    assertThat(timeline.lines())
+        .hasSizeLessThan(24)
+        .containsSubsequence(
+            "0:00:04 pcmk1 loses power",
+            "0:00:05 stop ctzservice pcmk2 it must stay apart from Peer",
+            "0:00:23 start peerservice pcmk2 pcmk1 was lost",
+            "Downtime: VIP1 18 s, peerservice 19 s, VIP2 21 s, ctzservice 23 s",
+            "28 of 28 expectations passed in active-node-loses-power",
+            "exit 0");
+  }
+
+  @Test
+  void pipesFilesAndOtherOptionsKeepTheFullReport() {
+    String start = PAIR + "first-start.yaml";
+    assertThat(piped(start))
+        .contains("Transition Summary")
+        .isEqualTo(onTerminal("--output-as=text " + start));
+    assertThat(onTerminal("--explain " + start)).contains("Transition Summary");
+    onTerminal("--output-dir " + folder + " " + start);
+    assertThat(folder.resolve("first-start.summary")).content().contains("Transition Summary");
+    assertThat(piped("--timeline --explain " + start)).endsWith("exit 64");
+  }
+
+  @Test
+  void clusterHasNoTimeline() {
+    String cluster = PAIR + "cluster.yaml";
+    assertThat(onTerminal(cluster)).isEqualTo(piped(cluster));
+    assertThat(piped("--timeline " + cluster)).contains("`--timeline` has no effect");
+  }
+
+  @Test
+  void foldsRepeatedFailures() {
+    assertThat(onTerminal(PAIR + "fencing-fails.yaml"))
+        .containsOnlyOnce("fence: failed pcmk1")
+        .contains("(repeated 9 times)", "VIP2 314 s (still down)");
+  }
+
+  @Test
+  void addsOutagesWithoutTheTimeBetweenThem() {
+    assertThat(onTerminal(PAIR + "peerservice-past-its-threshold.yaml"))
+        .contains("Downtime: VIP1 2 s, peerservice 8 s,", "migration-threshold=3");
+  }
+
+  @Test
+  void promotableCloneIsDownWithoutItsPromotedInstance() {
+    assertThat(onTerminal("scenarios/postgresql/postgresql-switchover.yaml"))
+        .contains("promote db node2 the constraint `db-clone-on-node2`", "Downtime: db 4 s,");
+  }
+
+  @Test
+  void showsOnlyTheFailedExpectationsOfEachScenario() throws IOException {
+    Files.writeString(
+        folder.resolve("cluster.yaml"),
+        """
+        nodes: [a]
+        options: {fencing-enabled: false}
+        resources:
+          - {primitive: web, agent: "systemd:nginx"}
+          - {primitive: db, agent: "systemd:db", options: {target-role: Stopped}}
+        """);
+    Path feature =
+        Files.writeString(
+            folder.resolve("web.feature"),
+            """
+        Feature: f
+          Background:
+            Given the cluster in "cluster.yaml"
+          Scenario: right
+            Then "web" runs on "a"
+          Scenario: wrong
+            Then "db" runs on "a"
+        """);
+    assertThat(onTerminal(feature.toString()))
+        .containsSubsequence(
+            "web 0 s, db never ran", "1 of 1", "FAILED: db runs on a", "0 of 1", "exit 1")
+        .doesNotContain("passed:");
+  }
+
+  private static String onTerminal(String arguments) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    return simulate(arguments, new TerminalWriter(bytes), bytes);
+  }
+
+  private static String piped(String arguments) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    return simulate(arguments, new PrintWriter(bytes, true, UTF_8), bytes);
+  }
+
+  /** Returns the output without its alignment, and the exit code. */
+  private static String simulate(String arguments, PrintWriter out, ByteArrayOutputStream bytes) {
+    int exitCode = Drover.run(out, out, ("simulate " + arguments).split(" "));
+    return bytes.toString(UTF_8).replaceAll(" +", " ") + "exit " + exitCode;
+  }
+}
