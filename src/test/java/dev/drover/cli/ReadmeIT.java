@@ -14,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,22 +67,17 @@ final class ReadmeIT {
     Result result = runInCopy(example.commands());
     boolean showsFailure = example.output().stream().anyMatch(line -> line.contains("FAIL"));
     assertEquals(showsFailure ? 1 : 0, result.exitCode(), result.output());
-    List<String> printed = result.output().lines().map(ReadmeIT::withoutMeasurements).toList();
-    for (String line : example.output()) {
-      int index = printed.indexOf(withoutMeasurements(line));
-      assertTrue(index >= 0, "`" + line + "` is missing or out of order in:\n" + result.output());
-      printed = printed.subList(index + 1, printed.size());
-    }
+    String shown =
+        example.output().stream()
+            .map(line -> line.equals("…") ? "(?s:.*)" : Pattern.quote(withoutTimes(line) + "\n"))
+            .collect(Collectors.joining());
+    assertThat(withoutTimes(result.output()) + "\n").containsPattern("(?m)^" + shown + "\\s*\\z");
   }
 
   @ParameterizedTest
   @MethodSource("inlineCommands")
   void commandInTheTextSucceeds(String command) throws Exception {
-    Result result =
-        runInCopy(
-            command
-                .replace("RESOURCE", "Peer")
-                .replace("FILE", "scenarios/validator-pair/active-node-loses-power.yaml"));
+    Result result = runInCopy(command);
     assertEquals(0, result.exitCode(), result.output());
     assertFalse(result.output().isEmpty());
   }
@@ -94,13 +91,32 @@ final class ReadmeIT {
   }
 
   @Test
-  void examplesIncludeAllShippedTests() {
-    assertTrue(examples().anyMatch(example -> example.commands().equals("./drover test")));
+  void commandsIncludeAllShippedTestsAndTheStrictCheck() throws IOException {
+    assertThat(inlineCommands())
+        .contains("./drover test", "./drover cluster verify --strict cluster.yaml");
   }
 
+  @Test
+  void examplesAlsoWorkWithACib() throws Exception {
+    Result result =
+        runInCopy(
+            """
+        ./drover simulate --save-output cib.xml cluster.yaml >/dev/null
+        sed -i s/cluster.yaml/cib.xml/ hot.feature
+        ./drover explore cib.xml
+        ./drover why nginx cib.xml
+        ./drover test --rules mine hot.feature
+        """);
+    assertThat(result.output())
+        .containsSubsequence("moves to node2, 19 s", "nginx runs on node1", "1 scenario passed");
+  }
+
+  /** If a block shows no output, the next block does. */
   static Stream<Example> examples() {
     List<Example> examples = new ArrayList<>();
-    for (CodeBlock block : ManualPage.read(README).codeBlocks()) {
+    Iterator<CodeBlock> blocks = ManualPage.read(README).codeBlocks().iterator();
+    while (blocks.hasNext()) {
+      CodeBlock block = blocks.next();
       List<String> commands = new ArrayList<>();
       List<String> output = new ArrayList<>();
       for (String line : block.text().lines().toList()) {
@@ -108,12 +124,15 @@ final class ReadmeIT {
           commands.add(line.substring(PROMPT.length()));
         } else if (line.startsWith("./drover ")) {
           commands.add(line);
-        } else if (!line.equals("…") && !line.startsWith(TEST_COMMAND)) {
+        } else if (!line.startsWith(TEST_COMMAND)) {
           output.add(line);
         }
       }
       if (!commands.isEmpty() && !commands.contains("./drover demo")) {
-        examples.add(new Example(String.join("\n", commands), output));
+        examples.add(
+            new Example(
+                String.join("\n", commands),
+                output.isEmpty() ? blocks.next().text().lines().toList() : output));
       }
     }
     return examples.stream();
@@ -123,9 +142,9 @@ final class ReadmeIT {
     return INLINE_COMMAND.matcher(Files.readString(README)).results().map(found -> found.group(1));
   }
 
-  /** The summary of a test run varies in its duration, and in the number of scenarios. */
-  private static String withoutMeasurements(String line) {
-    return line.endsWith(" s)") ? line.replaceAll("[\\d.]+", "N") : line;
+  /** Masks the duration of a test run. Simulated times do not vary. */
+  private static String withoutTimes(String text) {
+    return text.replaceAll("passed \\([\\d.]+ s\\)", "passed (TIME)");
   }
 
   private Result runInCopy(String commands) throws Exception {
