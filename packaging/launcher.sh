@@ -117,7 +117,7 @@ profile_options() {
 choose_options() {
   options=$quick
   case ${1:-} in
-    daemon | witness | agent)
+    daemon | witness | worker | agent)
       # a small young generation, and an old one that grows with its content: a node of a pair needs less than 200 MB
       options="$quick -Xms16m -Xmn12m -Xmx${DROVER_HEAP:-512m} -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25"
       options="$options -XX:ReservedCodeCacheSize=32m -Xss512k -XX:+ExitOnOutOfMemoryError"
@@ -147,7 +147,7 @@ choose_options() {
 # LANGUAGE overrides the locale, and would translate the errors of the C library, which Java tells apart only by their text
 choose_locale() {
   case ${1:-} in
-    daemon | witness | agent | demo) unset LANGUAGE ;;
+    daemon | witness | worker | agent | demo) unset LANGUAGE ;;
     *) [ "$(locale charmap 2>/dev/null)" = ANSI_X3.4-1968 ] || return 0 ;;
   esac
   export LC_ALL=C.UTF-8
@@ -156,7 +156,7 @@ choose_locale() {
 # a daemon does not create the archive, because its node would be fenced if it took longer to restart
 update_archive() {
   case ${1:-} in
-    daemon | witness | agent) return ;;
+    daemon | witness | worker | agent) return ;;
   esac
   if [ -w "$cache" ] && ! is_archived; then
     lock

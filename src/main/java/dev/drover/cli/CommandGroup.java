@@ -7,52 +7,61 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.TextTable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The groups in which {@code drover --help} lists the commands. */
-enum CommandGroup {
-  SET_UP("Set up and run a cluster", "demo", "cluster", "migrate", "daemon", "agent"),
-  INSPECT("Inspect a cluster", "status", "why", "events", "history", "quorum", "console"),
-  OPERATE("Manage resources and nodes", "resource", "group", "op", "node", "attribute", "ticket"),
-  CONFIGURE("Configure a cluster", "config", "constraint", "property", "tag", "alert"),
-  FENCE("Fence nodes", "stonith", "fence", "drbd"),
-  POLICY("Write, test and deploy rules", "rules", "simulate", "explore", "test", "policy"),
-  OTHER("Other commands", "help", "generate-completion");
-
+/**
+ * A group in which the help lists subcommands.
+ *
+ * @param names the subcommands, separated by spaces
+ */
+record CommandGroup(String title, String names) {
+  private static final List<CommandGroup> TOP =
+      List.of(
+          new CommandGroup("Set up and run a cluster", "demo cluster migrate daemon worker"),
+          new CommandGroup("Inspect a cluster", "status why events history quorum console"),
+          new CommandGroup("Manage resources and nodes", "resource node attribute ticket"),
+          new CommandGroup("Configure a cluster", "config constraint property tag alert"),
+          new CommandGroup("Fence nodes", "stonith drbd"),
+          new CommandGroup("Write, test and deploy rules", "rules simulate explore test policy"),
+          new CommandGroup("Other commands", "help generate-completion"));
+  private static final List<CommandGroup> RESOURCE =
+      List.of(
+          new CommandGroup("Inspect", "list config failcount"),
+          new CommandGroup("Configure", "create update delete meta op utilization defaults"),
+          new CommandGroup("Groups and clones", "group ungroup clone promotable master unclone"),
+          new CommandGroup("Control", "enable disable restart move ban clear manage unmanage"),
+          new CommandGroup("Recover", "cleanup refresh skip-wait debug"),
+          new CommandGroup("Find agents", "agents describe standards providers"));
+  static final Map<String, List<CommandGroup>> BY_COMMAND =
+      Map.of("drover", TOP, "resource", RESOURCE);
   private static final int NAME_WIDTH = 23;
 
-  private final String title;
-
-  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
-  private final List<String> commands;
-
-  CommandGroup(String title, String... commands) {
-    this.title = title;
-    this.commands = List.of(commands);
-  }
-
   List<String> commands() {
-    return commands;
+    return List.of(names.split(" "));
   }
 
-  /** Replaces the list of commands in the help of the top command. */
-  static CommandLine install(CommandLine drover) {
-    drover.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
-    drover.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::render);
-    return drover;
+  /** Replaces the list of subcommands in the help of a command that has groups. */
+  static void install(CommandSpec command) {
+    List<CommandGroup> groups = BY_COMMAND.get(command.name());
+    if (groups != null) {
+      var sections = command.usageMessage().sectionMap();
+      sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
+      sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> render(help, groups));
+    }
   }
 
-  private static String render(Help help) {
+  private static String render(Help help, List<CommandGroup> groups) {
     Map<String, CommandLine> subcommands = help.commandSpec().subcommands();
     int width = help.commandSpec().usageMessage().width();
     StringBuilder text = new StringBuilder();
-    for (CommandGroup group : values()) {
+    for (CommandGroup group : groups) {
       TextTable table =
           TextTable.forColumns(
               help.colorScheme(),
               new Column(NAME_WIDTH, 2, Column.Overflow.SPAN),
               new Column(width - NAME_WIDTH, 0, Column.Overflow.WRAP));
-      for (String name : group.commands) {
+      for (String name : group.commands()) {
         UsageMessageSpec usage =
             Objects.requireNonNull(subcommands.get(name)).getCommandSpec().usageMessage();
         String summary = usage.header().length > 0 ? usage.header()[0] : usage.description()[0];

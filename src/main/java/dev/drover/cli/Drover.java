@@ -36,6 +36,7 @@ import dev.drover.cli.status.QuorumCommand;
 import dev.drover.cli.status.StatusCommand;
 import java.io.PrintWriter;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -91,7 +92,7 @@ import picocli.CommandLine.Spec;
       GenerateCompletion.class,
     },
     versionProvider = Drover.Version.class,
-    modelTransformer = ExampleHeadings.class,
+    modelTransformer = HelpLayout.class,
     mixinStandardHelpOptions = true,
     scope = CommandLine.ScopeType.INHERIT,
     exitCodeListHeading = "%nExit codes:%n",
@@ -105,7 +106,7 @@ import picocli.CommandLine.Spec;
       "70:internal error",
       "73:a file cannot be created",
       "74:a file cannot be read or written",
-      "75:--wait timed out",
+      "75:the time of --wait or --timeout has expired",
       "78:the node of a daemon was removed"
     })
 public final class Drover implements Runnable {
@@ -157,10 +158,9 @@ public final class Drover implements Runnable {
     CommandLine command =
         runsAlone
             ? new CommandLine(named).setCommandName("drover " + args[0])
-            : CommandGroup.install(
-                named != null || (showsHelp && args.length == 1)
-                    ? outline(named)
-                    : new CommandLine(new Drover()));
+            : named != null || (showsHelp && args.length == 1)
+                ? outline(named)
+                : new CommandLine(new Drover());
     return execute(command, out, err, args, runsAlone ? 1 : 0);
   }
 
@@ -214,12 +214,12 @@ public final class Drover implements Runnable {
     if (complete != null) {
       top.scopeType(drover.scope());
       command.addSubcommand(complete);
-      return new ExampleHeadings().transform(top).commandLine();
+    } else {
+      for (Class<?> type : drover.subcommands()) {
+        command.addSubcommand(describe(type.getAnnotation(Command.class)));
+      }
     }
-    for (Class<?> type : drover.subcommands()) {
-      command.addSubcommand(describe(type.getAnnotation(Command.class)));
-    }
-    return command;
+    return new HelpLayout().transform(top).commandLine();
   }
 
   private static CommandSpec describe(Command command) {
@@ -239,7 +239,8 @@ public final class Drover implements Runnable {
       return common;
     }
     for (Class<?> type : Drover.class.getAnnotation(Command.class).subcommands()) {
-      if (type.getAnnotation(Command.class).name().equals(name)) {
+      Command command = type.getAnnotation(Command.class);
+      if (command.name().equals(name) || List.of(command.aliases()).contains(name)) {
         return COMMANDS_ABOUT_OTHERS.contains(type) ? null : type;
       }
     }

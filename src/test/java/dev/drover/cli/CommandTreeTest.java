@@ -24,7 +24,7 @@ class CommandTreeTest {
   /** The commands whose examples run neither here nor in a cluster, with the reason. */
   static final Map<String, String> NEVER_RUN =
       Map.ofEntries(
-          Map.entry("agent", "runs until it is stopped"),
+          Map.entry("worker", "runs until it is stopped"),
           Map.entry(
               "cluster start",
               "starts a service of this machine; ClusterStartCommandTest tests it"),

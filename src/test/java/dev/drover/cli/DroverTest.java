@@ -15,9 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,8 +35,7 @@ class DroverTest {
   void helpListsTheCommandsByTask() {
     assertEquals(0, run("--help"));
     assertTrue(
-        out.toString()
-            .matches("(?s).*\nFence nodes:\n  stonith +Manage [^\n]*\n  fence +Confirm .*"),
+        out.toString().matches("(?s).*\nFence nodes:\n  stonith +Manage [^\n]*\n  drbd +Keep .*"),
         out::toString);
     assertFalse(out.toString().contains("Commands:"), out::toString);
   }
@@ -54,17 +53,58 @@ class DroverTest {
     assertEquals(expected, out.toString());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'', stonith, '  (group|op|fence|agent) '",
+    "agent, drover worker, Exit codes",
+    "resource, Groups and clones:, Commands:",
+    "resource create, --force, --simulate",
+    "node standby, --dry-run, --force",
+    "cluster init, --worker, --agent|--output=",
+    "cluster node remove, --force, '\\[DIR]'",
+    "fence confirm, --accept-data-loss, --lose",
+    "policy apply, --skip-offline, --skip-missing|--shipped"
+  })
+  void helpOmitsFormerNamesAndRepetitions(String command, String shown, String hidden) {
+    assertEquals(0, run((command + " --help").strip().split(" ")));
+    assertThat(out.toString()).contains(shown).doesNotContainPattern(hidden);
+  }
+
   @Test
-  void everyCommandIsInExactlyOneGroup() {
+  void formerAndPresentFormsBothWork() {
+    String shop = " " + temp.resolve("shop");
+    for (String command :
+        List.of(
+            "cluster init --cluster shop --member a=192.0.2.1 --agent b=192.0.2.2 --worker c=192.0.2.3 --output",
+            "cluster renew --node b",
+            "cluster renew --node c --directory",
+            "cluster operator add ann --role read",
+            "cluster operator add bob --role read --directory")) {
+      assertEquals(0, run((command + shop).split(" ")), err::toString);
+    }
+    assertEquals(64, run("cluster", "renew"));
+    assertEquals(64, run(("cluster renew other --directory" + shop).split(" ")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3601, found `3601`", "2h, found `7200`", "500ms, expected whole seconds"})
+  void secondsMayHaveAUnit(String time, String error) {
+    assertEquals(64, run("simulate", "--warm-up", time));
+    assertThat(err.toString()).contains(error);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"drover", "resource"})
+  void everyCommandIsInExactlyOneGroup(String parent) {
+    CommandLine drover = new CommandLine(new Drover());
     assertEquals(
-        new CommandLine(new Drover())
-            .getSubcommands().values().stream()
-                .filter(command -> !command.getCommandSpec().usageMessage().hidden())
-                .map(CommandLine::getCommandName)
-                .distinct()
-                .sorted()
-                .toList(),
-        Stream.of(CommandGroup.values())
+        drover.getSubcommands().getOrDefault(parent, drover).getSubcommands().values().stream()
+            .filter(command -> !command.getCommandSpec().usageMessage().hidden())
+            .map(CommandLine::getCommandName)
+            .distinct()
+            .sorted()
+            .toList(),
+        CommandGroup.BY_COMMAND.get(parent).stream()
             .flatMap(group -> group.commands().stream())
             .sorted()
             .toList());
@@ -88,7 +128,7 @@ class DroverTest {
         "help now | unknown subcommand 'now'. | | drover",
         "status now | unexpected argument `now` | | drover status",
         "attribute show | missing required parameter: 'NODE' | | drover attribute show",
-        "status --watch=x | invalid value for option '--watch': 'x' is not an int | | drover status",
+        "status --watch=x | invalid value for option '--watch': found `x`, expected whole seconds, such as `90` or `2min` | | drover status",
       })
   void usageErrorsHaveTheCommonForm(String words, String cause, String hint, String command) {
     assertEquals(64, run(words.split(" ")));
@@ -232,7 +272,7 @@ class DroverTest {
   void examplesHaveAHeading() {
     StringWriter help = new StringWriter();
     Drover.run(new PrintWriter(help), new PrintWriter(help), "resource", "op", "add", "--help");
-    assertThat(help.toString()).contains("\nExample:\n  drover op add");
+    assertThat(help.toString()).contains("\nExample:\n  drover resource op add");
     // The man pages are generated from the whole tree.
     CommandLine config = new CommandLine(new Drover()).getSubcommands().get("config");
     assertThat(config.getUsageMessage()).doesNotContain("Example");

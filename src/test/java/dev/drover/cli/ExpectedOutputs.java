@@ -42,10 +42,10 @@ final class ExpectedOutputs {
       constraint ref: web prefers node1
       events: web on node1
       explore: violation in
-      fence confirm: done
+      stonith confirm: done
       history: by node
       policy diff: would change
-      group list: site
+      resource group list: site
       migrate prepare: Created
       node maintenance: done
       node standby: done

@@ -59,7 +59,7 @@ class LiveCommandTreeTest {
       """;
 
   /** The command that needs a node without power. */
-  private static final String CONFIRMATION = "fence confirm";
+  private static final String CONFIRMATION = "stonith confirm";
 
   /** The index in the example of {@code config restore}. */
   private static final String EXAMPLE_INDEX = "1250";
@@ -74,7 +74,7 @@ class LiveCommandTreeTest {
     folder = temporaryFolder;
     cluster =
         new TestCluster("examples", folder, "node1", "node2", "witness").withSlowFailureDetection();
-    for (String name : List.of("heartbeat/IPaddr2", "heartbeat/pgsql", "pacemaker/controld")) {
+    for (String name : List.of("heartbeat/IPaddr2", "heartbeat/pgsql", "heartbeat/Dummy")) {
       TestScripts.write(folder, "ocf/resource.d/" + name, AGENT);
     }
     TestScripts.write(

@@ -16,10 +16,11 @@ import picocli.CommandLine.Option;
 public final class ShutdownTimeoutOption {
   @Option(
       names = "--stop-within",
-      paramLabel = "SECONDS",
-      defaultValue = "1200",
+      paramLabel = "TIME",
+      converter = Seconds.class,
+      defaultValue = "20min",
       description =
-          "How many seconds resources may take to move to other nodes when this node shuts down (default: ${DEFAULT-VALUE}). 0 leaves them running here. Before a restart by systemd, operations in progress get the same time to complete.")
+          "How long resources may take to move to other nodes when this node shuts down (default: ${DEFAULT-VALUE}). 0 leaves them running here. Before a restart by systemd, operations in progress get the same time to complete.")
   private int timeoutSeconds;
 
   /**

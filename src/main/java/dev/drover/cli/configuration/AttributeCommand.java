@@ -30,7 +30,7 @@ public final class AttributeCommand extends CommandWithSubcommands {
 
   @Command(
       name = "set",
-      description = "Set an attribute of a node.",
+      description = "Override an attribute of a node. `drover node attribute` configures one.",
       footer = {
         "  drover attribute set node1 rack r1",
         "  drover attribute set --transient --dampening 1s node1 ping 100"

@@ -37,7 +37,7 @@ public final class ChangeOptions {
   @Mixin private SourceOptions source = new SourceOptions();
 
   @Option(
-      names = {"--simulate", "--dry-run"},
+      names = {"--dry-run", "--simulate"},
       description = "Only show what the cluster would do.")
   private boolean isSimulation;
 
@@ -204,8 +204,7 @@ public final class ChangeOptions {
    */
   int setTicket(String ticket, String state) throws IOException, InputException {
     if (isSimulation || isSafe) {
-      throw new UsageException(
-          "this command supports `--simulate` and `--safe` only with `--file`");
+      throw new UsageException("this command supports `--dry-run` and `--safe` only with `--file`");
     }
     try (ClusterStore store = source.openCluster(false)) {
       String response = store.send(new SetTicket(ticket, state));

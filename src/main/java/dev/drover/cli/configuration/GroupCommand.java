@@ -19,7 +19,7 @@ public final class GroupCommand extends CommandWithSubcommands {
   @Command(
       name = "list",
       description = "List the groups with their members.",
-      footer = "  drover group list")
+      footer = "  drover resource group list")
   int list(@Mixin ListOptions options) throws IOException, InputException {
     return options.print(
         List.of("resources"),
@@ -37,7 +37,7 @@ public final class GroupCommand extends CommandWithSubcommands {
       name = "add",
       description =
           "Add resources to a group in this order. The group is created if it does not exist.",
-      footer = "  drover group add site web cache")
+      footer = "  drover resource group add site web cache")
   int add(
       @Mixin ChangeOptions change,
       @Mixin GroupPlaceOptions place,
@@ -61,7 +61,7 @@ public final class GroupCommand extends CommandWithSubcommands {
       name = "remove",
       aliases = "delete",
       description = "Remove resources from a group, without deleting them.",
-      footer = "  drover group remove site nginx")
+      footer = "  drover resource group remove site nginx")
   int remove(@Mixin ChangeOptions change, @Mixin GroupMembers members)
       throws IOException, InputException {
     return members.remove(change);

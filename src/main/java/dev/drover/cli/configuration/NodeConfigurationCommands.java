@@ -23,7 +23,7 @@ public abstract class NodeConfigurationCommands extends CommandWithSubcommands {
   @Command(
       name = "attribute",
       description =
-          "Change the attributes of a node in the configuration, or list them. `NAME=` removes an attribute.",
+          "Change the attributes of a node in the configuration, or list them. `NAME=` removes an attribute. `drover attribute` sets overrides and transient attributes.",
       footer = "  drover node attribute node1 rack=r1")
   public int changeAttributes(
       @Mixin NodeSettings settings,

@@ -19,8 +19,8 @@ public final class OperationCommand extends CommandWithSubcommands {
       name = "defaults",
       description = "Set or list the default options of operations. `NAME=` removes an option.",
       footer = {
-        "  drover op defaults timeout=30s",
-        "  drover op defaults set create score=1 meta timeout=2min rule op start and resource ocf:heartbeat:pgsql"
+        "  drover resource op defaults timeout=30s",
+        "  drover resource op defaults set create score=1 meta timeout=2min rule op start and resource ocf:heartbeat:pgsql"
       })
   int changeDefaults(
       @Mixin ChangeOptions change,
@@ -37,7 +37,7 @@ public final class OperationCommand extends CommandWithSubcommands {
   @Command(
       name = "add",
       description = "Add an operation to a resource.",
-      footer = "  drover op add db monitor interval=12s role=Promoted")
+      footer = "  drover resource op add db monitor interval=12s role=Promoted")
   int add(
       @Mixin ChangeOptions change,
       @Mixin ResourceName resource,
@@ -57,7 +57,7 @@ public final class OperationCommand extends CommandWithSubcommands {
       aliases = "delete",
       description =
           "Remove the operations of a resource that have a name and all given settings, or remove one by its id.",
-      footer = "  drover op remove db monitor interval=11s")
+      footer = "  drover resource op remove db monitor interval=11s")
   int remove(
       @Mixin ChangeOptions change,
       @Mixin ResourceName resource,

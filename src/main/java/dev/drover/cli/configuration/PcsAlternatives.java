@@ -70,7 +70,7 @@ public final class PcsAlternatives {
               "the key `watchdog` of the site file and the option `fencing-watchdog-timeout`; Drover does not fence by a shared disk"),
           Map.entry(
               "stonith update-scsi-devices",
-              "`drover stonith update` with `devices=`, and `--simulate` to see what restarts"));
+              "`drover stonith update` with `devices=`, and `--dry-run` to see what restarts"));
 
   /** The alternatives by the beginning of a command and the word that it lacks. */
   private static final Map<String, String> WORDS =
@@ -98,7 +98,7 @@ public final class PcsAlternatives {
               "the command without it, which lists all parameters that are not deprecated"),
           Map.entry("resource failcount --full", "`drover status --full`"),
           Map.entry("resource disable --brief", "`--output-as=json`"),
-          Map.entry("resource disable --no-strict", "`--simulate` to see what would stop or move"),
+          Map.entry("resource disable --no-strict", "`--dry-run` to see what would stop or move"),
           Map.entry("resource move --strict", "`--safe`"),
           Map.entry("stonith --agent-validation", "`drover stonith test`"),
           Map.entry(

@@ -71,7 +71,7 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       },
       footer = {
         "  drover resource create ip2 ocf:heartbeat:IPaddr2 ip=192.0.2.2 op monitor interval=10s --group site",
-        "  drover resource create dlm ocf:pacemaker:controld clone interleave=true"
+        "  drover resource create clock ocf:heartbeat:Dummy clone interleave=true"
       })
   public int create(
       @Mixin ChangeOptions change,

@@ -1,6 +1,7 @@
 package dev.drover.cli.daemon;
 
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.Seconds;
 import dev.drover.cli.common.ShutdownTimeoutOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
@@ -18,24 +19,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Implements {@code drover agent}, which runs a worker node. */
+/** Implements {@code drover worker}, which runs a worker node. */
 @Command(
-    name = "agent",
+    name = "worker",
+    aliases = "agent",
     description = {
       "Run a worker node, which runs resources and has no vote.",
-      "`drover cluster init` or `drover cluster node add` declares it with `--agent`. The node connects to all members and runs the operations that the leader assigns. While no member is reachable, its resources continue to run. On SIGTERM it moves its resources to other nodes, and then exits. If systemd restarts it, its resources keep running."
+      "`drover cluster init` or `drover cluster node add` declares it with `--worker`. The node connects to all members and runs the operations that the leader assigns. While no member is reachable, its resources continue to run. On SIGTERM it moves its resources to other nodes, and then exits. If systemd restarts it, its resources keep running."
     },
-    footer = "  drover agent --reboot-after 60")
+    footer = "  drover worker --reboot-after 60")
 public final class WorkerDaemonCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();
   @Mixin private ShutdownTimeoutOption shutdown = new ShutdownTimeoutOption();
 
   @Option(
       names = "--reboot-after",
-      paramLabel = "SECONDS",
+      paramLabel = "TIME",
+      converter = Seconds.class,
       defaultValue = "0",
       description =
-          "Reboot this machine if no member is reachable for this many seconds (default: 0, never). Intended for nodes that have no fencing device.")
+          "Reboot this machine if no member is reachable for this time (default: 0, never). Intended for nodes that have no fencing device.")
   private int rebootAfterSeconds;
 
   @Override

@@ -9,6 +9,7 @@ import dev.drover.change.Polling;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.Seconds;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -101,7 +102,11 @@ public final class DrbdCommand extends CommandWithSubcommands {
     private static final int PEER_OUTDATED = 4;
     private static final int PEER_REFUSED = 6;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "Default: 600.")
+    @Option(
+        names = "--timeout",
+        paramLabel = "TIME",
+        converter = Seconds.class,
+        description = "How long to try (default: 10min).")
     private int timeoutSeconds = 600;
 
     @Override

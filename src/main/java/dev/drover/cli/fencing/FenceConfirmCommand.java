@@ -15,9 +15,9 @@ import picocli.CommandLine.Parameters;
     name = "confirm",
     description = {
       "Confirm that a node is powered off, so that its resources can start on other nodes.",
-      "If the node still runs, services may become active twice."
+      "If the node still runs, services may become active twice. `drover fence confirm` is the same command."
     },
-    footer = "  drover fence confirm --it-is-off node2")
+    footer = "  drover stonith confirm --it-is-off node2")
 final class FenceConfirmCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();
 

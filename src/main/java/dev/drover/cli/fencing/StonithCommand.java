@@ -17,7 +17,10 @@ import picocli.CommandLine.Mixin;
 /** Implements {@code drover stonith}, which changes and lists fencing devices. */
 @Command(
     name = "stonith",
-    description = "Manage and test fencing devices, and show their history.",
+    description = {
+      "Manage and test fencing devices, and fence nodes.",
+      "The subcommands `meta`, `op` and `defaults` are those of `drover resource`."
+    },
     subcommands = {
       FenceConfirmCommand.class,
       StonithFenceCommand.class,

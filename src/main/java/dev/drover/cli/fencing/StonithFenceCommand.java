@@ -3,6 +3,7 @@ package dev.drover.cli.fencing;
 import dev.drover.change.Polling;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.Seconds;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.FenceNode;
@@ -30,8 +31,9 @@ final class StonithFenceCommand implements Callable<Integer> {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
-      description = "How long to wait (default: 600).")
+      paramLabel = "TIME",
+      converter = Seconds.class,
+      description = "How long to wait (default: 10min).")
   private int timeoutSeconds = 600;
 
   @Parameters(paramLabel = "NODE", description = "The name of the node.")

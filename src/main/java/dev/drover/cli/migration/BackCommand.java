@@ -54,7 +54,7 @@ import picocli.CommandLine.Option;
       "Stop managing and fencing, and write the configuration and state for Pacemaker.",
       "DIR/cib.xml has the configuration, in maintenance. DIR/status.sh sets the transient attributes and tickets. `drover migrate finish` lets Drover manage again."
     },
-    footer = "  drover migrate back --output for-pacemaker")
+    footer = "  drover migrate back --output-dir for-pacemaker")
 final class BackCommand implements Callable<Integer> {
   private static final String WATCHDOG_TIMEOUT = "fencing-watchdog-timeout";
 
@@ -65,7 +65,7 @@ final class BackCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();
 
   @Option(
-      names = "--output",
+      names = {"--output-dir", "--output"},
       paramLabel = "DIR",
       required = true,
       description = "The directory to create. It must not exist yet.")

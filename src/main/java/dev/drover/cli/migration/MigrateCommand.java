@@ -31,7 +31,7 @@ public final class MigrateCommand extends CommandWithSubcommands {
               description = "Accept the actions of the preview. Pacemaker must still be stopped.")
           boolean isForced,
       @Option(
-              names = "--simulate",
+              names = {"--dry-run", "--simulate"},
               description = "Run the checks and show the preview, but change nothing.")
           boolean isSimulation)
       throws IOException, InputException {

@@ -183,7 +183,7 @@ record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
   private void addWorker(String name, String host) {
     nodes.put(name, new Node(PeerRole.WORKER, CorosyncCluster.bracketed(host)));
     differences.add(
-        "%s becomes a worker node: `drover agent` replaces pacemaker-remoted there"
+        "%s becomes a worker node: `drover worker` replaces pacemaker-remoted there"
             .formatted(name));
   }
 }

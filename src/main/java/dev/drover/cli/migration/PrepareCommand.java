@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
       "List what cannot be carried over from a Pacemaker cluster, and create the cluster file and a directory for each node.",
       "No machine is contacted. The exit code is 1 if a finding, such as SBD or DLM, blocks a live migration."
     },
-    footer = "  drover migrate prepare cluster.xml corosync.conf --output migrated")
+    footer = "  drover migrate prepare cluster.xml corosync.conf --output-dir migrated")
 final class PrepareCommand implements Callable<Integer> {
   /** The cluster file, which the operator may edit. */
   static final String CLUSTER_FILE = "cluster.yaml";
@@ -68,13 +68,15 @@ final class PrepareCommand implements Callable<Integer> {
   private Path corosyncFile = Path.of("");
 
   @Option(
-      names = "--output",
+      names = {"--output-dir", "--output"},
       paramLabel = "DIR",
       description =
           "The directory to create (default: the name of the cluster). It must not exist yet.")
   private @Nullable Path outputFolder;
 
-  @Option(names = "--dry-run", description = "Only list the findings.")
+  @Option(
+      names = {"--dry-run", "--simulate"},
+      description = "Only list the findings.")
   private boolean isDryRun;
 
   @Option(
@@ -106,7 +108,7 @@ final class PrepareCommand implements Callable<Integer> {
       names = "--reach",
       paramLabel = "HOST[:PORT]",
       description =
-          "An address that must answer before a member fences others, as in `cluster init`.")
+          "An address that must answer before a member of a pair fences the other, as in `cluster init`.")
   private List<String> networkChecks = List.of();
 
   @Mixin private DaysOption days = new DaysOption();

@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
       "Without a directory, convert the rules of the running cluster, save the policy and apply it.",
       "With a directory, only save the policy. The directory itself stays as it is."
     },
-    footer = {"  drover policy upgrade", "  drover policy upgrade my-rules --to converted"})
+    footer = {"  drover policy upgrade", "  drover policy upgrade my-rules --output-dir converted"})
 final class PolicyUpgradeCommand implements Callable<Integer> {
   private static final int MAX_OTHER_FILES = 10_000;
   private static final int MAX_DEPTH = 8;
@@ -52,7 +52,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
   @Mixin private RulesDeployment deployment = new RulesDeployment();
 
   @Option(
-      names = "--to",
+      names = {"--output-dir", "--to"},
       paramLabel = "NEW",
       description =
           "The directory to create for the policy (default: DIR-policy, or "
@@ -103,7 +103,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
     Path folder = target != null ? target : defaultTarget(source);
     if (folder.toAbsolutePath().normalize().startsWith(source.toAbsolutePath().normalize())) {
       throw new UsageException(
-          "`%s` is inside the copy%nhint: name a directory beside it with `--to`"
+          "`%s` is inside the copy%nhint: name a directory beside it with `--output-dir`"
               .formatted(folder));
     }
     save(result, folder, findOtherFiles(source));
@@ -132,7 +132,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
     boolean isToBeSaved = !deployment.isDryRun() && !NewDirectory.contains(folder, result.files());
     if (isToBeSaved && !NewDirectory.isUnused(folder)) {
       throw new UsageException(
-          "`%s` already exists%nhint: name a new directory with `--to`".formatted(folder));
+          "`%s` already exists%nhint: name a new directory with `--output-dir`".formatted(folder));
     }
     PrintWriter out = spec.commandLine().getOut();
     out.printf(

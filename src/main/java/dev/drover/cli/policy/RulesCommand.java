@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover rules}, which lists the rules by stage and file. */
 @Command(
     name = "rules",
-    description = "List, show, check or create rules.",
+    description = "List, show, check or create rules; `policy` deploys them.",
     subcommands = {
       RulesCommand.ShowCommand.class,
       RulesCommand.CheckCommand.class,

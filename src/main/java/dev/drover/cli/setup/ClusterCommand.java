@@ -65,7 +65,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
         "Existing files are not overwritten. Without --install, no other machine is contacted. The authority is valid for 20 years."
       },
       footer =
-          "  drover cluster init --cluster shop --member node1=10.0.0.1 --member node2=10.0.0.2 --output made")
+          "  drover cluster init --cluster shop --member node1=10.0.0.1 --member node2=10.0.0.2 --output-dir shop")
   static final class InitCommand implements Callable<Integer> {
     @Option(
         names = "--cluster",
@@ -89,7 +89,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
     private List<String> witnesses = List.of();
 
     @Option(
-        names = "--agent",
+        names = {"--worker", "--agent"},
         paramLabel = "NAME=HOST",
         description = "A worker node, which runs resources and has no vote.")
     private List<String> workers = List.of();
@@ -98,7 +98,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
         names = "--reach",
         paramLabel = "HOST[:PORT]",
         description =
-            "An address in the network of the services, such as that of a router. A member fences other nodes only if one of these addresses answers. Repeat the option for each address.")
+            "An address in the network of the services, such as that of a router. Only for two members without a witness: one fences the other only if one of these addresses answers. Repeat the option for each address.")
     private List<String> networkChecks = List.of();
 
     @Option(
@@ -111,7 +111,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
 
     @Option(
         names = "--node-timeout",
-        paramLabel = "DURATION",
+        paramLabel = "TIME",
         description =
             "How long a machine may not answer before it is fenced, from 1s to 10min (default: 1s).")
     private String nodeTimeout = "1s";
@@ -126,7 +126,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
     @Mixin private DaysOption days = new DaysOption();
 
     @Option(
-        names = "--output",
+        names = {"--output-dir", "--output"},
         paramLabel = "DIR",
         description =
             "The directory to create (default: the name of the cluster). It must not exist yet.")
@@ -149,7 +149,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
     public Integer call() throws IOException, GeneralSecurityException, InputException {
       if (isInstalled && !workers.isEmpty()) {
         throw new UsageException(
-            "found `--agent` with `--install`, expected only members and witnesses\nhint: install worker nodes manually, as docs/worker-nodes.md describes");
+            "found `--worker` with `--install`, expected only members and witnesses\nhint: install worker nodes manually, as docs/worker-nodes.md describes");
       }
       if (isInstalled && acceptsExisting) {
         throw new UsageException("expected either `--install` or `--if-missing`");
@@ -199,7 +199,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
       NodeInstaller.awaitLeader(
           SiteFileReader.read(folder.nodeFolder(NewClusterNodes.OPERATOR).resolve("site.yaml")));
       print(
-          "The cluster `%s` runs on %s.%nMove the directory `%s` to a machine outside the cluster, because it can issue certificates. The certificates of the nodes expire in %d days. Renew them there before that:%n  drover cluster renew %s%n"
+          "The cluster `%s` runs on %s.%nMove the directory `%s` to a machine outside the cluster, because it can issue certificates. The certificates of the nodes expire in %d days. Renew them there before that:%n  drover cluster renew --directory %s%n"
               .formatted(
                   clusterNodes.cluster(),
                   clusterNodes.nodes().stream()
@@ -247,7 +247,8 @@ public final class ClusterCommand extends CommandWithSubcommands {
       text.append(
           "%nThe certificates expire in %d days. Renew them before that:%n".formatted(days));
       text.append(
-          "  drover cluster renew %s%n".formatted(ShellCommand.quote(folder.path().toString())));
+          "  drover cluster renew --directory %s%n"
+              .formatted(ShellCommand.quote(folder.path().toString())));
       return text.toString();
     }
   }

@@ -4,6 +4,7 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
+import dev.drover.cli.common.Seconds;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.OperatorRequest.CancelNodeChange;
@@ -30,9 +31,6 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
   private static final String NODE_LABEL = "NAME[=HOST[:PORT][,HOST[:PORT]]]";
   private static final String NODE_TEXT =
       "The new node, with an address for each link (default: its name, and port 7800).";
-  private static final String FOLDER_TEXT = "The directory that `drover cluster init` created.";
-  private static final String OPTIONAL_FOLDER_TEXT =
-      FOLDER_TEXT + " It follows the change, and its operator sends the command.";
   private static final String REPEAT_TEXT =
       "If the command is interrupted, the cluster continues; run it again to finish.";
 
@@ -52,8 +50,9 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
 
     @Option(
         names = "--timeout",
-        paramLabel = "SECONDS",
-        defaultValue = "1500",
+        paramLabel = "TIME",
+        converter = Seconds.class,
+        defaultValue = "25min",
         description =
             "How long to wait for a node to leave, and for one to join (default: ${DEFAULT-VALUE}). The change continues after that.")
     private int timeoutSeconds;
@@ -115,13 +114,14 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
         "Add a member, witness or worker node, and create its directory with a certificate, key and site.yaml.",
         "The node is not fenced before its first start. " + REPEAT_TEXT
       },
-      footer = "  drover cluster node add node3=10.0.0.3 made")
+      footer = "  drover cluster node add node3=10.0.0.3 --directory shop")
   int add(
       @Mixin NodeArrivalOptions arrival,
       @Mixin ChangeFlags flags,
       @Parameters(index = "0", paramLabel = NODE_LABEL, description = NODE_TEXT) String node,
-      @Parameters(index = "1", paramLabel = "DIR", description = FOLDER_TEXT) Path folder)
+      @Mixin DirectoryOption directory)
       throws IOException, InputException, InterruptedException {
+    Path folder = directory.require();
     return run(folder, () -> arrival.add(null, node, new ClusterFolder(folder), flags));
   }
 
@@ -132,15 +132,16 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
         "With the same name, this changes the machine or the addresses of a node, and keeps its settings. "
             + REPEAT_TEXT
       },
-      footer = "  drover cluster node replace node2 node4=10.0.0.4 made")
+      footer = "  drover cluster node replace node2 node4=10.0.0.4 --directory shop")
   int replace(
       @Mixin NodeArrivalOptions arrival,
       @Mixin ChangeFlags flags,
       @Parameters(index = "0", paramLabel = "OLD", description = "The name of the node to remove.")
           String old,
       @Parameters(index = "1", paramLabel = NODE_LABEL, description = NODE_TEXT) String node,
-      @Parameters(index = "2", paramLabel = "DIR", description = FOLDER_TEXT) Path folder)
+      @Mixin DirectoryOption directory)
       throws IOException, InputException, InterruptedException {
+    Path folder = directory.require();
     requireName(old);
     return run(folder, () -> arrival.add(old, node, new ClusterFolder(folder), flags));
   }
@@ -158,13 +159,9 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
       @Mixin ChangeFlags flags,
       @Parameters(index = "0", paramLabel = "NAME", description = "The name of the node.")
           String node,
-      @Parameters(
-              index = "1",
-              arity = "0..1",
-              paramLabel = "DIR",
-              description = OPTIONAL_FOLDER_TEXT)
-          @Nullable Path folder)
+      @Mixin DirectoryOption directory)
       throws IOException, InputException, InterruptedException {
+    Path folder = directory.find();
     requireName(node);
     if (folder == null
         && site.readOperatorSite().node().equals(NodeList.NODE_OPERATOR_PREFIX + node)) {
@@ -197,12 +194,9 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
         "A node that is being removed stays, although its daemon may have been stopped. A node that is being added is removed."
       },
       footer = "  drover cluster node cancel")
-  int cancel(
-      @Mixin SiteOption site,
-      @Mixin ChangeFlags flags,
-      @Parameters(arity = "0..1", paramLabel = "DIR", description = OPTIONAL_FOLDER_TEXT)
-          @Nullable Path folder)
+  int cancel(@Mixin SiteOption site, @Mixin ChangeFlags flags, @Mixin DirectoryOption directory)
       throws IOException, InputException, InterruptedException {
+    Path folder = directory.find();
     return run(
         folder,
         () -> {
@@ -230,18 +224,15 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
       name = "list",
       description = "List the nodes with their roles and addresses, and a change in progress.",
       footer = "  drover cluster node list")
-  int list(
-      @Mixin SiteOption site,
-      @Mixin OutputOption output,
-      @Parameters(arity = "0..1", paramLabel = "DIR", description = OPTIONAL_FOLDER_TEXT)
-          @Nullable Path folderPath)
+  int list(@Mixin SiteOption site, @Mixin OutputOption output, @Mixin DirectoryOption directory)
       throws IOException, InputException, InterruptedException {
+    Path folder = directory.find();
 
     return run(
-        folderPath,
+        folder,
         () -> {
-          CommandSender sender = senderOf(createClient(site, folderPath), spec);
-          try (var client = new NodeChangeClient(sender, foldersOf(folderPath), Duration.ZERO)) {
+          CommandSender sender = senderOf(createClient(site, folder), spec);
+          try (var client = new NodeChangeClient(sender, foldersOf(folder), Duration.ZERO)) {
             client.print(
                 output.isJson()
                     ? NodeListing.toJson(client.nodes())

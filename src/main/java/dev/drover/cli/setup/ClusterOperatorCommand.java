@@ -35,7 +35,7 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
         "Create a directory with a certificate, key and site.yaml for a person or program.",
         "The events of the cluster name the operator of each change."
       },
-      footer = "  drover cluster operator add ann --role operate made")
+      footer = "  drover cluster operator add ann --role operate --directory shop")
   int add(
       @Option(
               names = "--role",
@@ -49,12 +49,9 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
           boolean acceptsExisting,
       @Parameters(index = "0", paramLabel = "NAME", description = "The name of the operator.")
           String name,
-      @Parameters(
-              index = "1",
-              paramLabel = "DIR",
-              description = "The directory that `drover cluster init` created.")
-          Path folderPath)
+      @Mixin DirectoryOption directory)
       throws IOException, InputException {
+    Path folderPath = directory.require();
     ClusterFolder clusterFolder = new ClusterFolder(folderPath);
     checkName(clusterFolder, name);
     X509Certificate certificate;
@@ -97,19 +94,14 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
       @Mixin SiteOption site,
       @Parameters(index = "0", paramLabel = "NAME", description = "The name of the operator.")
           String name,
-      @Parameters(
-              index = "1",
-              arity = "0..1",
-              paramLabel = "DIR",
-              description = "The directory that `drover cluster init` created, to check the name.")
-          @Nullable Path folderPath)
+      @Mixin DirectoryOption directory)
       throws IOException, InputException {
     if (!PeerIdentity.isValidName(name) || name.equals(site.readOperatorSite().node())) {
       throw new UsageException(
           "found `%s`, expected the name of an operator other than yourself".formatted(name));
     }
     CommandSender sender = site.createSender();
-    warnIfUnknown(sender, name, folderPath);
+    warnIfUnknown(sender, name, directory.find());
     var revocation = new OverrideConfiguration(OperatorRevocation.of(name));
     return sender.print(ClusterStore.describeChange(sender.send(revocation)));
   }
@@ -119,7 +111,7 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
       throws IOException {
     if (folderPath == null) {
       sender.warn(
-          "the name `%s` is not checked, because the cluster keeps no list of operators%nhint: add the directory that `drover cluster init` created"
+          "the name `%s` is not checked, because the cluster keeps no list of operators%nhint: add `--directory` with the directory that `drover cluster init` created"
               .formatted(name));
       return;
     }

@@ -21,7 +21,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover cluster renew}, which renews certificates and keys. */
@@ -31,7 +30,10 @@ import picocli.CommandLine.Spec;
       "Create new certificates and keys for all nodes and operators, or for one.",
       "The previous files are kept with `.old` added to their names."
     },
-    footer = {"  drover cluster renew made", "  drover cluster renew --node node1 made"})
+    footer = {
+      "  drover cluster renew --directory shop",
+      "  drover cluster renew --node node1 --directory shop"
+    })
 final class ClusterRenewCommand implements Callable<Integer> {
   @Option(
       names = "--node",
@@ -48,17 +50,13 @@ final class ClusterRenewCommand implements Callable<Integer> {
 
   @Mixin private DaysOption days = new DaysOption();
 
-  @Parameters(
-      index = "0",
-      paramLabel = "DIR",
-      description = "The directory that `drover cluster init` created.")
-  private Path folderPath = Path.of("");
+  @Mixin private DirectoryOption directory = new DirectoryOption();
 
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws IOException, InputException {
-    ClusterFolder clusterFolder = new ClusterFolder(folderPath);
+    ClusterFolder clusterFolder = new ClusterFolder(directory.require());
     String onlyNode = node;
     if (onlyNode == null && !addresses.isEmpty()) {
       throw new UsageException("`--address` requires `--node`");
@@ -80,7 +78,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
     if (names.isEmpty()) {
       throw new UsageException(
           "found no certificates in `%s`, expected the directory that `drover cluster init` created"
-              .formatted(folderPath));
+              .formatted(directory.require()));
     }
     return names;
   }
@@ -89,7 +87,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
     if (!PeerIdentity.isValidName(name) || !Files.isDirectory(clusterFolder.nodeFolder(name))) {
       throw UsageException.unknownWord(
           name,
-          "a node that has a directory in " + folderPath,
+          "a node that has a directory in " + directory.require(),
           CertificateRenewal.findFolders(clusterFolder));
     }
     return name;
@@ -102,7 +100,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
           .renew(names, addresses.stream().map(this::parseHost).toList());
     } catch (GeneralSecurityException unusable) {
       throw new InputException(
-          folderPath.toString(),
+          directory.require().toString(),
           String.valueOf(unusable.getMessage()),
           "a certificate of `%s`, and the authority that issued it"
               .formatted(String.join("`, `", names)));

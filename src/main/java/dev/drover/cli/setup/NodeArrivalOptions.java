@@ -30,7 +30,7 @@ final class NodeArrivalOptions {
   private boolean isWitness;
 
   @Option(
-      names = "--agent",
+      names = {"--worker", "--agent"},
       description = "The node is a worker node, which runs resources and has no vote.")
   private boolean isWorker;
 
@@ -136,7 +136,7 @@ final class NodeArrivalOptions {
   private NewClusterNodes parse(
       String cluster, String text, @Nullable String replaced, NodeList nodes) {
     if (Stream.of(isMember, isWitness, isWorker).filter(isGiven -> isGiven).count() > 1) {
-      throw new UsageException("expected only one of `--member`, `--witness` and `--agent`");
+      throw new UsageException("expected only one of `--member`, `--witness` and `--worker`");
     }
     String name = text.replaceFirst("=.*", "");
     // After an interruption, the replaced node may be gone, and the new one listed.

@@ -4,6 +4,7 @@ import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.cli.common.Seconds;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.TerminalWriter;
@@ -165,7 +166,8 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Option(
       names = "--warm-up",
-      paramLabel = "SECONDS",
+      paramLabel = "TIME",
+      converter = Seconds.class,
       description = "The warm-up time for --profile, with at least one run per input (default: 0).")
   private int warmUpSeconds = 0;
 

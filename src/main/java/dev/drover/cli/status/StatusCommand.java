@@ -3,6 +3,7 @@ package dev.drover.cli.status;
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.common.Seconds;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -57,11 +58,12 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Option(
       names = "--watch",
-      paramLabel = "SECONDS",
+      paramLabel = "TIME",
+      converter = Seconds.class,
       arity = "0..1",
       fallbackValue = "2",
       description =
-          "Repeat the output until interrupted, every ${FALLBACK-VALUE} seconds unless another number is given.")
+          "Repeat the output until interrupted, every ${FALLBACK-VALUE} seconds unless another time is given.")
   private @Nullable Integer watchSeconds;
 
   @Option(

@@ -105,7 +105,7 @@ final class NodeChangeCheck {
     }
     if (result.members().size() > Math.max(list.members().size(), NodeList.MAX_VOTERS)) {
       return Optional.of(
-          "the cluster would have %d members and witnesses, expected at most %d%nhint: add a worker node with `--agent`"
+          "the cluster would have %d members and witnesses, expected at most %d%nhint: add a worker node with `--worker`"
               .formatted(result.members().size(), NodeList.MAX_VOTERS));
     }
     if (result.workerNodes().size() > NodeList.MAX_WORKER_NODES) {

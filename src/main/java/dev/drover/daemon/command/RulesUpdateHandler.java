@@ -112,7 +112,7 @@ record RulesUpdateHandler(
     if (!command.skipsMissingMembers() && !missingMembers.isEmpty()) {
       request.respond(
           CommandResponse.unavailable(
-              "`%s` is unreachable, but every member must compile the rules first%nhint: use `--skip-missing` to apply them anyway; a member that cannot compile them later keeps its current rules"
+              "`%s` is unreachable, but every member must compile the rules first%nhint: use `--skip-offline` to apply them anyway; a member that cannot compile them later keeps its current rules"
                   .formatted(String.join("`, `", missingMembers))));
       return;
     }

@@ -189,8 +189,8 @@ final class MembershipProblems extends ProblemSearch {
     String names = ClusterObservation.join(nodes);
     String command =
         nodes.size() == 1
-            ? "drover cluster renew --node " + ShellCommand.quote(subject) + " DIR"
-            : "drover cluster renew DIR";
+            ? "drover cluster renew --node " + ShellCommand.quote(subject) + " --directory DIR"
+            : "drover cluster renew --directory DIR";
     problems.add(
         shortest.isNegative()
             ? ClusterProblem.error(

@@ -236,7 +236,7 @@ public record CorosyncCluster(
             List.of("drover", "cluster", "init", "--cluster", name.isEmpty() ? "NAME" : name));
     for (Node node : nodes) {
       boolean isNamed = !node.name.isEmpty() || !node.label().matches("[\\d.]+|\\[.*");
-      words.add(node.votes == 0 ? "--agent" : "--member");
+      words.add(node.votes == 0 ? "--worker" : "--member");
       words.add(
           (isNamed ? node.label() : "NAME" + (nodes.indexOf(node) + 1))
               + "="

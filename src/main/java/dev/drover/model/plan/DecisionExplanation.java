@@ -10,54 +10,34 @@ import java.util.stream.Stream;
 /** Explains a decision. Nothing is computed before somebody asks. */
 public interface DecisionExplanation {
   /** The explanation of a decision that no rules made. */
-  DecisionExplanation NONE =
-      new DecisionExplanation() {
-        @Override
-        public List<StoppedResource> stoppedResources() {
-          return List.of();
-        }
-
-        @Override
-        public List<StoppedResource> stoppedPartsOf(String resource) {
-          return List.of();
-        }
-
-        @Override
-        public Stream<String> sentencesAbout(String name) {
-          return Stream.empty();
-        }
-
-        @Override
-        public Optional<SubjectExplanation> explain(String name) {
-          return Optional.empty();
-        }
-
-        @Override
-        public Optional<SubjectExplanation> explainBriefly(String name) {
-          return Optional.empty();
-        }
-      };
+  DecisionExplanation NONE = new DecisionExplanation() {};
 
   /**
    * Returns why primitives do not run that should, in the order of the configuration. Of a
    * primitive in a clone, the result contains one instance if none is active. The result also
    * contains each running clone that lacks a promoted instance.
    */
-  List<StoppedResource> stoppedResources();
+  default List<StoppedResource> stoppedResources() {
+    return List.of();
+  }
 
   /**
    * Returns why primitives do not run, also if nobody wants them to run.
    *
    * @param resource the name of a primitive, group, clone, bundle or instance
    */
-  List<StoppedResource> stoppedPartsOf(String resource);
+  default List<StoppedResource> stoppedPartsOf(String resource) {
+    return List.of();
+  }
 
   /**
    * Returns the sentences in which expectations look for a reason: the first one about a resource
    * or node, and those for each of its primitives that does not run. They also come in the words of
    * earlier releases, because expectations quote them.
    */
-  Stream<String> sentencesAbout(String name);
+  default Stream<String> sentencesAbout(String name) {
+    return Stream.empty();
+  }
 
   /**
    * Returns an explanation that also quotes why fencing fails, which no decision knows.
@@ -74,10 +54,14 @@ public interface DecisionExplanation {
    * @param name the name of a primitive, group, clone, bundle, instance or node
    * @return empty if nothing has this name
    */
-  Optional<SubjectExplanation> explain(String name);
+  default Optional<SubjectExplanation> explain(String name) {
+    return Optional.empty();
+  }
 
   /** Explains the same in much less time. The result contains neither changes nor causes. */
-  Optional<SubjectExplanation> explainBriefly(String name);
+  default Optional<SubjectExplanation> explainBriefly(String name) {
+    return Optional.empty();
+  }
 
   /**
    * Explains why a move or ban has no effect.

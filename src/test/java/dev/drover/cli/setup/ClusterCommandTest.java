@@ -280,7 +280,7 @@ class ClusterCommandTest extends ClusterCommandTestBase {
     List<String> args = new ArrayList<>(List.of(initArguments(temp.resolve("shop"))));
     args.add("--install");
     assertEquals(64, run(args.toArray(String[]::new)));
-    assertTrue(err.toString().contains("found `--agent` with `--install`"), allOutput());
+    assertTrue(err.toString().contains("found `--worker` with `--install`"), allOutput());
     assertEquals(List.of(), fileNames(temp));
   }
 

@@ -211,7 +211,7 @@ class OperatorCommandsTest {
 
       CommandResponse refused = cluster.send("policy-apply", Map.of());
       assertRefused(CommandResponse.UNAVAILABLE, "`n2` is unreachable, but every", refused);
-      assertRefused(CommandResponse.UNAVAILABLE, "hint: use `--skip-missing`", refused);
+      assertRefused(CommandResponse.UNAVAILABLE, "hint: use `--skip-offline`", refused);
 
       cluster.succeed("policy-apply", Map.of("skip-missing", ""));
       assertTrue(cluster.events().contains(": applied the built-in rules"), cluster::events);

@@ -33,7 +33,7 @@ public final class DroppedNodeCheck {
               : Set.of();
       if (!active.isEmpty()) {
         throw new IllegalArgumentException(
-            "the node `%s` is missing under `nodes`, but %s may be active there%nhint: keep the node, or remove it with `drover cluster node remove %1$s DIR`"
+            "the node `%s` is missing under `nodes`, but %s may be active there%nhint: keep the node, or remove it with `drover cluster node remove %1$s --directory DIR`"
                 .formatted(node.name(), String.join(", ", active)));
       }
       if (dropped.contains(node.name())

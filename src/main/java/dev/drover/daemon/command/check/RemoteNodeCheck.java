@@ -99,7 +99,7 @@ public final class RemoteNodeCheck {
     }
     if (!workerNodes.contains(name)) {
       throw new IllegalArgumentException(
-          "%s, but is not a worker node of this cluster%nhint: add it with `drover cluster node add --agent %s=HOST DIR`, and run `drover agent` there instead of `pacemaker-remoted`%s"
+          "%s, but is not a worker node of this cluster%nhint: add it with `drover cluster node add --worker %s=HOST --directory DIR`, and run `drover worker` there instead of `pacemaker-remoted`%s"
               .formatted(
                   subject, name, SpellingSuggestion.hintLine(name, Set.copyOf(workerNodes))));
     }

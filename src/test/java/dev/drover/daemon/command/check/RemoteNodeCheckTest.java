@@ -49,7 +49,7 @@ class RemoteNodeCheckTest {
       delimiter = '|',
       value = {
         "{primitive: vm, agent: 'ocf:heartbeat:VirtualDomain', options: {remote-node: g}}"
-            + "|`g` is configured as a guest node, but is not a worker node|drover agent",
+            + "|`g` is configured as a guest node, but is not a worker node|drover worker",
         "{primitive: farr, agent: 'ocf:pacemaker:remote'}|`farr` is configured as a remote node|did you mean `far`",
         "{primitive: b, agent: 'ocf:pacemaker:remote'}|has a vote|name of a worker node",
         "{group: all, members: [" + REMOTE + "]}|inside a group or clone|resource of its own",

@@ -1,0 +1,58 @@
+package dev.drover.cli;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/** Prepares the commands for the help, the man pages and the completion. */
+final class HelpLayout implements IModelTransformer {
+  /** These commands also exist below {@code resource} or {@code stonith}. */
+  private static final Set<String> DUPLICATES = Set.of("drover group", "drover op", "drover fence");
+
+  /** These changes accept {@code --force} like all others, but add nothing that it would allow. */
+  private static final Pattern WITHOUT_CHECKS =
+      Pattern.compile(
+          "(un)?(standby|maintenance|manage)|(en|dis)able|un(group|clone)|move|ban|clear|restart|delete|remove|grant|revoke");
+
+  @Override
+  public CommandSpec transform(CommandSpec command) {
+    int examples = command.usageMessage().footer().length;
+    if (examples > 0) {
+      command.usageMessage().footerHeading(examples == 1 ? "%nExample:%n" : "%nExamples:%n");
+      // A wrapped example cannot be copied.
+      String lines = String.join("\n", command.usageMessage().footer()) + "\n";
+      command.usageMessage().sectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> lines);
+    }
+    if (DUPLICATES.contains(command.qualifiedName())) {
+      command.usageMessage().hidden(true);
+    }
+    if (command.parent() != null) {
+      command.usageMessage().exitCodeListHeading("").exitCodeList(Map.of());
+    }
+    List.copyOf(command.options()).forEach(option -> hideUnneeded(command, option));
+    CommandGroup.install(command);
+    command.subcommands().values().forEach(subcommand -> transform(subcommand.getCommandSpec()));
+    return command;
+  }
+
+  /** If an option has several long names, all but the first are former ones or those of pcs. */
+  private static void hideUnneeded(CommandSpec command, OptionSpec option) {
+    String[] names = option.names();
+    boolean isChange = command.findOption("--safe") != null;
+    if (names.length > 1 && names[0].startsWith("--") && !option.hidden()) {
+      String[] others = Arrays.copyOfRange(names, 1, names.length);
+      command.remove(option).addOption(option.toBuilder().names(names[0]).build());
+      command.addOption(option.toBuilder().names(others).required(false).hidden(true).build());
+    } else if (isChange
+        && names[0].equals("--force")
+        && WITHOUT_CHECKS.matcher(command.name()).matches()) {
+      command.remove(option).addOption(option.toBuilder().hidden(true).build());
+    }
+  }
+}
