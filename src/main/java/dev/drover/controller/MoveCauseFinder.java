@@ -113,8 +113,7 @@ public final class MoveCauseFinder {
     Set<String> names =
         outermost.primitives().map(ResourceAssessment::baseName).collect(Collectors.toSet());
     List<OperationRecord> operations =
-        state.status().nodes().stream()
-            .filter(each -> each.name().equals(node))
+        state.status().findNode(node).stream()
             .flatMap(each -> each.history().stream())
             .filter(history -> names.contains(history.primitive()))
             .flatMap(history -> history.operations().stream())

@@ -1,5 +1,6 @@
 package dev.drover.format;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -74,7 +75,8 @@ public final class InputException extends Exception {
     this.problems = sortByPosition(problems);
   }
 
-  private static List<InputProblem> sortByPosition(List<InputProblem> problems) {
+  /** Returns problems in the order of their file. */
+  public static List<InputProblem> sortByPosition(Collection<InputProblem> problems) {
     return problems.stream()
         .sorted(Comparator.comparingInt(InputProblem::line).thenComparingInt(InputProblem::column))
         .toList();

@@ -170,8 +170,7 @@ final class RulelessScheduler implements TransitionPlanner {
         lost ? "it is lost" : null,
         null,
         "green",
-        RecoveryWaitCondition.NOTHING,
-        0);
+        RecoveryWaitCondition.NOTHING);
   }
 
   private static Action createAction(
@@ -187,7 +186,6 @@ final class RulelessScheduler implements TransitionPlanner {
         true,
         true,
         true,
-        false,
         kind == ExecutorKind.FENCE ? Map.of("stonith_action", "reboot") : Map.of(),
         null);
   }

@@ -129,7 +129,6 @@ class SafetyChecksTest {
         action.required(),
         action.runnable(),
         action.isInGraph() && !isDropped,
-        action.migrationAbort(),
         action.parameters(),
         action.reason());
   }

@@ -2,6 +2,7 @@ package dev.drover.change.edit;
 
 import dev.drover.format.InputException;
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.UniqueName;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import java.util.ArrayList;
@@ -51,7 +52,8 @@ public record AlertChanges(ClusterDocument document) {
       throw new InvalidWordsException(
           words.first(), "`path=PROGRAM` and `id=ALERT`, and variables only after `options`");
     }
-    create(name == null ? PcsAliases.unused(NAME, names()) : name, program, words.withoutFirst());
+    String freeName = UniqueName.of(NAME, 1, id -> !names().contains(id));
+    create(name == null ? freeName : name, program, words.withoutFirst());
   }
 
   /**

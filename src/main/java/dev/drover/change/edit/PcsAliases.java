@@ -1,11 +1,11 @@
 package dev.drover.change.edit;
 
 import dev.drover.format.InputException;
+import dev.drover.format.UniqueName;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,7 +51,8 @@ final class PcsAliases {
         ids.addAll(
             ids(constraint, resources.stream().map(name -> contentOf(document, name)).toList()));
         for (String id : ids) {
-          byId.put(unused(id.replaceAll("[^\\w.-]", ""), byId.keySet()), names.get(i));
+          String valid = id.replaceAll("[^\\w.-]", "");
+          byId.put(UniqueName.of(valid, 1, free -> !byId.containsKey(free)), names.get(i));
         }
       }
     }
@@ -75,15 +76,6 @@ final class PcsAliases {
     return resource != null && ResourceTree.kind(resource).equals("clone")
         ? ResourceTree.name(ResourceTree.members(resource).get(0))
         : name;
-  }
-
-  /** Appends the first number that makes an id unique. */
-  static String unused(String id, Collection<String> used) {
-    String candidate = id;
-    for (int number = 1; used.contains(candidate); number++) {
-      candidate = id + "-" + number;
-    }
-    return candidate;
   }
 
   private static List<String> ids(YamlNode.Mapping constraint, List<String> resources) {

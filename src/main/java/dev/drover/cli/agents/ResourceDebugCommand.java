@@ -110,7 +110,7 @@ public final class ResourceDebugCommand implements Callable<Integer> {
             && RUNNING_CODES.contains(
                 OcfExitCode.withoutDegraded(
                     TaskName.of(task), result.operationResult().exitCode()));
-    return (isRunning ? ExitCode.OK : ExitCode.EXPECTATION_FAILED).number();
+    return ExitCode.ofCheck(isRunning);
   }
 
   private AgentCall createAgentCall(ClusterState cluster, Duration limit) {

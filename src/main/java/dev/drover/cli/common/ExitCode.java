@@ -44,6 +44,11 @@ public enum ExitCode {
     return number;
   }
 
+  /** Returns the number for the result of a test or check. */
+  public static int ofCheck(boolean hasPassed) {
+    return (hasPassed ? OK : EXPECTATION_FAILED).number;
+  }
+
   /**
    * Returns the exit code for an error that aborted a command. Errors that no user can cause give
    * {@link #INTERNAL_ERROR}.

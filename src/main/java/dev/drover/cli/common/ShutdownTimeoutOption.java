@@ -44,9 +44,9 @@ public final class ShutdownTimeoutOption {
                 () -> {
                   if (timeoutSeconds > 0 && SystemdRestartCheck.isRestarting()) {
                     daemonLogger.log("systemd restarts this daemon: resources keep running here");
-                    waitForRestart(daemon.prepareRestart(), daemonLogger);
+                    await(daemon.prepareRestart(), "restart", "operations", daemonLogger);
                   } else if (runsResources && timeoutSeconds > 0) {
-                    waitForResources(daemon.shutDownGracefully(), daemonLogger);
+                    await(daemon.shutDownGracefully(), "shutdown", "resources", daemonLogger);
                   }
                   daemon.close();
                   ended.countDown();
@@ -57,24 +57,13 @@ public final class ShutdownTimeoutOption {
     return ExitCode.OK.number();
   }
 
-  private void waitForResources(
-      CompletableFuture<Void> resourcesStopped, DaemonLogger daemonLogger) {
+  private void await(CompletableFuture<Void> ready, String purpose, String what, DaemonLogger log) {
     try {
-      resourcesStopped.get(timeoutSeconds, TimeUnit.SECONDS);
+      ready.get(timeoutSeconds, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      daemonLogger.warn("shutdown: resources still run here after " + timeoutSeconds + " s");
+      log.warn("%s: %s still run here after %s s".formatted(purpose, what, timeoutSeconds));
     } catch (ExecutionException | InterruptedException e) {
-      daemonLogger.warn("shutdown: resources could not be moved: " + e.getMessage());
-    }
-  }
-
-  private void waitForRestart(CompletableFuture<Void> prepared, DaemonLogger daemonLogger) {
-    try {
-      prepared.get(timeoutSeconds, TimeUnit.SECONDS);
-    } catch (TimeoutException e) {
-      daemonLogger.warn("restart: an operation still runs here after " + timeoutSeconds + " s");
-    } catch (ExecutionException | InterruptedException e) {
-      daemonLogger.warn("restart: could not be prepared: " + e.getMessage());
+      log.warn(purpose + ": could not be prepared: " + e.getMessage());
     }
   }
 }

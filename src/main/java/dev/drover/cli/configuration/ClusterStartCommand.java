@@ -47,10 +47,7 @@ public final class ClusterStartCommand implements Callable<Integer> {
   @Option(names = "--all", description = "Start all nodes.")
   private boolean isAll;
 
-  @Parameters(
-      arity = "0..*",
-      paramLabel = "NODE",
-      description = "The names of the nodes (default: this machine).")
+  @Parameters(paramLabel = "NODE", description = "The names of the nodes (default: this machine).")
   private List<String> nodes = List.of();
 
   @Spec private CommandSpec spec;

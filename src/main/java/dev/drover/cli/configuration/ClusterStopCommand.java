@@ -49,10 +49,7 @@ public final class ClusterStopCommand implements Callable<Integer> {
   @Option(names = "--force", description = "Stop the nodes even if the others lose their quorum.")
   private boolean isForced;
 
-  @Parameters(
-      arity = "0..*",
-      paramLabel = "NODE",
-      description = "The names of the nodes (default: this machine).")
+  @Parameters(paramLabel = "NODE", description = "The names of the nodes (default: this machine).")
   private List<String> nodes = List.of();
 
   @Spec private CommandSpec spec;

@@ -81,7 +81,7 @@ record ResultPrinter(
           "the cluster did not complete the change within %s%nhint: see `drover status` for the reason"
               .formatted(DurationFormat.format(timeout)));
     }
-    return (isExpected.test(outcome) ? ExitCode.OK : ExitCode.EXPECTATION_FAILED).number();
+    return ExitCode.ofCheck(isExpected.test(outcome));
   }
 
   /**

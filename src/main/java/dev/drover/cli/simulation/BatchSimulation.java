@@ -4,6 +4,7 @@ import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
+import dev.drover.format.UniqueName;
 import dev.drover.format.report.transition.GraphvizReport;
 import dev.drover.format.report.transition.ScoreReport;
 import java.io.IOException;
@@ -56,9 +57,7 @@ final class BatchSimulation {
     out.println(
         "%s inputs: %s passed, %s failed, %s could not be simulated%s"
             .formatted(files.size(), passed, withFailedExpectations, failed, errors));
-    return failed > 0
-        ? ExitCode.BAD_DATA.number()
-        : withFailedExpectations > 0 ? ExitCode.EXPECTATION_FAILED.number() : 0;
+    return failed > 0 ? ExitCode.BAD_DATA.number() : ExitCode.ofCheck(withFailedExpectations == 0);
   }
 
   private static ProgressBar showProgress(int inputCount) {
@@ -110,11 +109,7 @@ final class BatchSimulation {
         folder = folder.getParent()) {
       name = folder.getFileName() + "-" + name;
     }
-    String freeName = name;
-    for (int number = 2; outputNames.containsValue(freeName); number++) {
-      freeName = name + "-" + number;
-    }
-    return freeName;
+    return UniqueName.of(name, 2, free -> !outputNames.containsValue(free));
   }
 
   private static String describe(Throwable failure) {

@@ -135,10 +135,7 @@ public final class ExploreCommand implements Callable<Integer> {
     }
     print(new FindingFiles(outputFolder, cluster, rulesFolder, err).save(exploration));
     boolean isEnough = !isStrict || exploration.coverage().isComplete();
-    return (exploration.findings().isEmpty() && isEnough
-            ? ExitCode.OK
-            : ExitCode.EXPECTATION_FAILED)
-        .number();
+    return ExitCode.ofCheck(exploration.findings().isEmpty() && isEnough);
   }
 
   private Explorer.Limits readLimits() {

@@ -116,10 +116,7 @@ public final class PolicyDiffCommand implements Callable<Integer> {
       spec.commandLine().getOut().flush();
       recordings.warnAbout(gaps);
     }
-    return (isCheck && !(differences.isEmpty() && gaps.isEmpty())
-            ? ExitCode.EXPECTATION_FAILED
-            : ExitCode.OK)
-        .number();
+    return ExitCode.ofCheck(!isCheck || (differences.isEmpty() && gaps.isEmpty()));
   }
 
   private void compare(Recording recording, RecordingReplay replay)

@@ -283,10 +283,7 @@ public final class SimulateCommand implements Callable<Integer> {
       }
     }
     if (scenarioFile != null) {
-      return (new RecordedScenario(loaded, scenarioFile).save(rulesFolder, out)
-              ? ExitCode.OK
-              : ExitCode.EXPECTATION_FAILED)
-          .number();
+      return ExitCode.ofCheck(new RecordedScenario(loaded, scenarioFile).save(rulesFolder, out));
     }
     SimulationRunner.Result result = createRunner(loaded::scheduler).simulate(loaded, whyArguments);
     print(result, UnaryOperator.identity());

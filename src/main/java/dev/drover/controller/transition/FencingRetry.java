@@ -35,11 +35,7 @@ public record FencingRetry(String node, String action, int failures, int maxAtte
 
   /** Returns the recorded number of failures in a row. */
   public static int failures(ClusterState state, String node, String verb) {
-    return state.status().nodes().stream()
-        .filter(recorded -> recorded.name().equals(node))
-        .mapToInt(recorded -> recorded.get(flag(verb), 0))
-        .findFirst()
-        .orElse(0);
+    return state.status().findNode(node).map(recorded -> recorded.get(flag(verb), 0)).orElse(0);
   }
 
   /** Removes the recorded failures of all nodes that do not need fencing any more. */

@@ -85,7 +85,6 @@ public final class OwedNotifications {
                   true,
                   true,
                   true,
-                  false,
                   parameters,
                   null),
               call.withMeta(parameters));

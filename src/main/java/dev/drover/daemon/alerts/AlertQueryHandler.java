@@ -54,8 +54,7 @@ record AlertQueryHandler(
         name = OptionCatalogue.currentName(name, OptionScope.CLUSTER);
       }
       case "permanent" ->
-          current.configuration().nodes().stream()
-              .filter(configured -> configured.name().equals(target))
+          current.configuration().findNode(target).stream()
               .forEach(configured -> values.putAll(resolve(configured.attributes())));
       case "transient" -> values.putAll(AlertSender.attributesOf(target, current));
       default -> {

@@ -232,7 +232,10 @@ final class TransientAttributeUpdates {
   }
 
   private static Optional<Membership> membershipOf(StatusWriter leader, String node) {
-    return findNode(leader.state(), node)
+    return leader
+        .state()
+        .status()
+        .findNode(node)
         .filter(state -> state.membershipStatus() != null)
         .map(
             state -> new Membership(state.membershipStatus(), state.get(NodeFlag.DAEMON_START_ID)));
@@ -283,7 +286,7 @@ final class TransientAttributeUpdates {
 
   /** Returns the transient attributes of a node, without the private ones. */
   static Map<String, String> values(ClusterState state, String node) {
-    return findNode(state, node).map(NodeState::attributes).orElse(Map.of());
+    return state.status().findNode(node).map(NodeState::attributes).orElse(Map.of());
   }
 
   /** Returns a new map with all transient attributes of a node. */
@@ -294,11 +297,7 @@ final class TransientAttributeUpdates {
   }
 
   private static Map<String, String> privateValues(ClusterState state, String node) {
-    return findNode(state, node).map(NodeState::privateAttributes).orElse(Map.of());
-  }
-
-  private static Optional<NodeState> findNode(ClusterState state, String node) {
-    return state.status().nodes().stream().filter(each -> each.name().equals(node)).findFirst();
+    return state.status().findNode(node).map(NodeState::privateAttributes).orElse(Map.of());
   }
 
   /**
@@ -327,8 +326,7 @@ final class TransientAttributeUpdates {
 
   private static Map<String, String> permanentValues(ClusterState state, String node, Instant at) {
     Map<String, String> values = new TreeMap<>();
-    state.configuration().nodes().stream()
-        .filter(each -> each.name().equals(node))
+    state.configuration().findNode(node).stream()
         .map(each -> SettingResolver.resolve(each.attributes(), ConditionContext.atTime(at)))
         .forEach(values::putAll);
     return values;

@@ -84,8 +84,7 @@ final class ResourceProblems extends ProblemSearch {
 
   /** Whether a resource is the connection to a remote node that is reported as missing. */
   private boolean waitsForItsNode(String resource) {
-    return observation.state().status().nodes().stream()
-        .filter(node -> node.name().equals(resource))
+    return observation.state().status().findNode(resource).stream()
         .flatMap(node -> Stream.ofNullable(node.session()))
         .anyMatch(session -> !session.isUp() && !isGuest(resource));
   }

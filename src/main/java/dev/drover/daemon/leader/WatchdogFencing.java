@@ -262,10 +262,7 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
   }
 
   private @Nullable NodeState nodeState(String node) {
-    return clusterController.state().status().nodes().stream()
-        .filter(known -> known.name().equals(node))
-        .findFirst()
-        .orElse(null);
+    return clusterController.state().status().findNode(node).orElse(null);
   }
 
   private Duration watchdogTime() {

@@ -202,11 +202,9 @@ final class ClusterMetrics {
   private Map<String, String> attributesOf(String node, ClusterState state) {
     Map<String, String> attributes = new LinkedHashMap<>();
     ConditionContext context = ConditionContext.atTime(clock.instant());
-    state.configuration().nodes().stream()
-        .filter(configured -> configured.name().equals(node))
+    state.configuration().findNode(node).stream()
         .forEach(configured -> SettingResolver.addTo(attributes, configured.attributes(), context));
-    state.status().nodes().stream()
-        .filter(reported -> reported.name().equals(node))
+    state.status().findNode(node).stream()
         .forEach(reported -> attributes.putAll(reported.attributes()));
     return attributes;
   }

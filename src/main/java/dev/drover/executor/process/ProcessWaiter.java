@@ -7,7 +7,6 @@ import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
@@ -44,7 +43,8 @@ final class ProcessWaiter {
     this.errors = new CapturedOutput(process.getErrorStream(), limits.maxOutputBytes());
     Duration timeout = Collections.min(List.of(program.timeout(), ProcessLimits.MAX_TIMEOUT));
     this.nextDeadline = startNanos + timeout.toNanos();
-    writeInput(program.input());
+    // This does not block, because the pipe is empty and can hold it all.
+    TimeLimitedProgram.writeInput(process, program.input().getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -100,15 +100,6 @@ final class ProcessWaiter {
     }
     nextDeadline = System.nanoTime() + limits.gracePeriod().toNanos();
     return false;
-  }
-
-  /** Writes the input without blocking, because the pipe is empty and can hold it all. */
-  private void writeInput(String input) {
-    try (OutputStream stdin = process.getOutputStream()) {
-      stdin.write(input.getBytes(StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      // The program ended or closed its input without reading it all.
-    }
   }
 
   /** Captures the beginning of a program's output, and never waits for it. */

@@ -74,7 +74,7 @@ public final class TimeLimitedProgram {
     }
   }
 
-  private static void writeInput(Process process, byte[] input) {
+  static void writeInput(Process process, byte[] input) {
     try (OutputStream stdin = process.getOutputStream()) {
       stdin.write(input);
     } catch (IOException endedEarly) {

@@ -11,7 +11,6 @@ import dev.drover.model.fact.ValueParser;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -101,9 +100,7 @@ final class CibDocument {
 
   /** Returns the warnings in the order of the document. */
   List<InputProblem> warnings() {
-    return warnings.stream()
-        .sorted(Comparator.comparingInt(InputProblem::line).thenComparingInt(InputProblem::column))
-        .toList();
+    return InputException.sortByPosition(warnings);
   }
 
   /**

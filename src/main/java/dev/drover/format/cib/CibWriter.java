@@ -1,5 +1,6 @@
 package dev.drover.format.cib;
 
+import dev.drover.format.UniqueName;
 import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlWriter;
@@ -246,14 +247,6 @@ public final class CibWriter {
         .filter(
             element ->
                 ELEMENTS_WITHOUT_REFERENCES.contains(element.name()) && !element.id().isEmpty())
-        .forEach(part -> part.attributes().put("id", unusedId(part.id(), usedIds)));
-  }
-
-  private static String unusedId(String preferredId, Set<String> usedIds) {
-    String id = preferredId;
-    for (int i = 2; !usedIds.add(id); i++) {
-      id = preferredId + "-" + i;
-    }
-    return id;
+        .forEach(part -> part.attributes().put("id", UniqueName.of(part.id(), 2, usedIds::add)));
   }
 }

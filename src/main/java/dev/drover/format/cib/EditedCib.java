@@ -2,6 +2,7 @@ package dev.drover.format.cib;
 
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
+import dev.drover.format.UniqueName;
 import dev.drover.format.xml.EditableElement;
 import dev.drover.format.xml.XmlElement;
 import java.io.IOException;
@@ -183,11 +184,7 @@ final class EditedCib {
   }
 
   private String unusedId(String proposal) {
-    String id = proposal;
-    for (int i = 1; findPresent(id) != null; i++) {
-      id = proposal + "-" + i;
-    }
-    return id;
+    return UniqueName.of(proposal, 1, id -> findPresent(id) == null);
   }
 
   private void requireUnusedId(String id) throws InputException {

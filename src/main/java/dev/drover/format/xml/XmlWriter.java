@@ -45,48 +45,37 @@ public final class XmlWriter {
 
   /** Writes the start tag of an element with children. */
   public void startElement(XmlElement element) {
-    write(
+    writeLine(
         () -> {
-          indent();
           writer.writeStartElement(element.name());
           writeAttributes(element.attributes());
-          writer.writeCharacters("\n");
-          depth++;
         });
+    depth++;
   }
 
   /** Writes the end tag of the innermost open element. */
   public void endElement() {
-    write(
-        () -> {
-          depth--;
-          indent();
-          writer.writeEndElement();
-          writer.writeCharacters("\n");
-        });
+    depth--;
+    writeLine(writer::writeEndElement);
   }
 
   /** Writes an element without children. */
   private void writeEmptyElement(XmlElement element) {
-    write(
+    writeLine(
         () -> {
-          indent();
           writer.writeEmptyElement(element.name());
           writeAttributes(element.attributes());
-          writer.writeCharacters("\n");
         });
   }
 
   /** Writes an element that contains only text. */
   public void writeTextElement(XmlElement element, String text) {
-    write(
+    writeLine(
         () -> {
-          indent();
           writer.writeStartElement(element.name());
           writeAttributes(element.attributes());
           writer.writeCharacters(withoutInvalidCharacters(text));
           writer.writeEndElement();
-          writer.writeCharacters("\n");
         });
   }
 
@@ -116,8 +105,10 @@ public final class XmlWriter {
     }
   }
 
-  private void indent() throws XMLStreamException {
-    writer.writeCharacters("  ".repeat(depth));
+  private void writeLine(WriteStep content) {
+    write(() -> writer.writeCharacters("  ".repeat(depth)));
+    write(content);
+    write(() -> writer.writeCharacters("\n"));
   }
 
   static String withoutInvalidCharacters(String text) {

@@ -1,5 +1,6 @@
 package dev.drover.format.yaml;
 
+import dev.drover.format.UniqueName;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
@@ -129,11 +130,7 @@ public final class KnownNames {
    * @return the resulting name
    */
   String addConstraint(String preferredName) {
-    String name = preferredName;
-    for (int i = 2; !constraints.add(name); i++) {
-      name = preferredName + "-" + i;
-    }
-    return name;
+    return UniqueName.of(preferredName, 2, constraints::add);
   }
 
   void addConstraint(String name, TextPosition position) {

@@ -35,7 +35,6 @@ public record Action(
     boolean required,
     boolean runnable,
     boolean isInGraph,
-    boolean migrationAbort,
     Map<String, String> parameters,
     @Nullable String reason) {
   /** The parameter with the delay before fencing, in seconds. */

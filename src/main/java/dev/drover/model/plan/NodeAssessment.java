@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param uncleanReason why the node must be fenced; null if it is clean
  * @param container the resource that runs a guest node; otherwise null
  * @param leftRunningCondition when services that the node left running count as stopped
- * @param configurationOrder the position in the configuration, from 0
  */
 public record NodeAssessment(
     String id,
@@ -28,8 +27,7 @@ public record NodeAssessment(
     @Nullable String uncleanReason,
     @Nullable String container,
     String health,
-    RecoveryWaitCondition leftRunningCondition,
-    int configurationOrder) {
+    RecoveryWaitCondition leftRunningCondition) {
 
   /** Lists when services that a node left running count as stopped. */
   public enum RecoveryWaitCondition {

@@ -168,12 +168,7 @@ public final class ActionPlanner {
     return () -> {
       List<Action> actions =
           steps.graph.steps().stream()
-              .map(
-                  step ->
-                      toAction(
-                          step,
-                          parameters.of(step, collectives.withVariables(step)),
-                          roles.isAfterMigration(step)))
+              .map(step -> toAction(step, parameters.of(step, collectives.withVariables(step))))
               .toList();
       List<ActionDependency> dependencies = resolved.toDependencies();
       return new Plan(
@@ -202,7 +197,7 @@ public final class ActionPlanner {
         all.subList(earlier, all.size()).stream().filter(step -> step.intervalMs() > 0).toList());
   }
 
-  private Action toAction(Step step, Map<String, String> parameters, boolean isAfterMigration) {
+  private Action toAction(Step step, Map<String, String> parameters) {
     return new Action(
         step.id(),
         step.kind(),
@@ -214,7 +209,6 @@ public final class ActionPlanner {
         step.status() == Status.EXECUTED || step.status() == Status.BLOCKED,
         !step.isImpossible(),
         step.isExecuted(),
-        isAfterMigration,
         parameters,
         step.reason());
   }

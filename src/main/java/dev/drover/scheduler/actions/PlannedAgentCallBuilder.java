@@ -96,7 +96,6 @@ public final class PlannedAgentCallBuilder {
         true,
         true,
         true,
-        false,
         Map.of(),
         null);
   }

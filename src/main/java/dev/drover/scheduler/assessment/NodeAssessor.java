@@ -74,8 +74,7 @@ final class NodeAssessor {
               uncleanFact == null ? null : uncleanFact.reason(),
               decisionInput.containerOf(node),
               health.getOrDefault(node.id(), ""),
-              waitConditions.getOrDefault(node.id(), RecoveryWaitCondition.NOTHING),
-              node.order()));
+              waitConditions.getOrDefault(node.id(), RecoveryWaitCondition.NOTHING)));
     }
     return assessments;
   }

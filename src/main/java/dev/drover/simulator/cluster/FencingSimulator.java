@@ -127,11 +127,7 @@ final class FencingSimulator {
   }
 
   private long watchdogResetMs(String target) {
-    return partition.state().status().nodes().stream()
-        .filter(known -> known.name().equals(target))
-        .mapToLong(NodeState::selfFencingTimeMs)
-        .findFirst()
-        .orElse(0);
+    return partition.state().status().findNode(target).map(NodeState::selfFencingTimeMs).orElse(0L);
   }
 
   /** Ends a fencing as failed, unless its device is switching already. */

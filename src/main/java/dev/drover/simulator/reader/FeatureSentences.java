@@ -78,13 +78,6 @@ public final class FeatureSentences {
       return example
           + (takesText() ? " (and a cluster file below it, between lines with \"\"\")" : "");
     }
-
-    /** Returns the word that scenario files use for the same; {@code any} if it can be each. */
-    public String scenarioWord() {
-      return meaning instanceof YamlNode.Mapping map
-          ? map.entries().keySet().iterator().next()
-          : "any";
-    }
   }
 
   /** What a step of a feature means, as a map with the positions in the feature file. */

@@ -30,7 +30,6 @@ class FencingEffectsTest {
         true,
         true,
         true,
-        false,
         parameters,
         null);
   }

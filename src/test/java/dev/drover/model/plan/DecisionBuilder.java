@@ -114,7 +114,6 @@ public final class DecisionBuilder {
             required,
             runnable,
             required && runnable,
-            false,
             Map.of(),
             reason));
     return this;
@@ -135,7 +134,6 @@ public final class DecisionBuilder {
             last.required(),
             last.runnable(),
             last.isInGraph(),
-            last.migrationAbort(),
             parameters,
             last.reason()));
     return this;
@@ -154,7 +152,6 @@ public final class DecisionBuilder {
             true,
             true,
             true,
-            false,
             Map.of("stonith_action", method),
             reason));
     return this;

@@ -85,7 +85,6 @@ public final class NodeAssessmentBuilder {
         uncleanReason,
         container,
         health,
-        RecoveryWaitCondition.NOTHING,
-        0);
+        RecoveryWaitCondition.NOTHING);
   }
 }

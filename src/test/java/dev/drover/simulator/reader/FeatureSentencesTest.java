@@ -76,7 +76,7 @@ class FeatureSentencesTest {
         continue;
       }
       Map<String, YamlNode.Entry> meaning = map.entries();
-      String first = sentence.scenarioWord();
+      String first = scenarioWord(sentence);
       missing.remove(sentence.kind() + " " + first);
       meaning.keySet().forEach(word -> missing.remove(sentence.kind() + " " + first + " " + word));
       if (meaning.get(first).value() instanceof YamlNode.Mapping fields) {
@@ -90,6 +90,13 @@ class FeatureSentencesTest {
   }
 
   /** Returns the words of the schema for scenario files, with the event or expectation. */
+  /** Returns the word that scenario files use for the same; {@code any} if it can be each. */
+  private static String scenarioWord(FeatureSentences.Sentence sentence) {
+    return sentence.meaning() instanceof YamlNode.Mapping map
+        ? map.entries().keySet().iterator().next()
+        : "any";
+  }
+
   private static Set<String> scenarioWords() throws IOException {
     JsonNode schema =
         new ObjectMapper().readTree(Path.of("docs/schema/scenario.schema.json").toFile());
@@ -140,7 +147,7 @@ class FeatureSentencesTest {
     for (SentenceKind kind : SentenceKind.values()) {
       SENTENCES.all().stream()
           .filter(sentence -> sentence.kind() == kind)
-          .map(sentence -> "| `%s` | `%s` |".formatted(sentence.line(), sentence.scenarioWord()))
+          .map(sentence -> "| `%s` | `%s` |".formatted(sentence.line(), scenarioWord(sentence)))
           .forEach(expected::add);
     }
     List<String> page = Files.readAllLines(Path.of("docs/reference/gherkin-steps.md"));
