@@ -133,7 +133,7 @@ choose_options() {
     *)
       for argument; do
         case $argument in
-          --output-dir | --output-dir=*) options=-XX:+UseParallelGC ;;
+          --output-dir | --output-dir=*) [ "$1" != simulate ] || options=-XX:+UseParallelGC ;;
           --profile | -P)
             options=$(profile_options)
             break ;;
