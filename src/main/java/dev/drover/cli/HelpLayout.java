@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -35,10 +36,16 @@ final class HelpLayout implements IModelTransformer {
     if (command.parent() != null) {
       command.usageMessage().exitCodeListHeading("").exitCodeList(Map.of());
     }
-    List.copyOf(command.options()).forEach(option -> hideUnneeded(command, option));
+    command.usageMessage().helpFactory(HelpLayout::createHelp);
     CommandGroup.install(command);
     command.subcommands().values().forEach(subcommand -> transform(subcommand.getCommandSpec()));
     return command;
+  }
+
+  /** Hides options only now: that changes their order, by which picocli passes them to a method. */
+  private static Help createHelp(CommandSpec command, Help.ColorScheme colors) {
+    List.copyOf(command.options()).forEach(option -> hideUnneeded(command, option));
+    return new Help(command, colors);
   }
 
   /** If an option has several long names, all but the first are former ones or those of pcs. */

@@ -67,7 +67,8 @@ class ManualIT {
 
   private void collect(CommandSpec command) {
     if (!command.usageMessage().hidden()) {
-      commands.add(command);
+      // Creating the help hides the former names of options.
+      commands.add(command.commandLine().getHelp().commandSpec());
       command.subcommands().values().forEach(subcommand -> collect(subcommand.getCommandSpec()));
     }
   }

@@ -65,7 +65,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
         "Existing files are not overwritten. Without --install, no other machine is contacted. The authority is valid for 20 years."
       },
       footer =
-          "  drover cluster init --cluster shop --member node1=10.0.0.1 --member node2=10.0.0.2 --output-dir shop")
+          "  drover cluster init --cluster shop --member node1=10.0.0.1 --member node2=10.0.0.2 --output-dir ./shop")
   static final class InitCommand implements Callable<Integer> {
     @Option(
         names = "--cluster",

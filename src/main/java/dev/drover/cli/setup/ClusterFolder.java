@@ -169,7 +169,7 @@ public record ClusterFolder(Path path) {
           path.toString(),
           new Prose(Files.isDirectory(path) ? "no `operator/site.yaml`" : "no directory"),
           "the directory that `drover cluster init` created",
-          "name that directory last, on the machine that has it");
+          "name it with `--directory`, on the machine that has it");
     }
     return operatorSite().read();
   }

@@ -114,7 +114,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
         "Add a member, witness or worker node, and create its directory with a certificate, key and site.yaml.",
         "The node is not fenced before its first start. " + REPEAT_TEXT
       },
-      footer = "  drover cluster node add node3=10.0.0.3 --directory shop")
+      footer = "  drover cluster node add node3=10.0.0.3 --directory ./shop")
   int add(
       @Mixin NodeArrivalOptions arrival,
       @Mixin ChangeFlags flags,
@@ -132,7 +132,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
         "With the same name, this changes the machine or the addresses of a node, and keeps its settings. "
             + REPEAT_TEXT
       },
-      footer = "  drover cluster node replace node2 node4=10.0.0.4 --directory shop")
+      footer = "  drover cluster node replace node2 node4=10.0.0.4 --directory ./shop")
   int replace(
       @Mixin NodeArrivalOptions arrival,
       @Mixin ChangeFlags flags,

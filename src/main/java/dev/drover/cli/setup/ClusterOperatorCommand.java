@@ -35,7 +35,7 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
         "Create a directory with a certificate, key and site.yaml for a person or program.",
         "The events of the cluster name the operator of each change."
       },
-      footer = "  drover cluster operator add ann --role operate --directory shop")
+      footer = "  drover cluster operator add ann --role operate --directory ./shop")
   int add(
       @Option(
               names = "--role",

@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
       "The previous files are kept with `.old` added to their names."
     },
     footer = {
-      "  drover cluster renew --directory shop",
-      "  drover cluster renew --node node1 --directory shop"
+      "  drover cluster renew --directory ./shop",
+      "  drover cluster renew --node node1 --directory ./shop"
     })
 final class ClusterRenewCommand implements Callable<Integer> {
   @Option(

@@ -212,14 +212,6 @@ final class RoleSteps {
     }
   }
 
-  /** Returns whether a step is the stop of what a live migration has left on a node. */
-  boolean isAfterMigration(Step step) {
-    return step.task() == Task.STOP
-        && step.resource() != null
-        && unconditionalStops.getOrDefault(step.resource().id(), List.of()).stream()
-            .anyMatch(stop -> stop.afterMigration() && stop.node().equals(step.node()));
-  }
-
   private void addIdle(ScheduledResource primitive, Task task, @Nullable String node) {
     steps.addOperation(ExecutorKind.RESOURCE, primitive, task, node, Status.IDLE, Map.of(), null);
   }

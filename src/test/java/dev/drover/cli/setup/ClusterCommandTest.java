@@ -225,7 +225,7 @@ class ClusterCommandTest extends ClusterCommandTestBase {
         Commands then work on members and witnesses. Other machines need the directory `operator`.
 
         The certificates expire in 30 days. Renew them before that:
-          drover cluster renew DIR
+          drover cluster renew --directory DIR
         """,
         out.toString().replace(shop.toString(), "DIR"));
   }
