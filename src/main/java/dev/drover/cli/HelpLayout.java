@@ -1,6 +1,5 @@
 package dev.drover.cli;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +41,7 @@ final class HelpLayout implements IModelTransformer {
     return command;
   }
 
-  /** Hides options only now: that changes their order, by which picocli passes them to a method. */
+  /** Removes options only when the help is shown, because the command cannot run afterwards. */
   private static Help createHelp(CommandSpec command, Help.ColorScheme colors) {
     List.copyOf(command.options()).forEach(option -> hideUnneeded(command, option));
     return new Help(command, colors);
@@ -51,15 +50,11 @@ final class HelpLayout implements IModelTransformer {
   /** If an option has several long names, all but the first are former ones or those of pcs. */
   private static void hideUnneeded(CommandSpec command, OptionSpec option) {
     String[] names = option.names();
-    boolean isChange = command.findOption("--safe") != null;
-    if (names.length > 1 && names[0].startsWith("--") && !option.hidden()) {
-      String[] others = Arrays.copyOfRange(names, 1, names.length);
+    boolean forcesChange = names[0].equals("--force") && command.findOption("--safe") != null;
+    if (names.length > 1 && names[0].startsWith("--")) {
       command.remove(option).addOption(option.toBuilder().names(names[0]).build());
-      command.addOption(option.toBuilder().names(others).required(false).hidden(true).build());
-    } else if (isChange
-        && names[0].equals("--force")
-        && WITHOUT_CHECKS.matcher(command.name()).matches()) {
-      command.remove(option).addOption(option.toBuilder().hidden(true).build());
+    } else if (forcesChange && WITHOUT_CHECKS.matcher(command.name()).matches()) {
+      command.remove(option);
     }
   }
 }

@@ -10,10 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code drover node}, which sets standby and maintenance mode. */
-@Command(
-    name = "node",
-    description =
-        "Manage standby, maintenance and attributes of nodes; `cluster node` adds or removes them.")
+@Command(name = "node", description = "Set standby, maintenance or attributes of existing nodes.")
 public final class NodeCommand extends NodeConfigurationCommands {
 
   /** The nodes whose mode a command changes. */

@@ -87,7 +87,6 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "FILE|DIRECTORY",
-      arity = "0..*",
       description =
           "The files to simulate. A directory is searched recursively, and - is standard input.")
   private List<Path> paths = List.of();

@@ -232,10 +232,8 @@ final class TransientAttributeUpdates {
   }
 
   private static Optional<Membership> membershipOf(StatusWriter leader, String node) {
-    return leader
-        .state()
-        .status()
-        .findNode(node)
+    Optional<NodeState> status = leader.state().status().findNode(node);
+    return status
         .filter(state -> state.membershipStatus() != null)
         .map(
             state -> new Membership(state.membershipStatus(), state.get(NodeFlag.DAEMON_START_ID)));

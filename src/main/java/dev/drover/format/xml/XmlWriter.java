@@ -36,11 +36,8 @@ public final class XmlWriter {
 
   /** Writes the XML declaration, which must come first. */
   public void writeDeclaration() {
-    write(
-        () -> {
-          writer.writeStartDocument("UTF-8", "1.0");
-          writer.writeCharacters("\n");
-        });
+    write(() -> writer.writeStartDocument("UTF-8", "1.0"));
+    write(() -> writer.writeCharacters("\n"));
   }
 
   /** Writes the start tag of an element with children. */
@@ -92,11 +89,8 @@ public final class XmlWriter {
 
   /** Ends the document and flushes the output. */
   public void endDocument() {
-    write(
-        () -> {
-          writer.writeEndDocument();
-          writer.close();
-        });
+    write(writer::writeEndDocument);
+    write(writer::close);
   }
 
   private void writeAttributes(Map<String, String> attributes) throws XMLStreamException {

@@ -194,10 +194,7 @@ final class ResourceExplainer {
           clone.flatMap(
               it -> context.promotions.explainChoice(it, context.nodeNamed(node).orElseThrow()));
       case DEMOTE ->
-          context
-              .past
-              .findTrigger(main)
-              .or(() -> Optional.of(explainDeparture(Role.PROMOTED, node)));
+          Optional.of(context.past.findTrigger(main).orElse(explainDeparture(Role.PROMOTED, node)));
       default -> Optional.empty();
     };
   }
