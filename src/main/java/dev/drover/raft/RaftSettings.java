@@ -71,7 +71,7 @@ public record RaftSettings(
         Duration.ofMillis(500),
         Duration.ofMillis(1000),
         Duration.ofSeconds(1),
-        10_000,
+        1000,
         1 << 20,
         1024);
   }

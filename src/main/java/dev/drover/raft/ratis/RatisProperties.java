@@ -20,7 +20,7 @@ import org.apache.ratis.util.TimeDuration;
  * it is the default.
  */
 final class RatisProperties {
-  private static final SizeInBytes SEGMENT_SIZE = SizeInBytes.valueOf("8MB");
+  private static final SizeInBytes SEGMENT_SIZE = SizeInBytes.valueOf("2MB");
 
   /** Also limits the entries of one append. */
   private static final SizeInBytes SNAPSHOT_CHUNK_SIZE = SizeInBytes.valueOf("4MB");
