@@ -153,6 +153,7 @@ final class FencingCheck {
         && cluster.changes.file().wants("web")
         && cluster.changes.file().manages("web")
         && isCutOff(machine)
+        && !isRequested(machine)
         && !hasFailureThatFences(machine)
         && time.millis() < delayEnds.getOrDefault(machine.name, 0L);
   }
