@@ -191,6 +191,7 @@ final class MemberParts {
             () -> leadershipManager.leader() != null,
             nodeWorker::isShutdownRequested,
             failover::isSwitchingOff,
+            health::announceExit,
             member::replicationFailed);
     memberAdmission =
         new MemberAdmission(

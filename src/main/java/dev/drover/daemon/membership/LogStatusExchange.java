@@ -28,6 +28,7 @@ public final class LogStatusExchange {
   private final BooleanSupplier hasLeader;
   private final BooleanSupplier isShuttingDown;
   private final Predicate<String> isSwitchingOff;
+  private final Runnable announceExit;
   private final Consumer<String> onReplicationFailure;
 
   /** The members that still need a status, because it also names this member's version. */
@@ -41,6 +42,7 @@ public final class LogStatusExchange {
    * @param hasLeader whether this member's log knows a leader
    * @param isShuttingDown whether this node was asked to shut down
    * @param isSwitchingOff whether a member must wait for the status, because it is being fenced
+   * @param announceExit tells the other members that the next exit is not a crash
    * @param onReplicationFailure ends this process for the given reason; the next one reads the disk
    */
   public LogStatusExchange(
@@ -50,6 +52,7 @@ public final class LogStatusExchange {
       BooleanSupplier hasLeader,
       BooleanSupplier isShuttingDown,
       Predicate<String> isSwitchingOff,
+      Runnable announceExit,
       Consumer<String> onReplicationFailure) {
     this.context = context;
     this.logSelection = logSelection;
@@ -57,6 +60,7 @@ public final class LogStatusExchange {
     this.hasLeader = hasLeader;
     this.isShuttingDown = isShuttingDown;
     this.isSwitchingOff = isSwitchingOff;
+    this.announceExit = announceExit;
     this.onReplicationFailure = onReplicationFailure;
   }
 
@@ -191,6 +195,7 @@ public final class LogStatusExchange {
     try {
       logSelection.markLogDropped();
       context.logger().warn(reason + ": this member drops its log and restarts");
+      announceExit.run();
       onReplicationFailure.accept(reason);
     } catch (IOException e) {
       context.logger().warn("the log cannot be dropped: " + e.getMessage());
