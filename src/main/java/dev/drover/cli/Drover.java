@@ -102,10 +102,10 @@ import picocli.CommandLine.Spec;
       "64:the command line is invalid",
       "65:an input file or a rule is invalid",
       "66:an input file does not exist",
-      "69:Java or a tool is missing, or no member can answer",
+      "69:Java or a tool is missing, or the cluster cannot answer",
       "70:internal error",
       "73:a file cannot be created",
-      "74:a file cannot be read or written",
+      "74:a file cannot be read or written, or no member is reachable",
       "75:the time of --wait or --timeout has expired",
       "78:the node of a daemon was removed"
     })

@@ -51,7 +51,7 @@ public final class DrbdCommand extends CommandWithSubcommands {
       if (!resource.matches("\\w[\\w.+-]*")) {
         throw new UsageException("`" + resource + "`: expected the name of a DRBD resource");
       } else if (site.role() == PeerRole.OPERATOR) {
-        throw new UsageException(siteOption.file() + ": expected the site file of this node");
+        throw new UsageException(siteOption.file() + ": expected a node's site, not an operator's");
       }
       CommandSender sender = siteOption.createSender();
       return Polling.await(timeout, () -> tryOnce(site, sender))
@@ -146,7 +146,7 @@ public final class DrbdCommand extends CommandWithSubcommands {
       String refusal =
           ": a node may be outdated\nhint: run this on the primary after the resynchronization";
       return fencing.unfencePeer(this::isSynchronized, isForced)
-          ? output.print(resource + ": no node is marked as outdated")
+          ? output.print(resource + ": every node may be promoted again")
           : output.print(CommandResponse.rejected(resource + refusal));
     }
   }

@@ -77,6 +77,7 @@ final class ResourceProblems extends ProblemSearch {
           && !waitsForItsNode(root.id())) {
         addStopped(root);
         addWaitingStart(root);
+        addMissingPromotion(root);
       }
     }
     return problems;
@@ -144,6 +145,20 @@ final class ResourceProblems extends ProblemSearch {
                     name,
                     name + " is not known to run yet: it waits for other actions.",
                     "drover why " + ShellCommand.quote(name)));
+  }
+
+  private void addMissingPromotion(ResourceAssessment root) {
+    if (root.primitives().anyMatch(ResourceProblems::isPromotionCandidate)) {
+      String command = "drover why " + ShellCommand.quote(root.id());
+      decision.explanation().stoppedResources().stream()
+          .filter(each -> each.lacksPromotion() && !each.isStarting())
+          .filter(each -> each.name().equals(root.id()))
+          .forEach(each -> error(root.id(), each.sentence(), command));
+    }
+  }
+
+  private static boolean isPromotionCandidate(ResourceAssessment each) {
+    return shouldRun(each) && each.role() == Role.UNPROMOTED && each.targetRole() != each.role();
   }
 
   private void addOverdue(OperationAssignment assignment) {

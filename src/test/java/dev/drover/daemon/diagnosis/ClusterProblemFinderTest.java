@@ -1,5 +1,6 @@
 package dev.drover.daemon.diagnosis;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -223,6 +224,18 @@ class ClusterProblemFinderTest {
     assertProblems(
         "ERROR web: web does not run: fencing is enabled, but there is no fencing device. $ drover why web",
         "WARNING cluster: a, b: no fencing device can fence this node: when it fails, its services start nowhere else. $ drover config apply FILE");
+  }
+
+  @Test
+  void missingPrimaryIsAProblemUnlessItIsWanted() throws InputException {
+    String clone =
+        "  - {clone: db-clone, options: {promotable: true%s}, of: {primitive: db, agent: 'ocf:acme:db'}}\nconstraints:";
+    start(CONFIGURATION.replace("constraints:", clone.formatted("")));
+    assertThat(problems())
+        .anyMatch(each -> each.startsWith("ERROR db-clone: db-clone is not promoted"));
+
+    start(CONFIGURATION.replace("constraints:", clone.formatted(", target-role: Unpromoted")));
+    assertThat(problems()).noneMatch(each -> each.contains("is not promoted"));
   }
 
   @Test
