@@ -33,7 +33,7 @@ final class Settle {
               args[0],
               (rounds > 0 ? file.getParent().getFileName() + "-" : "") + file.getFileName());
       if (rounds > 0) {
-        ClusterState state = settle(scheduler, CibReader.read(file), rounds);
+        ClusterState state = settle(scheduler, read(file), rounds);
         try (Writer writer = Files.newBufferedWriter(output)) {
           CibWriter.write(state, writer);
         }
@@ -41,7 +41,7 @@ final class Settle {
       }
       Files.write(
           Path.of(output + ".actions"),
-          scheduler.decide(CibReader.read(file), NOW).transition().executedActions().stream()
+          scheduler.decide(read(file), NOW).transition().executedActions().stream()
               .filter(Settle::isDisruptive)
               .map(action -> action.key().replaceFirst(":\\d+_", "_") + " on " + action.node())
               .toList());
@@ -64,5 +64,11 @@ final class Settle {
     return action.kind() == Action.ExecutorKind.FENCE
         || (action.kind() == Action.ExecutorKind.RESOURCE
             && DISRUPTIVE.contains(action.task().text()));
+  }
+
+  private static ClusterState read(Path file) throws Exception {
+    try (var input = Files.newInputStream(file)) {
+      return CibReader.read(input, file.toString());
+    }
   }
 }

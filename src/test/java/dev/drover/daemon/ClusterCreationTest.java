@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +52,8 @@ class ClusterCreationTest {
     return new LogStore(
         new RatisEngine(TlsCredentials.read(site.tls())),
         StartupLogSelection.replicaDependencies(
-            () -> site, new ReplicatedState(reader, (entry, before) -> {}), NO_LISTENER, ""));
+            () -> site, new ReplicatedState(reader, (entry, before) -> {}), NO_LISTENER, ""),
+        log -> Optional.empty());
   }
 
   /** Ratis makes a leader step down after its process was paused for this time. */

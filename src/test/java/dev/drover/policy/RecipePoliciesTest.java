@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.format.InputException;
-import dev.drover.format.cib.CibReader;
 import dev.drover.format.cib.CibWriter;
+import dev.drover.format.cib.TestCibFiles;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.TimedWaits.Wait;
@@ -177,7 +177,7 @@ class RecipePoliciesTest {
       CibWriter.write(state, out);
     }
 
-    assertThat(CibReader.read(cib).status().memory()).isEqualTo(state.status().memory());
+    assertThat(TestCibFiles.read(cib).status().memory()).isEqualTo(state.status().memory());
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.drover.format.cib.CibReader;
+import dev.drover.format.cib.TestCibFiles;
 import dev.drover.format.report.DecisionJson;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -37,7 +38,7 @@ class RemovedNamesTest {
 
   private static ClusterState cluster(String scenario) throws Exception {
     Path file = Path.of("scenarios", "recorded", scenario + ".xml");
-    return CibReader.read(file);
+    return TestCibFiles.read(file);
   }
 
   private static String report(ClusterState cluster) throws Exception {

@@ -12,7 +12,7 @@ import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.WithoutWorkers;
-import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.reader.TestScenarioFiles;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,7 +75,7 @@ public record ScenarioRun(String name, List<RecordedDecision> decisions, List<St
 
   static ScenarioRun run(Path file, Scheduler scheduler) {
     try {
-      return run(file.toString(), ScenarioReader.read(file), scheduler);
+      return run(file.toString(), TestScenarioFiles.read(file), scheduler);
     } catch (InputException mistaken) {
       throw new IllegalArgumentException(mistaken);
     }

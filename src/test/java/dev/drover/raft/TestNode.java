@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +73,8 @@ public final class TestNode {
             leadershipListener,
             (peer, certificateTime) -> cluster.admits(this, peer),
             () -> Map.copyOf(additionalHosts),
-            "boot 1"));
+            "boot 1"),
+        log -> Optional.empty());
   }
 
   /** Adds an address of a member, perhaps of this one. Must be called before this node starts. */

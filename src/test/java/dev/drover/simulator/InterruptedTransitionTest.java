@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
-import dev.drover.format.cib.CibReader;
+import dev.drover.format.cib.TestCibFiles;
 import dev.drover.scheduler.Scheduler;
-import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.reader.TestScenarioFiles;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import dev.drover.simulator.scenario.Scenario.Step;
@@ -75,11 +75,11 @@ class InterruptedTransitionTest {
 
   private static Scenario read(Path file) throws IOException, InputException {
     return file.toString().endsWith(".yaml")
-        ? ScenarioReader.read(file)
+        ? TestScenarioFiles.read(file)
         : new Scenario(
             file.toString(),
             "",
-            CibReader.read(file),
+            TestCibFiles.read(file),
             QuorumRule.AS_REPORTED,
             Instant.parse("2026-01-01T00:00:00Z"),
             List.of(),

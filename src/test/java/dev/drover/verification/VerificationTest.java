@@ -13,7 +13,7 @@ import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport.ExpectationResult;
-import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.reader.TestScenarioFiles;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -202,7 +202,7 @@ class VerificationTest {
         """);
     assertThat(
             ScenarioSimulator.run(
-                    SafeCluster.SCHEDULER::decideWithAgentCalls, ScenarioReader.read(file))
+                    SafeCluster.SCHEDULER::decideWithAgentCalls, TestScenarioFiles.read(file))
                 .get(0)
                 .expectationResults())
         .extracting(ExpectationResult::holds)

@@ -16,12 +16,6 @@ public record NodeContext(
     DaemonStatistics statistics,
     PauseDetector pauses) {
 
-  /** Creates the context of a daemon that has just started. */
-  public NodeContext(
-      SiteConfiguration site, NodeEventLoop loop, Machine machine, DaemonLogger logger) {
-    this(new NodeDirectory(site, logger), loop, machine, logger);
-  }
-
   /** Creates the context of a daemon that has just started, and has read its list of nodes. */
   public NodeContext(
       NodeDirectory nodes, NodeEventLoop loop, Machine machine, DaemonLogger logger) {

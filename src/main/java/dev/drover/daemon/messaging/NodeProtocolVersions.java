@@ -39,15 +39,11 @@ public final class NodeProtocolVersions {
   private final Consumer<String> warnings;
   private final Map<String, Integer> versions = new HashMap<>();
 
-  public NodeProtocolVersions(String self) {
-    this(self, () -> false, warning -> {});
-  }
-
   /**
    * Creates an instance for which all nodes understand a replicated list of nodes once there is
    * one.
    */
-  NodeProtocolVersions(
+  public NodeProtocolVersions(
       String self, BooleanSupplier isNodeListReplicated, Consumer<String> warnings) {
     this.self = self;
     this.isNodeListReplicated = isNodeListReplicated;

@@ -2,7 +2,6 @@ package dev.drover.format.cib;
 
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
-import dev.drover.format.InputFile;
 import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.xml.XmlElement;
@@ -14,7 +13,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -35,19 +33,6 @@ public final class CibReader {
   public record Conversion(ClusterState state, ConfigurationWithTemplates content) {}
 
   private CibReader() {}
-
-  /**
-   * Reads a file.
-   *
-   * @throws InputException if the file contains no valid CIB; lists up to 20 problems with line and
-   *     column
-   * @throws IOException if the file cannot be read
-   */
-  public static ClusterState read(Path file) throws IOException, InputException {
-    try (InputStream input = InputFile.openStream(file)) {
-      return read(input, file.toString());
-    }
-  }
 
   /**
    * Reads a stream to its end, without closing it.

@@ -24,11 +24,6 @@ public record LogStore(
     RaftEngine engine,
     ReplicaDependencies dependencies,
     Function<LogIdentity, Optional<String>> obstacle) {
-  /** Creates a store without obstacles. */
-  public LogStore(RaftEngine engine, ReplicaDependencies dependencies) {
-    this(engine, dependencies, log -> Optional.empty());
-  }
-
   /** Returns the directory of the log. */
   public LogFolder folder() {
     return new LogFolder(dependencies.settings().folder());

@@ -58,17 +58,6 @@ public final class ScenarioReader {
   }
 
   /**
-   * Reads a scenario file.
-   *
-   * @throws InputException if the scenario or its cluster file is invalid; contains all problems
-   */
-  public static Scenario read(Path file) throws InputException {
-    String text = YamlTreeReader.load(file, new ProblemCollector(file.toString()));
-    Path parent = file.getParent();
-    return read(text, file.toString(), parent == null ? Path.of("") : parent);
-  }
-
-  /**
    * Reads the text of a scenario.
    *
    * @param source the name of the text in problem reports

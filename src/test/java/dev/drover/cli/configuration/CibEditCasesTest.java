@@ -10,6 +10,7 @@ import dev.drover.change.FileStore;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
+import dev.drover.format.cib.TestCibFiles;
 import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFileWriter;
@@ -75,7 +76,7 @@ class CibEditCasesTest extends FileCommandTestBase {
     file = Files.writeString(folder.resolve("cib.xml"), before);
     String after = setProperty();
 
-    assertThat(SettingSet.combine(CibReader.read(file).configuration().options()))
+    assertThat(SettingSet.combine(TestCibFiles.read(file).configuration().options()))
         .containsEntry("batch-limit", "917");
     assertThat(epochOf(after)).isEqualTo(epochOf(before) + 1);
     assertThat(withoutPropertyAndEpoch(after)).isEqualTo(withoutPropertyAndEpoch(before));

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.Drover;
 import dev.drover.format.InputException;
-import dev.drover.format.cib.CibReader;
+import dev.drover.format.cib.TestCibFiles;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.ResourceConfig;
@@ -460,17 +460,17 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   void cibKeepsItsStatus() throws IOException, InputException {
     Path cib = folder.resolve("cluster.xml");
     Files.copy(Path.of("scenarios/guests/machine-stops.xml"), cib);
-    ClusterState before = CibReader.read(cib);
+    ClusterState before = TestCibFiles.read(cib);
     file = cib;
     String resource = before.configuration().resources().get(0).id();
     assertEquals(0, run("resource disable " + resource), out::toString);
-    ClusterState after = CibReader.read(cib);
+    ClusterState after = TestCibFiles.read(cib);
     assertEquals(before.status(), after.status());
     assertThat(Files.readString(cib)).contains("name=\"target-role\" value=\"Stopped\"");
     assertEquals(0, run("resource enable " + resource), out::toString);
     assertEquals(
         before.configuration().resources().size(),
-        CibReader.read(cib).configuration().resources().size());
+        TestCibFiles.read(cib).configuration().resources().size());
   }
 
   @Test

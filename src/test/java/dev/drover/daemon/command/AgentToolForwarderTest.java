@@ -9,6 +9,7 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.TestContexts;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.format.DaemonThreads;
 import dev.drover.transport.peer.PeerRole;
@@ -128,7 +129,7 @@ class AgentToolForwarderTest {
       NodeEventLoop loop,
       DaemonLogger logger,
       AgentToolForwarder.LeaderClient leader) {
-    NodeContext context = new NodeContext(site, loop, new LocalMachine(), logger);
+    NodeContext context = TestContexts.of(site, loop, new LocalMachine(), logger);
     return new AgentTools(site.dataFolder())
         .serve(new AgentToolForwarder(context, leader, null, resource -> false), logger::warn);
   }

@@ -8,8 +8,8 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.TestScripts;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.LocalMachine;
-import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.TestContexts;
 import dev.drover.daemon.core.TestSites;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
@@ -60,7 +60,7 @@ class FencingServiceTest {
     try (FencingService service =
         new FencingService(
             new FenceAgentProgram(List.of(folder), programs),
-            new NodeContext(TestSites.of("local"), loop, new LocalMachine(), logger))) {
+            TestContexts.of(TestSites.of("local"), loop, new LocalMachine(), logger))) {
       assertTrue(fence(service, state, List.of(List.of("chosen"))).startsWith("by chosen in "));
       String reason = fence(service, state, null);
       assertTrue(reason.startsWith("by configured in "), reason);
@@ -76,7 +76,7 @@ class FencingServiceTest {
     try (FencingService service =
         new FencingService(
             new FenceAgentProgram(List.of(folder), programs),
-            new NodeContext(TestSites.of("local"), loop, new LocalMachine(), logger))) {
+            TestContexts.of(TestSites.of("local"), loop, new LocalMachine(), logger))) {
       String reason = fence(service, state, null, "configured");
       assertTrue(reason.contains("is disabled, or banned from this node"), reason);
       List<List<String>> levels = List.of(List.of("chosen", "configured"), List.of("chosen"));

@@ -17,6 +17,7 @@ import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.TestContexts;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.NodeConnections;
 import dev.drover.daemon.noquorum.LocalController;
@@ -112,7 +113,7 @@ class NodeWorkerTest {
   private NodeWorker newWorker(TestCluster cluster, NodeEventLoop loop) {
     SiteConfiguration site = cluster.site("a", PeerRole.MEMBER);
     MessageSender messageSender = new MessageSender(site.identity(), loop, null, new Leader());
-    NodeContext context = new NodeContext(site, loop, new LocalMachine(), daemonLogger);
+    NodeContext context = TestContexts.of(site, loop, new LocalMachine(), daemonLogger);
     return new NodeWorker(
         context, this::startAgent, StartRecords.of(context), messageSender, OperationLog.NONE);
   }
@@ -216,7 +217,7 @@ class NodeWorkerTest {
       loop.execute(
           () ->
               LocalController.shutDown(
-                  new NodeContext(site, loop, new FixedClockMachine(clock), daemonLogger),
+                  TestContexts.of(site, loop, new FixedClockMachine(clock), daemonLogger),
                   worker,
                   SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
                   state));

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.FixedClockMachine;
-import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.TestContexts;
 import dev.drover.daemon.core.TestSites;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
@@ -21,7 +21,7 @@ class FaultyNodesTest {
   private Instant now = Instant.EPOCH;
   private final FaultyNodes nodes =
       new FaultyNodes(
-          new NodeContext(
+          TestContexts.of(
               TestSites.of("a"),
               null,
               new FixedClockMachine(() -> now),

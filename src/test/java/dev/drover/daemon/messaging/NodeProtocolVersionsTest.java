@@ -55,7 +55,7 @@ class NodeProtocolVersionsTest {
   })
   void olderNodeGetsNoOperationThatNeedsChecksOrRoles(
       int version, String task, long intervalMs, String option, boolean isWithheld) {
-    NodeProtocolVersions known = new NodeProtocolVersions("leader");
+    NodeProtocolVersions known = new NodeProtocolVersions("leader", () -> false, warning -> {});
     known.recordVersion(
         "a", new ClusterMessage.LogStatus("a", 1, "6c2f", true, false, false, version, true));
     var plain = FakeResourceAgent.createAssignment(LeaderToken.NONE, task, "web", intervalMs, "d1");

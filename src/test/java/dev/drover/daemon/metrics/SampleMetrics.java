@@ -11,6 +11,7 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.TestContexts;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.diagnosis.NodeCondition;
@@ -71,7 +72,7 @@ final class SampleMetrics implements AutoCloseable {
     InstantSource clock = InstantSource.fixed(NOW);
     loop = new NodeEventLoop(DaemonThreads.scheduler("test"), logger);
     context =
-        new NodeContext(
+        TestContexts.of(
             SiteFileReader.read(SITE, "site.yaml", Path.of("/etc/drover")),
             loop,
             new FixedClockMachine(clock),

@@ -18,8 +18,8 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.LostNodeMarker;
-import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.TestContexts;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.execution.OperationLog;
 import dev.drover.daemon.execution.StartRecords;
@@ -147,14 +147,14 @@ class LocalControllerTest {
         NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("retreat"), daemonLogger);
         NodeWorker work =
             new NodeWorker(
-                new NodeContext(
+                TestContexts.of(
                     cluster.site("b", PeerRole.MEMBER), loop, new LocalMachine(), daemonLogger),
                 (call, ended) -> {
                   calls.add(call.task() + " " + call.resource());
                   return () -> {};
                 },
                 StartRecords.of(
-                    new NodeContext(
+                    TestContexts.of(
                         cluster.site("b", PeerRole.MEMBER),
                         loop,
                         new LocalMachine(),
@@ -170,7 +170,7 @@ class LocalControllerTest {
             work.executor().acceptLeader(LEADER);
             LocalController stopDuringFencing =
                 LocalController.stopDuringFencing(
-                    new NodeContext(
+                    TestContexts.of(
                         cluster.site("b", PeerRole.MEMBER),
                         loop,
                         new FixedClockMachine(() -> NOW),

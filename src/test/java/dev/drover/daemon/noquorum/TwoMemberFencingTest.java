@@ -6,7 +6,7 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.FixedClockMachine;
-import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.TestContexts;
 import dev.drover.daemon.core.TestSites;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
@@ -40,7 +40,7 @@ class TwoMemberFencingTest {
     List<FencingAssignment> requests = new ArrayList<>();
     ClusterState state = ClusterFileReader.read(CLUSTER, "cluster.yaml");
     new TwoMemberFencing(
-            new NodeContext(TestSites.of("a"), null, new FixedClockMachine(clock), logger),
+            TestContexts.of(TestSites.of("a"), null, new FixedClockMachine(clock), logger),
             "b",
             SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
             () -> state,

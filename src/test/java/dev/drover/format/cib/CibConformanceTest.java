@@ -21,7 +21,7 @@ class CibConformanceTest {
                 DynamicTest.dynamicTest(
                     file.getFileName().toString(),
                     () -> {
-                      ClusterState state = CibReader.read(file);
+                      ClusterState state = TestCibFiles.read(file);
                       boolean nodes = !state.configuration().nodes().isEmpty();
                       assertTrue(
                           nodes || !state.configuration().resources().isEmpty(),

@@ -29,7 +29,7 @@ import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
-import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.reader.TestScenarioFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -101,7 +101,7 @@ class ClusterStatusReportTest {
           recorded.add(new RecordedDecision(state, now, decision));
           return executable;
         },
-        ScenarioReader.read(Path.of("scenarios", scenario)));
+        TestScenarioFiles.read(Path.of("scenarios", scenario)));
     return recorded.stream().filter(condition).findFirst().orElseThrow();
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.cib.CibReader;
+import dev.drover.format.cib.TestCibFiles;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
@@ -156,7 +157,7 @@ class MonitoringStatusXmlTest {
     assumeTrue(inputs != null && outputs != null, "no directories are given");
     try (Stream<Path> files = Files.list(Path.of(inputs))) {
       for (Path file : files.toList()) {
-        ClusterState cluster = CibReader.read(file);
+        ClusterState cluster = TestCibFiles.read(file);
         String leader =
             cluster.status().nodes().stream()
                 .filter(node -> node.id().equals(cluster.status().leader()))

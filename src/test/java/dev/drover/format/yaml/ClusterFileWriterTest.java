@@ -7,6 +7,7 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.cib.CibWriter;
+import dev.drover.format.cib.TestCibFiles;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.report.transition.GraphvizReport;
 import dev.drover.model.config.Configuration;
@@ -107,7 +108,7 @@ class ClusterFileWriterTest {
   @ParameterizedTest
   @MethodSource("cibs")
   void writtenCibLeadsToTheSameDecision(Path file) throws Exception {
-    ClusterState state = CibReader.read(file);
+    ClusterState state = TestCibFiles.read(file);
     Configuration written = writeAndRead(state.configuration());
     assertEquals(decide(state), decide(new ClusterState(written, state.status())));
     assertEquals(written, writeAndRead(written));

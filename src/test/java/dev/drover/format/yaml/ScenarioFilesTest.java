@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.reader.TestScenarioFiles;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.Step;
@@ -29,7 +29,7 @@ class ScenarioFilesTest {
   @ParameterizedTest
   @MethodSource("scenarios")
   void everyScenarioHasTheNameOfItsFileADescriptionAndExpectations(Path file) throws Exception {
-    Scenario scenario = ScenarioReader.read(file);
+    Scenario scenario = TestScenarioFiles.read(file);
     assertEquals(file.getFileName().toString(), scenario.name() + ".yaml");
     assertFalse(scenario.description().isEmpty());
     for (Step step : scenario.steps()) {

@@ -3,8 +3,8 @@ package dev.drover.scheduler.constraints;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.format.cib.CibReader;
 import dev.drover.format.cib.ConformanceCases;
+import dev.drover.format.cib.TestCibFiles;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.ClusterState;
@@ -27,7 +27,7 @@ class ConstraintConformanceTest {
         .map(
             file ->
                 DynamicTest.dynamicTest(
-                    file.getFileName().toString(), () -> expand(CibReader.read(file))));
+                    file.getFileName().toString(), () -> expand(TestCibFiles.read(file))));
   }
 
   private static void expand(ClusterState state) {

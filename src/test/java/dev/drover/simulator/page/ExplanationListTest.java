@@ -11,7 +11,7 @@ import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.TestPlanners;
 import dev.drover.simulator.page.ExplanationList.ListedExplanation;
-import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.reader.TestScenarioFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,8 @@ class ExplanationListTest {
     List<StepReport> steps =
         ScenarioSimulator.run(
             TestPlanners.withScores(SchedulerLoader.create(Path.of("rules"))),
-            ScenarioReader.read(Path.of("scenarios/validator-pair/active-node-loses-power.yaml")));
+            TestScenarioFiles.read(
+                Path.of("scenarios/validator-pair/active-node-loses-power.yaml")));
     Decision decision = steps.get(1).views().get(0).decision();
     ExplanationList list = new ExplanationList(1);
     assertEquals(Optional.of(0), list.add(decision, "peerservice"));

@@ -16,7 +16,7 @@ import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.page.SimulationPage.PageSource;
-import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.reader.TestScenarioFiles;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -183,7 +183,7 @@ class SimulationPageTest {
     try (HeadlessBrowser browser = startBrowser()) {
       Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
       for (Path file : findScenarios()) {
-        Scenario scenario = ScenarioReader.read(file);
+        Scenario scenario = TestScenarioFiles.read(file);
         List<StepReport> steps =
             ScenarioSimulator.run(
                 (state, now) -> {

@@ -37,7 +37,7 @@ class ScenariosAsFeaturesTest {
       YamlNode.Mapping notation =
           (YamlNode.Mapping) YamlTreeReader.parse(YamlTreeReader.load(file, problems), problems);
       Path feature = Files.writeString(folder.resolve("s.feature"), toFeature(notation, file));
-      Scenario expected = ScenarioReader.read(file);
+      Scenario expected = TestScenarioFiles.read(file);
       Scenario read = FeatureReader.read(feature, warning -> {}).get(0);
       assertEquals(expected.quorumRule(), read.quorumRule(), file::toString);
       assertEquals(expected.startTime(), read.startTime(), file::toString);

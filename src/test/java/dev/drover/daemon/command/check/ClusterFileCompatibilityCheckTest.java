@@ -19,7 +19,7 @@ class ClusterFileCompatibilityCheckTest {
     Configuration with =
         ClusterFileReader.read("{nodes: [a, b, w], checks: {up: {command: x}}}", "test")
             .configuration();
-    NodeProtocolVersions versions = new NodeProtocolVersions("a");
+    NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
     var check = new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
     check.checkAddedOptions("c.yaml", with, "c.yaml", with);
     versions.recordVersion("w", new LogStatus("w", 1, "6c2f", true, false, false, 2, true));
@@ -40,7 +40,7 @@ class ClusterFileCompatibilityCheckTest {
         ClusterFileReader.read(
                 "{nodes: [a], options: {priority-fencing-power-check: false}}", "test")
             .configuration();
-    NodeProtocolVersions versions = new NodeProtocolVersions("a");
+    NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
     ClusterFileCompatibilityCheck check =
         new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 1, true));
@@ -65,7 +65,7 @@ class ClusterFileCompatibilityCheckTest {
 
   @Test
   void rejectsEveryFileWhileAMemberRunsTheFirstRelease() {
-    NodeProtocolVersions versions = new NodeProtocolVersions("a");
+    NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
     ClusterFileCompatibilityCheck check =
         new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
     check.check("c.yaml", "nodes: [a]");
@@ -83,7 +83,7 @@ class ClusterFileCompatibilityCheckTest {
     Configuration with =
         ClusterFileReader.read("{nodes: [a], options: {fencing-max-attempts: INFINITY}}", "test")
             .configuration();
-    NodeProtocolVersions versions = new NodeProtocolVersions("a");
+    NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
     ClusterFileCompatibilityCheck check =
         new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 2, true));
@@ -109,7 +109,7 @@ class ClusterFileCompatibilityCheckTest {
     String text =
         "{nodes: [a, b], resources: [{primitive: r, agent: '%s', parameters: {%s}}]}"
             .formatted(agent, parameter);
-    NodeProtocolVersions versions = new NodeProtocolVersions("a");
+    NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, version, true));
     new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions)
         .checkAddedOptions(

@@ -22,7 +22,8 @@ class RemoteNodeCheckTest {
       "{primitive: vm, agent: 'ocf:heartbeat:VirtualDomain', options: {remote-node: far}}";
   private static final String WEB = "{primitive: web, agent: 'ocf:heartbeat:Dummy'}";
 
-  private final NodeProtocolVersions versions = new NodeProtocolVersions("a");
+  private final NodeProtocolVersions versions =
+      new NodeProtocolVersions("a", () -> false, warning -> {});
 
   @BeforeEach
   void upgradeOtherMember() {
