@@ -483,8 +483,8 @@
 
   <profiles>
     <profile>
-      <!-- Everything that judges the code and not its results; `-Dfast` leaves it out of the compile loop. -->
-      <id>strict</id>
+      <!-- The three packages, their documents, and the integration tests; `-Dfast` leaves them out. -->
+      <id>packaging</id>
       <activation>
         <property>
           <name>!fast</name>
@@ -495,46 +495,6 @@
       </properties>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>0.14.3</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <configuration>
-                  <compilerArgs combine.children="append">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.drover -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <compilerArgs combine.children="append">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
@@ -572,6 +532,14 @@
                     <copy todir="${documents}/man/man1">
                       <fileset dir="${project.build.directory}/man"/>
                     </copy>
+                    <!-- the libraries' notices and the SBOM; fails if a library has no notice -->
+                    <java sourcefile="packaging/third-party/ThirdPartyDocuments.java" classpathref="maven.runtime.classpath"
+                          fork="true" failonerror="true">
+                      <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                      <arg file="packaging/third-party"/>
+                      <arg file="${documents}"/>
+                      <arg value="${project.version}"/>
+                    </java>
                     <!-- the scripts of both packages get the functions that they share -->
                     <loadfile property="functions" srcFile="packaging/maintainer-functions.sh"/>
                     <copy todir="${documents}">
@@ -585,7 +553,7 @@
 
   * CHANGELOG.md in this folder lists the changes.
 
- -- The Drover developers &lt;developers@drover.dev&gt;  Wed, 01 Jan 2025 00:00:00 +0000
+ -- The Drover developers &lt;developers@drover.invalid&gt;  Wed, 01 Jan 2025 00:00:00 +0000
 </concat>
                     <apply executable="gzip" parallel="true" failonerror="true">
                       <arg value="-9n"/>
@@ -850,7 +818,7 @@
                     <data>
                       <src>${project.build.directory}/drover-${project.version}.tar.gz</src>
                       <type>archive</type>
-                      <includes>drover-*/README.md,drover-*/NOTICE,drover-*/CHANGELOG.md,drover-*/SECURITY.md,drover-*/docs/**,drover-*/packaging/ansible/**,drover-*/packaging/*.json,drover-*/packaging/*.yaml</includes>
+                      <includes>drover-*/README.md,drover-*/NOTICE,drover-*/THIRD-PARTY-NOTICES,drover-*/drover.cdx.json,drover-*/CHANGELOG.md,drover-*/SECURITY.md,drover-*/docs/**,drover-*/packaging/ansible/**,drover-*/packaging/*.json,drover-*/packaging/*.yaml</includes>
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/share/doc/drover</prefix>
@@ -945,7 +913,7 @@
 runs where, in which order, and which machine must be fenced first. It reads
 its own YAML files and the CIB of Pacemaker, and runs the same resource agents
 and fence agents.</description>
-                  <packager>The Drover developers &lt;developers@drover.dev&gt;</packager>
+                  <packager>The Drover developers &lt;developers@drover.invalid&gt;</packager>
                   <requires>
                     <!-- only the default Java provides `java-headless`, and that is older than 17 on RHEL 8 and 9 -->
                     <require>
@@ -961,14 +929,16 @@ and fence agents.</description>
                       </flags>
                     </require>
                     <require>coreutils</require>
-                    <require>firewalld-filesystem</require>
                     <require>sed</require>
-                    <require>shadow-utils</require>
+                    <!-- its package is `shadow-utils` on RHEL, and `shadow` on SUSE -->
+                    <require>/usr/sbin/useradd</require>
                     <require>systemd</require>
                     <require>util-linux</require>
                   </requires>
                   <recommends>
                     <recommend>fence-agents-all</recommend>
+                    <!-- only owns a directory, so a distribution without it can install Drover, too -->
+                    <recommend>firewalld-filesystem</recommend>
                     <recommend>ipmitool</recommend>
                     <recommend>resource-agents</recommend>
                   </recommends>
@@ -1070,6 +1040,8 @@ and fence agents.</description>
                           <include>CHANGELOG.md</include>
                           <include>SECURITY.md</include>
                           <include>NOTICE</include>
+                          <include>THIRD-PARTY-NOTICES</include>
+                          <include>drover.cdx.json</include>
                           <include>docs/**</include>
                           <include>packaging</include>
                           <include>packaging/ansible/**</include>
@@ -1126,6 +1098,59 @@ and fence agents.</description>
                     <drover.version>${project.version}</drover.version>
                     <drover.repository>${settings.localRepository}</drover.repository>
                   </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Everything that judges the code and not its results; `-Dfast` leaves it out of the compile loop. -->
+      <id>strict</id>
+      <activation>
+        <property>
+          <name>!fast</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>0.14.3</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.drover -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
                 </configuration>
               </execution>
             </executions>

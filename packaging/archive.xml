@@ -58,6 +58,8 @@
       <directory>${project.build.directory}/package</directory>
       <outputDirectory/>
       <includes>
+        <include>THIRD-PARTY-NOTICES</include>
+        <include>drover.cdx.json</include>
         <include>man/**</include>
         <include>completion/**</include>
       </includes>

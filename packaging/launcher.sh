@@ -32,7 +32,7 @@ find_java() {
     { read -r java && read -r last && read -r version; } <"$remembered" && [ -x "$java" ] &&
       [ "$last" = "$(identity "$java")" ] && return
   fi
-  for java in "${JAVA_HOME:-/nonexistent}/bin/java" "$(command -v java || true)" /usr/lib/jvm/*/bin/java; do
+  for java in "${JAVA_HOME:-/nonexistent}/bin/java" "$(command -v java || true)" /usr/lib/jvm/*/bin/java /usr/lib64/jvm/*/bin/java; do
     if [ -x "$java" ]; then
       version=$(major "$java")
       if [ "${version:-0}" -ge 17 ]; then

@@ -13,7 +13,7 @@ build_rpm() {
 # The database of Debian's rpm is empty, so a stand-in provides what RHEL would.
 install_dependencies() {
   build_rpm system 1 <<'SPEC' && inside rpm --install /var/system.rpm
-Provides: /bin/sh coreutils firewalld-filesystem java-17-headless sed shadow-utils systemd util-linux
+Provides: /bin/sh /usr/sbin/useradd coreutils java-17-headless sed systemd util-linux
 %description
 %files
 SPEC

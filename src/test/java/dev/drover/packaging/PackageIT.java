@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.drover.packaging.RpmHeader.Tag;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -168,6 +170,55 @@ class PackageIT {
     assertEquals(needed, libraries(archive, "drover-[^/]*/"));
   }
 
+  @Test
+  void everyLibraryHasTheTermsOfALicence() {
+    String[] sections = data.get("usr/share/doc/drover/THIRD-PARTY-NOTICES").text().split("={100}");
+    List<String> terms =
+        Stream.of(sections)
+            .filter(
+                section ->
+                    Stream.of(
+                            "Grant of Copyright License",
+                            "GRANT OF RIGHTS",
+                            "Permission is hereby granted",
+                            "Redistribution and use in source")
+                        .anyMatch(section::contains))
+            .flatMap(String::lines)
+            .filter(line -> line.startsWith("lib/"))
+            .toList();
+
+    assertThat(terms).hasSameElementsAs(libraries(data, "usr/share/drover/"));
+  }
+
+  @Test
+  void sbomListsEveryLibraryWithItsDigest() throws IOException {
+    assertThat(readSbom().findValuesAsText("content"))
+        .containsExactlyInAnyOrderElementsOf(
+            libraries(data, "usr/share/drover/").stream()
+                .map(library -> data.get("usr/share/drover/" + library).digest())
+                .toList());
+  }
+
+  @Test
+  void sbomListsTheLibrariesInsideRatis() throws IOException {
+    JsonNode ratis =
+        readSbom()
+            .get("dependencies")
+            .valueStream()
+            .filter(entry -> entry.get("ref").asText().contains("/ratis-thirdparty-misc@"))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(ratis.get("dependsOn").valueStream().map(JsonNode::asText).toList())
+        .anyMatch(url -> url.startsWith("pkg:maven/io.netty/netty-codec-http2@4."))
+        .anyMatch(url -> url.startsWith("pkg:maven/io.grpc/grpc-core@1."))
+        .isSubsetOf(readSbom().findValuesAsText("purl"));
+  }
+
+  private static JsonNode readSbom() throws IOException {
+    return new ObjectMapper().readTree(data.get("usr/share/doc/drover/drover.cdx.json").text());
+  }
+
   private static Set<String> libraries(Map<String, PackedFile> files, String folder) {
     Set<String> libraries = new TreeSet<>();
     files.keySet().stream()
@@ -263,6 +314,8 @@ class PackageIT {
   void rpmRequiresJavaAndOnlyRecommendsAgents() {
     assertThat(rpmHeader.texts(Tag.REQUIRES))
         .anyMatch(name -> name.startsWith("(java-17-headless or "))
+        .contains("/usr/sbin/useradd")
+        .doesNotContain("shadow-utils", "firewalld-filesystem")
         .noneMatch(name -> name.contains("agents"));
     assertThat(rpmHeader.texts(Tag.RECOMMENDS)).contains("resource-agents", "fence-agents-all");
   }
