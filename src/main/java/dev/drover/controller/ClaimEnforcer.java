@@ -230,13 +230,16 @@ public final class ClaimEnforcer {
     Map<Instance, Claim> known = new LinkedHashMap<>();
     for (NodeState node : current.state().status().nodes()) {
       for (Claim claim : node.claims(primitive -> true)) {
+        boolean isUnrecorded =
+            node.belongsToCluster()
+                && !node.isUnmanaged(claim.primitive())
+                && node.findHistory(claim.resource()).isEmpty();
+        // A lost configuration may have started a service where this one never probes.
+        boolean mayBeLost = !claim.evidence().isManual() && node.get(NodeFlag.LOSSES, 0L) > 0;
         // A cleanup may overtake the removal of a resource, which nothing can probe afterwards.
         if (limits.isConfigured(claim.primitive())
-            ? claim.evidence().isObserved()
-            : claim.evidence() == Evidence.RUNNING
-                && node.belongsToCluster()
-                && !node.isUnmanaged(claim.primitive())
-                && node.findHistory(claim.resource()).isEmpty()) {
+            ? claim.evidence().isObserved() || (mayBeLost && isUnrecorded)
+            : claim.evidence() == Evidence.RUNNING && isUnrecorded) {
           known.put(new Instance(claim.resource(), node.name()), claim);
         }
       }
