@@ -14,6 +14,7 @@
     concludes: [{RoleLimit: [far, STOPPED, remote shutdown]}]
   silent:
     - changed: {ShutdownRequested: n1}
+    - with: [{WorkerSession: [far, READY]}, {Node: {id: far, kind: REMOTE}}, {Active: [web, far]}]
 
 "A lost connection to a remote node stays down until its reconnect interval has passed":
   fires:
