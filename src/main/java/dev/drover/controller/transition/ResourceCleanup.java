@@ -90,6 +90,10 @@ public final class ResourceCleanup {
       ClusterActionEffects.clearFailures(node, name);
       node.attributes().remove(CheckConfig.FAILED_AT + name);
       if (migrating.contains(name) || kept.contains(new Instance(name, node.name()))) {
+        // A monitor reports only changes, so one that has failed must begin again.
+        node.operations(name).stream()
+            .filter(each -> each.recordsLastFailure() && each.intervalMs() > 0)
+            .forEach(failed -> node.removeOperations(name, op -> op.key().equals(failed.key())));
         node.removeOperations(name, OperationRecord::recordsLastFailure);
         node.requestProbe(name);
       } else {

@@ -206,11 +206,10 @@ public final class TwoMemberFailover {
 
   /** Returns whether the other member would win a race of fencings by its priority. */
   boolean isFavoured(String peer) {
-    return TwoMemberFencing.isDelayed(
-        peer,
-        rules.planner(Decider.SURVIVOR),
-        replicatedState.current().state(),
-        context.clock().instant());
+    ClusterState known = replicatedState.current().state();
+    return TwoMemberFencing.findDelayedFencing(
+            peer, rules.planner(Decider.SURVIVOR), known, context.clock().instant())
+        .isPresent();
   }
 
   /** Makes this member the only voter, while the other one stays online. */

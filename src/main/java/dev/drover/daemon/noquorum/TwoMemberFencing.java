@@ -109,13 +109,8 @@ final class TwoMemberFencing {
         .findFirst();
   }
 
-  /** Returns whether the rules would delay the fencing of a member, so that it wins a race. */
-  static boolean isDelayed(
-      String peer, TransitionPlanner planner, ClusterState state, Instant now) {
-    return findDelayedFencing(peer, planner, state, now).isPresent();
-  }
-
-  private static Optional<FencingActionDetails> findDelayedFencing(
+  /** Returns the fencing of a member if the rules would delay it, so that it wins a race. */
+  static Optional<FencingActionDetails> findDelayedFencing(
       String peer, TransitionPlanner planner, ClusterState state, Instant now) {
     try {
       return findFencing(planner.plan(withPeerLost(state, peer, now), now).decision(), peer)
