@@ -320,6 +320,9 @@ final class WorkerSessions {
         host ->
             current.edit(
                 status -> {
+                  if (status.node(name).has(NodeFlag.FENCED)) {
+                    connection.forgetFailures(status); // they would get it fenced again
+                  }
                   connection.recordStop(status, now);
                   if (!earlier.recordStart(status, host.name(), now)) {
                     connection.recordStart(status, host.name(), now);
