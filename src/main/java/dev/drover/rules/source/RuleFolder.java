@@ -71,7 +71,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
         if (Files.exists(folder.resolve(name))) {
           throw invalid(
               folder,
-              name,
+              "`" + name + "`",
               "a manifest named `" + PolicyManifest.FILE_NAME + "`",
               "rename the file");
         }

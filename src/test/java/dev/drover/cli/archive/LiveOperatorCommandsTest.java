@@ -139,7 +139,7 @@ class LiveOperatorCommandsTest {
     }
     Path report = path("recordings.tar.gz");
     assertRun(0, "recordings, history.txt", "ann", "cluster report " + report);
-    TextArchive.read(report).forEach((name, text) -> assertFalse(text.contains("secret-"), name));
+    TextArchive.read(report).forEach((name, text) -> assertFalse(hasSecret(text), name));
     assertRun(0, "0 of ", "ann", "policy diff --recorded --check --from " + report);
     assertRun(0, "by a, leader", "ann", "why db --at now " + report);
   }
@@ -269,6 +269,11 @@ class LiveOperatorCommandsTest {
     assertRun(0, "", "ann", "cluster wait 30s");
   }
 
+  /** The built-in rules, which a report contains, name the prefix {@code secret-file:}. */
+  private static boolean hasSecret(String text) {
+    return text.replace("secret-file", "").contains("secret-");
+  }
+
   /** Puts a secret into each place that can hold one, and searches the report for it. */
   @Test
   @Order(4)
@@ -308,7 +313,7 @@ class LiveOperatorCommandsTest {
             .collect(start -> journal);
     assertTrue(texts.get("journal.txt").contains("web is started"), texts::toString);
     for (Map<String, String> report : List.of(saved, texts)) {
-      report.forEach((name, text) -> assertFalse(text.contains("secret-"), name + "\n" + text));
+      report.forEach((name, text) -> assertFalse(hasSecret(text), name + "\n" + text));
     }
     assertFalse(cluster.log().contains("secret-"), cluster::log);
   }

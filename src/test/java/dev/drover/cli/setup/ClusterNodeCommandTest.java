@@ -49,7 +49,7 @@ class ClusterNodeCommandTest extends ClusterCommandTestBase {
     assertThat(err.toString())
         .containsSubsequence(
             "shp: found no directory, expected the directory that `drover cluster init` created",
-            "hint: name that directory",
+            "hint: name it with `--directory`",
             temp + ": found no `operator/site.yaml`");
   }
 
