@@ -6,6 +6,13 @@
     mode: "0600"
 
 # A daemon that cannot read its site file does not return, and its node would be fenced.
+- name: Check the site file before a backup is made
+  ansible.builtin.copy:
+    content: "{{ drover_site }}"
+    dest: /run/drover-checked-site.yaml
+    mode: "0600"
+    validate: drover daemon --check --site %s
+
 - name: Write the site file if it is valid
   ansible.builtin.copy:
     content: "{{ drover_site }}"
