@@ -117,10 +117,7 @@ public final class StartupLogSelection implements OpenLog {
 
   /** Deletes the previous log once its replacement is complete. */
   void deleteReplacedLog() throws IOException {
-    if (replica != null) {
-      replica.recordCompletion();
-    }
-    if (hasPreviousLog && replica != null && replica.isComplete()) {
+    if (replica != null && replica.recordCompletion() && hasPreviousLog) {
       hasPreviousLog = false;
       store.folder().previous().delete();
     }

@@ -368,12 +368,13 @@ public final class RaftReplica implements AutoCloseable {
     return openGroup != null && hasVote(replicaDependencies.self().name()) && hasContact(openGroup);
   }
 
-  /** Stores that a joined log has reached the present, if all of it is on disk. */
-  public void recordCompletion() throws IOException {
+  /** Stores that a joined log is complete on disk. Returns whether this log is complete. */
+  public boolean recordCompletion() throws IOException {
     LogProgress progress = isCatchingUp && isComplete() ? progress() : null;
     if (progress != null && progress.synced() >= progress.last()) {
       endCatchingUp();
     }
+    return !isCatchingUp && isComplete();
   }
 
   private void endCatchingUp() throws IOException {
