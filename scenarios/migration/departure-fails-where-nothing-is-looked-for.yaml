@@ -2,7 +2,7 @@
 scenario: departure-fails-where-nothing-is-looked-for
 about: >
   A live migration fails on its source. Without startup probes, nothing is known about the target. The virtual machine
-  is stopped on the source, and then started on the target.
+  is stopped on both nodes, and then started on the target.
 cluster:
   options: {fencing-enabled: false, enable-startup-probes: false}
   nodes: [a, b]
