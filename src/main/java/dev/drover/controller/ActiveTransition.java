@@ -139,11 +139,7 @@ final class ActiveTransition {
           round.targets().forEach(instance -> awaitedResources.add(instance.resource()));
         });
     limits = new ConcurrencyLimits(executionPolicy());
-    uncleanNodes =
-        decision.decision().assessment().nodes().stream()
-            .filter(node -> node.uncleanReason() != null)
-            .map(NodeAssessment::name)
-            .collect(Collectors.toUnmodifiableSet());
+    uncleanNodes = Set.copyOf(decision.decision().assessment().uncleanNodes());
   }
 
   /**

@@ -99,20 +99,6 @@ public final class ClusterController {
   private boolean isPlanning;
   private boolean isBatching;
 
-  /**
-   * Creates a controller that accepts node reports, but plans nothing before {@link #start}.
-   *
-   * @param token the epoch and term of this leader
-   * @param state the replicated state
-   */
-  public ClusterController(
-      TransitionPlanner transitionPlanner,
-      ActionDispatcher dispatcher,
-      LeaderToken token,
-      ClusterState state) {
-    this(transitionPlanner, dispatcher, TransitionListener.NONE, token, state);
-  }
-
   /** Creates a controller that also reports its decisions and actions to a listener. */
   public ClusterController(
       TransitionPlanner transitionPlanner,

@@ -5,7 +5,6 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
-import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
@@ -135,9 +134,6 @@ final class PlanBasis {
   }
 
   private static List<String> uncleanNodes(Decision decision) {
-    return decision.assessment().nodes().stream()
-        .filter(node -> node.uncleanReason() != null)
-        .map(NodeAssessment::name)
-        .toList();
+    return decision.assessment().uncleanNodes();
   }
 }

@@ -337,9 +337,7 @@ final class WorkerSessions {
     ClusterState state = current.state();
     return Stream.concat(
             lastHosts.stream().map(NodeState::name),
-            state.configuration().nodes().stream()
-                .filter(node -> node.kind() == NodeKind.MEMBER)
-                .map(NodeConfig::name))
+            state.configuration().memberNodes().stream().map(NodeConfig::name))
         .flatMap(host -> Stream.ofNullable(NodeStateUpdates.findNode(state, host)))
         .filter(NodeState::belongsToCluster);
   }

@@ -5,7 +5,6 @@ import dev.drover.fencing.device.FencingDevice.DeviceDelay;
 import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
-import dev.drover.model.NodeKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.config.Configuration;
@@ -85,11 +84,7 @@ final class CheckFacts {
   }
 
   private void addAssumedVoters() {
-    List<String> members =
-        configuration.nodes().stream()
-            .filter(node -> node.kind() == NodeKind.MEMBER)
-            .map(NodeConfig::name)
-            .toList();
+    List<String> members = configuration.memberNodes().stream().map(NodeConfig::name).toList();
     facts.add(new Voters(members, List.of(), true));
   }
 

@@ -262,8 +262,7 @@ final class ExpectationChecker {
             .map(service -> FailCount.PREFIX + service + "#")
             .collect(Collectors.toSet());
     int count =
-        view.state().status().nodes().stream()
-            .filter(node -> node.name().equals(expected.node()))
+        view.state().status().findNode(expected.node()).stream()
             .flatMap(node -> node.attributes().entrySet().stream())
             .filter(entry -> prefixes.stream().anyMatch(entry.getKey()::startsWith))
             .mapToInt(entry -> Score.parse(entry.getValue(), Score.ZERO).value())

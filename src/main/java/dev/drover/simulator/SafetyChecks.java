@@ -4,7 +4,6 @@ import dev.drover.model.Role;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
-import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Checks that the cluster makes no resource active twice, promotes no more instances than allowed,
@@ -132,11 +130,7 @@ final class SafetyChecks {
 
   private static void findStartsOnUncleanNodes(
       StepReport step, DecisionRound round, List<Violation> violations) {
-    Set<String> unclean =
-        round.decision().assessment().nodes().stream()
-            .filter(node -> node.uncleanReason() != null)
-            .map(NodeAssessment::name)
-            .collect(Collectors.toSet());
+    Set<String> unclean = Set.copyOf(round.decision().assessment().uncleanNodes());
     for (PerformedAction performed : round.performedActions()) {
       Action action = performed.action();
       if (action.kind() == ExecutorKind.RESOURCE

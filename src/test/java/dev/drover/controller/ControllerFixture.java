@@ -55,7 +55,9 @@ public class ControllerFixture implements ActionDispatcher {
 
   public ControllerFixture(ClusterState state, LeaderToken token) {
     replicatedState = state;
-    controller = new ClusterController(SCHEDULER::decideWithAgentCalls, this, token, state);
+    controller =
+        new ClusterController(
+            SCHEDULER::decideWithAgentCalls, this, TransitionListener.NONE, token, state);
   }
 
   @Override

@@ -184,7 +184,7 @@ class InterruptedPromotionTest {
   void leaderOfOlderReleaseEndsRounds() {
     ReportedClusterStatus status = successor.controller.state().status();
     assertFalse(status.notificationRounds().isEmpty());
-    StatusPatch withoutField = new StatusPatch(true, List.of(), List.of(), null, null);
+    StatusPatch withoutField = new StatusPatch(true, List.of(), List.of(), null, null, null);
     assertEquals(List.of(), withoutField.applyTo(status).notificationRounds());
   }
 

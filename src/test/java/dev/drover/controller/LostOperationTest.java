@@ -53,7 +53,8 @@ class LostOperationTest {
 
   private void report(String daemonStartId, @Nullable LeaderToken latestToken) {
     fixture.controller.nodeReported(
-        new NodeReport("a", daemonStartId, List.of(), List.of(), "boot", latestToken, null),
+        new NodeReport(
+            "a", daemonStartId, List.of(), List.of(), "boot", latestToken, null, null, null),
         ControllerFixture.NOW);
   }
 
@@ -139,11 +140,12 @@ class LostOperationTest {
   void operationOfAnEarlierLeaderIsNotSentToAnOlderNode() {
     OperationAssignment earlier = start.withToken(new LeaderToken(1, 0, 7));
     fixture.controller.nodeReported(
-        new NodeReport("a", "a-1", List.of(start, earlier), List.of(), "boot", null, null),
+        new NodeReport(
+            "a", "a-1", List.of(start, earlier), List.of(), "boot", null, null, null, null),
         ControllerFixture.NOW);
 
     fixture.controller.nodeReported(
-        new NodeReport("a", "a-1", List.of(start), List.of(), "boot", null, null),
+        new NodeReport("a", "a-1", List.of(start), List.of(), "boot", null, null, null, null),
         ControllerFixture.NOW);
 
     assertEquals(List.of(), fixture.pendingOperationNames());

@@ -61,14 +61,14 @@ class RestartedDaemonStateTest {
         new ControllerFixture("scenarios/validator-pair/cluster.yaml").finishOperations();
     for (String node : List.of("pcmk1", "pcmk2")) {
       running.controller.nodeReported(
-          new NodeReport(node, "first", List.of(), List.of(), "boot", null, null),
+          new NodeReport(node, "first", List.of(), List.of(), "boot", null, null, null, null),
           ControllerFixture.NOW);
     }
     running.controller.start(ControllerFixture.NOW);
     running.finishOperations();
     running.events.clear();
     running.controller.nodeReported(
-        new NodeReport("pcmk1", "second", List.of(), List.of(), "boot", null, null),
+        new NodeReport("pcmk1", "second", List.of(), List.of(), "boot", null, null, null, null),
         ControllerFixture.NOW);
     assertThat(running.pendingOperationNames()).contains("monitor peerservice pcmk1");
     running.finishOperations();
@@ -79,7 +79,8 @@ class RestartedDaemonStateTest {
 
   private void report(String daemonStartId, @Nullable String machineStartId) {
     fixture.controller.nodeReported(
-        new NodeReport("pcmk1", daemonStartId, List.of(), List.of(), machineStartId, null, null),
+        new NodeReport(
+            "pcmk1", daemonStartId, List.of(), List.of(), machineStartId, null, null, null, null),
         ControllerFixture.NOW);
   }
 

@@ -65,7 +65,7 @@ class SafetyGateTest {
 
   private void report(String node, String daemon, String boot) {
     fixture.controller.nodeReported(
-        new NodeReport(node, daemon, List.of(), List.of(), boot, null, null), NOW);
+        new NodeReport(node, daemon, List.of(), List.of(), boot, null, null, null, null), NOW);
   }
 
   private void setPromotionScore(String node) {

@@ -155,7 +155,9 @@ class InvalidMessagesTest {
       case WORKER_ASSIGNS_OPERATION ->
           sendAsWorker(new ClusterMessage.OperationAssignmentMessage(stopOperation("a")));
       case WORKER_SENDS_LOG_STATUS ->
-          sendAsWorker(new ClusterMessage.LogStatus("agent1", 99, "", true, true, false, true));
+          sendAsWorker(
+              new ClusterMessage.LogStatus(
+                  "agent1", 99, "", true, true, false, MessageCodec.VERSION, true));
       case WORKER_REQUESTS_FENCING ->
           sendAsWorker(
               new ClusterMessage.FencingAssignmentMessage(

@@ -83,6 +83,7 @@ class InterruptedTransitionTest {
             QuorumRule.AS_REPORTED,
             Instant.parse("2026-01-01T00:00:00Z"),
             List.of(),
-            List.of(new Step(null, List.of(), List.of())));
+            List.of(new Step(null, List.of(), List.of())),
+            Scenario.Origin.NONE);
   }
 }

@@ -28,7 +28,15 @@ class ScenarioSimulatorTest {
   private ScenarioSimulator createSimulator(ClusterState state) {
     return new ScenarioSimulator(
         new RulelessScheduler(),
-        new Scenario("", "", state, QuorumRule.TWO_NODE, START_TIME, List.of(), List.of()));
+        new Scenario(
+            "",
+            "",
+            state,
+            QuorumRule.TWO_NODE,
+            START_TIME,
+            List.of(),
+            List.of(),
+            Scenario.Origin.NONE));
   }
 
   private ScenarioSimulator createTwoNodeCluster() {

@@ -76,10 +76,7 @@ public final class ClusterStartCommand implements Callable<Integer> {
     SiteConfiguration own = site.readSite();
     boolean isNode = !own.role().isOperator();
     List<String> known =
-        Stream.concat(
-                own.members().stream().map(SiteConfiguration.Member::name),
-                own.workerNodes().stream())
-            .toList();
+        Stream.concat(own.memberNames().stream(), own.workerNodes().stream()).toList();
     List<String> selected = isAll ? known : nodes.isEmpty() && isNode ? List.of(own.node()) : nodes;
     if (selected.isEmpty() || (isAll && !nodes.isEmpty())) {
       throw new UsageException("expected either the names of nodes or `--all`");

@@ -5,12 +5,11 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Sends queries over one session, which is replaced if its member falls silent. Thread-safe. */
@@ -39,14 +38,7 @@ final class ClusterConnection implements StatusWatcher.Cluster, AutoCloseable {
     FutureTask<String> response = new FutureTask<>(() -> query(request));
     DaemonThreads.start("console-query", response);
     try {
-      return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException failed) {
-      throw failed.getCause() instanceof IOException cause
-          ? cause
-          : new IOException(failed.getCause());
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", stopped);
+      return Await.response(response, timeout);
     } finally {
       response.cancel(true);
     }

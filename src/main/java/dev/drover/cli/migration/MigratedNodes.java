@@ -3,7 +3,6 @@ package dev.drover.cli.migration;
 import dev.drover.format.InputException;
 import dev.drover.format.corosync.CorosyncCluster;
 import dev.drover.model.AgentId;
-import dev.drover.model.NodeKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
@@ -53,8 +52,7 @@ record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
       CorosyncCluster corosync, String file, Configuration configuration, Set<String> addressed)
       throws InputException {
     MigratedNodes all = new MigratedNodes(new LinkedHashMap<>(), new ArrayList<>());
-    List<NodeConfig> members =
-        configuration.nodes().stream().filter(node -> node.kind() == NodeKind.MEMBER).toList();
+    List<NodeConfig> members = configuration.memberNodes();
     for (CorosyncCluster.Node node : corosync.nodes()) {
       String name = findName(node, members, file);
       if (all.nodes.containsKey(name)) {

@@ -14,7 +14,6 @@ import dev.drover.format.corosync.CorosyncCluster;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
-import dev.drover.model.NodeKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.Finding;
@@ -128,7 +127,7 @@ final class PrepareCommand implements Callable<Integer> {
         CorosyncCluster.read(
             YamlTreeReader.load(corosyncFile, new ProblemCollector(source)),
             source,
-            configuration.nodes().stream().filter(node -> node.kind() == NodeKind.MEMBER).count());
+            configuration.memberNodes().size());
     MigratedNodes nodes = MigratedNodes.of(corosync, source, configuration, addresses.keySet());
     String name =
         clusterName != null

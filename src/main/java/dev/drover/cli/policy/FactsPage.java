@@ -1,11 +1,11 @@
 package dev.drover.cli.policy;
 
+import dev.drover.model.Grouping;
 import dev.drover.rules.source.FactCatalogue;
 import dev.drover.rules.source.FactCatalogue.FactDescription;
 import dev.drover.rules.source.FactCatalogue.ValueList;
 import dev.drover.rules.source.FactContract;
 import dev.drover.rules.source.FactExample;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -79,9 +79,7 @@ final class FactsPage {
   static String of(FactCatalogue facts) {
     List<FactExample> examples = FactExample.loadAll();
     Map<String, List<FactExample>> topics =
-        examples.stream()
-            .collect(
-                Collectors.groupingBy(FactExample::topic, LinkedHashMap::new, Collectors.toList()));
+        examples.stream().collect(Grouping.by(FactExample::topic));
     StringBuilder sections = new StringBuilder();
     topics.forEach(
         (topic, listed) -> {

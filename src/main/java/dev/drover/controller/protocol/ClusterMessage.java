@@ -139,27 +139,7 @@ public sealed interface ClusterMessage {
       @StoredName("founded") boolean hasFoundedCluster,
       @StoredName("protocol") @Nullable Integer protocolVersion,
       @Nullable Boolean hasEntry)
-      implements ClusterMessage {
-    /** Creates the status of a member of this version. */
-    public LogStatus(
-        String node,
-        long epoch,
-        String groupId,
-        boolean isLogOpen,
-        boolean asksToJoin,
-        boolean hasFoundedCluster,
-        boolean hasEntry) {
-      this(
-          node,
-          epoch,
-          groupId,
-          isLogOpen,
-          asksToJoin,
-          hasFoundedCluster,
-          MessageCodec.VERSION,
-          hasEntry);
-    }
-  }
+      implements ClusterMessage {}
 
   /**
    * From an operator to a member, or from a member to the leader: runs a command.

@@ -32,34 +32,13 @@ public record NodeReport(
     @Nullable PacemakerState pacemaker,
     @Nullable List<Claim> started) {
 
-  /** Creates a report that says nothing of Pacemaker. */
-  public NodeReport(
-      String node,
-      String daemonStartId,
-      List<OperationAssignment> runningOperations,
-      List<OperationReport> unconfirmedResults,
-      @Nullable String machineStartId,
-      @Nullable LeaderToken latestToken,
-      @Nullable Long lastSerial) {
-    this(
-        node,
-        daemonStartId,
-        runningOperations,
-        unconfirmedResults,
-        machineStartId,
-        latestToken,
-        lastSerial,
-        null,
-        null);
-  }
-
   /** Creates a report of a machine whose start is unknown. */
   public NodeReport(
       String node,
       String daemonStartId,
       List<OperationAssignment> runningOperations,
       List<OperationReport> unconfirmedResults) {
-    this(node, daemonStartId, runningOperations, unconfirmedResults, null, null, null);
+    this(node, daemonStartId, runningOperations, unconfirmedResults, null, null, null, null, null);
   }
 
   /** Returns the report with the start of the node's machine, and with other results. */

@@ -63,15 +63,10 @@ public sealed interface LogEntry {
       @Nullable List<Integer> problems,
       @Nullable Map<String, String> authors)
       implements LogEntry {
-    /** Creates a change without problems. */
-    public StatusChange(
-        StatusPatch patch, List<String> events, List<FencingRecord> fencingRecords, long time) {
-      this(patch, events, fencingRecords, time, List.of(), null);
-    }
 
     /** Creates a change without fencing records and problems. */
     public StatusChange(StatusPatch patch, List<String> events, long time) {
-      this(patch, events, List.of(), time);
+      this(patch, events, List.of(), time, List.of(), null);
     }
 
     /**

@@ -36,15 +36,6 @@ public record StatusPatch(
     @Nullable RoundPatch notifications,
     @Nullable MemoryPatch memory,
     @Nullable List<String> removedNodes) {
-  /** Creates a patch that removes no node. */
-  public StatusPatch(
-      boolean quorate,
-      List<NodePatch> nodes,
-      List<TicketState> tickets,
-      @Nullable RoundPatch notifications,
-      @Nullable MemoryPatch memory) {
-    this(quorate, nodes, tickets, notifications, memory, null);
-  }
 
   /**
    * The changes of the notification rounds.
@@ -123,14 +114,15 @@ public record StatusPatch(
     if (memory != null && memory.canSplit()) {
       RoundPatch sameRounds = notifications == null ? null : notifications.part(0, 0);
       return List.of(
-          new StatusPatch(quorate, List.of(), tickets, sameRounds, memory.half(true)),
+          new StatusPatch(quorate, List.of(), tickets, sameRounds, memory.half(true), null),
           new StatusPatch(
               quorate, nodes, tickets, notifications, memory.half(false), removedNodes));
     }
     if (notifications != null && notifications.changed.size() > 1) {
       int count = notifications.changed.size();
       return List.of(
-          new StatusPatch(quorate, List.of(), tickets, notifications.part(0, count / 2), memory),
+          new StatusPatch(
+              quorate, List.of(), tickets, notifications.part(0, count / 2), memory, null),
           new StatusPatch(
               quorate, nodes, tickets, notifications.part(count / 2, count), memory, removedNodes));
     }

@@ -133,8 +133,7 @@ public final class RemovedResourceOrder {
       ClusterState state, Instance instance, ResourceHistory history) {
     Set<String> digests = new HashSet<>();
     history.operations().forEach(record -> digests.add(record.attributes().get("op-digest")));
-    state.status().nodes().stream()
-        .filter(node -> node.name().equals(instance.node()))
+    state.status().findNode(instance.node()).stream()
         .flatMap(node -> Stream.ofNullable(node.findClaim(instance.resource())))
         .forEach(claim -> digests.add(claim.digest()));
     return digests;

@@ -278,8 +278,7 @@ record AgentAttributeHandler(
     String resource =
         findResource(state.configuration(), String.valueOf(attribute.resource())).id();
     boolean isLocal =
-        state.status().nodes().stream()
-            .filter(node -> node.name().equals(attribute.node()))
+        state.status().findNode(attribute.node()).stream()
             .map(NodeState::history)
             .flatMap(List::stream)
             .anyMatch(history -> history.primitive().equals(resource));
@@ -306,8 +305,7 @@ record AgentAttributeHandler(
     long count =
         Math.max(
             overrides().size(),
-            state.status().nodes().stream()
-                .filter(node -> node.name().equals(attribute.node()))
+            state.status().findNode(attribute.node()).stream()
                 .mapToInt(node -> node.attributes().size() + node.privateAttributes().size())
                 .max()
                 .orElse(0));

@@ -163,8 +163,7 @@ final class AgentQueryHandler {
     respondWithAssessment(
         request,
         assessment ->
-            RunningOperationView.of(request.state()).status().nodes().stream()
-                .filter(node -> node.name().equals(command.node()))
+            RunningOperationView.of(request.state()).status().findNode(command.node()).stream()
                 .map(node -> PacemakerStatusReport.operations(node, assessment))
                 .collect(Collectors.joining()));
   }
@@ -190,7 +189,9 @@ final class AgentQueryHandler {
             status.executionDate(),
             status.nodes(),
             status.tickets(),
-            status.fenceWithoutQuorum()));
+            status.fenceWithoutQuorum(),
+            null,
+            null));
   }
 
   private void answer(Supplier<@Nullable String> query, AgentQuery request) {

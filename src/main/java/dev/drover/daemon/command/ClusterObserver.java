@@ -26,6 +26,7 @@ import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.NodeList;
@@ -196,8 +197,7 @@ public final class ClusterObserver {
   }
 
   private @Nullable String lostPartner(RaftReplica replica) {
-    return context.site().members().stream()
-        .map(SiteConfiguration.Member::name)
+    return context.site().memberNames().stream()
         .filter(name -> !name.equals(context.node()) && replica.isChangingPairWith(name))
         .filter(
             name ->
@@ -256,8 +256,7 @@ public final class ClusterObserver {
     StatusDraft draft = new StatusDraft(replicatedState.current().state());
     draft.setQuorum(false);
     Set<String> reachable = dependencies.membership().reachableNodes().names();
-    context.site().members().stream()
-        .map(SiteConfiguration.Member::name)
+    context.site().memberNames().stream()
         .filter(name -> !reachable.contains(name) && isInCluster(name))
         .forEach(
             name ->
@@ -267,8 +266,8 @@ public final class ClusterObserver {
   }
 
   private boolean isInCluster(String name) {
-    return replicatedState.current().state().status().nodes().stream()
-        .anyMatch(node -> node.name().equals(name) && node.belongsToCluster());
+    return replicatedState.current().state().status().findNode(name).stream()
+        .anyMatch(NodeState::belongsToCluster);
   }
 
   /** Counts the voters of the log if it is open, because the site file may list others. */

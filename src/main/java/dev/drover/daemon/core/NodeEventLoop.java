@@ -1,5 +1,6 @@
 package dev.drover.daemon.core;
 
+import dev.drover.format.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -131,12 +132,8 @@ public final class NodeEventLoop implements Executor, AutoCloseable {
   }
 
   private void close(Duration timeout) {
-    try {
-      if (!executor.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-        daemonLogger.warn("the event loop did not stop within " + timeout.toSeconds() + " s");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!Await.termination(executor, timeout)) {
+      daemonLogger.warn("the event loop did not stop within " + timeout.toSeconds() + " s");
     }
   }
 

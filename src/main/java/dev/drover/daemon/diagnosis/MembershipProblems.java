@@ -9,6 +9,7 @@ import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.NodeState;
 import dev.drover.transport.peer.Address;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,8 +106,7 @@ final class MembershipProblems extends ProblemSearch {
     String name = node.name();
     Instant since = lastChange(node);
     boolean isDown =
-        observation.state().status().nodes().stream()
-            .anyMatch(reported -> reported.name().equals(name) && reported.wentOffline());
+        observation.state().status().findNode(name).stream().anyMatch(NodeState::wentOffline);
     Fencing fencing = observation.state().status().memory().fencings().get(name);
     if (isDown
         && (wasFencedAfter(since, name) || (fencing != null && fencing.returnedAt() == null))) {

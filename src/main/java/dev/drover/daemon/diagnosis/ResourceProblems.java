@@ -8,6 +8,7 @@ import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.AgentId;
+import dev.drover.model.Grouping;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -26,7 +27,6 @@ import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -57,9 +57,7 @@ final class ResourceProblems extends ProblemSearch {
   List<ClusterProblem> find() {
     FailedOperation.of(observation.state().status()).stream()
         .filter(failed -> !waitsForItsNode(failed.resource()))
-        .collect(
-            Collectors.groupingBy(
-                ResourceProblems::failureKey, LinkedHashMap::new, Collectors.toList()))
+        .collect(Grouping.by(ResourceProblems::failureKey))
         .values()
         .forEach(this::addFailure);
     observation.overdueOperations().forEach(this::addOverdue);

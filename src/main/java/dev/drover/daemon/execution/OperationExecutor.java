@@ -161,7 +161,9 @@ public final class OperationExecutor {
         List.copyOf(unconfirmedResults.values()),
         null,
         latestLeaderToken,
-        lastSerial);
+        lastSerial,
+        null,
+        null);
   }
 
   /** Returns the operations that are running or queued, and the monitors without a result. */

@@ -6,6 +6,7 @@ import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.PreviousLeaderFencing;
+import dev.drover.controller.TransitionListener;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.FencingAssignment;
@@ -143,7 +144,8 @@ public final class ActiveLeader
             this::deviceAccess,
             dependencies.messageSender()::send);
     this.clusterController =
-        new ClusterController(transitionPlanner, this, token, correction.apply(state));
+        new ClusterController(
+            transitionPlanner, this, TransitionListener.NONE, token, correction.apply(state));
     this.shutdownApprover =
         new ShutdownApprover(dependencies, replica, clusterController::state, () -> isClosed);
     this.stateReplicator =

@@ -83,7 +83,7 @@ public final class LeadershipTransfer {
 
   /** Whether a node is not in the configuration, if there is one yet, and runs no resource. */
   private static boolean isUnused(ClusterState state, String name) {
-    return state.configuration().nodes().stream().noneMatch(node -> node.name().equals(name))
+    return state.configuration().findNode(name).isEmpty()
         && state.status().findNode(name).stream()
             .allMatch(node -> node.session() == null && node.activeResources().isEmpty());
   }

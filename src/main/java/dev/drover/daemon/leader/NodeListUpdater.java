@@ -302,8 +302,7 @@ public final class NodeListUpdater {
                         || wasLostAfterItsStops(known))
             .filter(known -> known.activeOrClaimedResources(state.configuration()).isEmpty())
             .isPresent()
-        || (state.configuration().nodes().stream()
-                .noneMatch(configured -> configured.name().equals(node))
+        || (state.configuration().findNode(node).isEmpty()
             && status
                 .filter(known -> known.belongsToCluster() || !known.history().isEmpty())
                 .isEmpty());
@@ -315,15 +314,13 @@ public final class NodeListUpdater {
   }
 
   private static Optional<NodeState> statusOf(ClusterState state, String node) {
-    return state.status().nodes().stream().filter(known -> known.name().equals(node)).findFirst();
+    return state.status().findNode(node);
   }
 
   private void deleteStatusOfRemovedNodes(ActiveLeader leader, NodeList list) {
     for (NodeState status : leader.state().status().nodes()) {
       String node = status.name();
-      if (list.wasRemoved(node)
-          && leader.state().configuration().nodes().stream()
-              .noneMatch(each -> each.name().equals(node))) {
+      if (list.wasRemoved(node) && leader.state().configuration().findNode(node).isEmpty()) {
         leader
             .clusterController()
             .changeStatusWithoutPlanning(

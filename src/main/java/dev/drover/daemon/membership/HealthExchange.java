@@ -10,7 +10,6 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.raft.LogProgress;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerIdentity;
-import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -216,8 +215,7 @@ public final class HealthExchange implements AutoCloseable {
   }
 
   private Stream<String> recipients() {
-    return context.site().members().stream()
-        .map(SiteConfiguration.Member::name)
+    return context.site().memberNames().stream()
         .filter(name -> !name.equals(context.node()) && understandsHealth(name));
   }
 

@@ -2,6 +2,7 @@ package dev.drover.daemon.membership;
 
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.raft.LeadershipListener;
 import dev.drover.raft.RaftMember;
@@ -107,6 +108,7 @@ public final class StartupLogSelection implements OpenLog {
         replica != null,
         isJoining(),
         createdCluster,
+        MessageCodec.VERSION,
         hasPreviousLog || hasEntry());
   }
 

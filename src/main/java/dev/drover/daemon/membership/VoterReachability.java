@@ -47,10 +47,7 @@ public final class VoterReachability implements NodeLossConfirmation.Voters {
   public List<String> namesWithLeavingPartner() {
     RaftReplica openReplica = log.replica();
     return openReplica != null && openReplica.isOnlyVoter()
-        ? site.get().members().stream()
-            .map(SiteConfiguration.Member::name)
-            .filter(openReplica::hasVote)
-            .toList()
+        ? site.get().memberNames().stream().filter(openReplica::hasVote).toList()
         : names();
   }
 

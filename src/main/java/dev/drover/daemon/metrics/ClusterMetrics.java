@@ -149,8 +149,8 @@ final class ClusterMetrics {
         continue;
       }
       boolean isExpected =
-          observation.state().status().nodes().stream()
-              .anyMatch(reported -> reported.name().equals(node.name()) && reported.shouldBeUp());
+          observation.state().status().findNode(node.name()).stream()
+              .anyMatch(NodeState::shouldBeUp);
       Tags tags =
           Tags.of(
               "node", node.name(), "type", node.kind() == NodeKind.MEMBER ? "member" : "remote");

@@ -3,6 +3,7 @@ package dev.drover.daemon.noquorum;
 import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
+import dev.drover.controller.TransitionListener;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
@@ -76,7 +77,7 @@ public final class LocalController implements ActionDispatcher {
     this.latestLeaderToken = nodeWorker.latestLeaderToken();
     // An unused term, so that results of earlier operations are not mistaken.
     LeaderToken token = new LeaderToken(latestLeaderToken.epoch(), latestLeaderToken.term() + 1, 0);
-    this.controller = new ClusterController(planner, this, token, state);
+    this.controller = new ClusterController(planner, this, TransitionListener.NONE, token, state);
   }
 
   /**

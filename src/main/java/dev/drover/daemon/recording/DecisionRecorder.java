@@ -4,6 +4,7 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.format.Await;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
@@ -281,12 +282,8 @@ public final class DecisionRecorder implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdown();
-    try {
-      if (!thread.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        context.logger().warn("the last decisions may not be recorded: the disk is too slow");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!Await.termination(thread, CLOSE_TIMEOUT)) {
+      context.logger().warn("the last decisions may not be recorded: the disk is too slow");
     }
   }
 }

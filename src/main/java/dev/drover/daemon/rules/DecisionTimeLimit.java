@@ -1,5 +1,6 @@
 package dev.drover.daemon.rules;
 
+import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.Prose;
 import dev.drover.rules.RuleSession;
@@ -8,9 +9,7 @@ import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
@@ -53,21 +52,13 @@ public final class DecisionTimeLimit {
     Thread thread = DaemonThreads.start("decision", task);
     for (int elapsedLimits = 1; ; elapsedLimits++) {
       try {
-        return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        return Await.result(task, limit);
       } catch (TimeoutException e) {
         if (cpuTime(thread).compareTo(limit) >= 0 || elapsedLimits == maxElapsedLimits) {
           InvalidRulesException timeout = new InvalidRulesException(describeTimeout(thread, limit));
           timeout.initCause(e);
           throw timeout;
         }
-      } catch (ExecutionException e) {
-        if (e.getCause() instanceof Error error) {
-          throw error;
-        }
-        throw (RuntimeException) e.getCause();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IllegalStateException("the process is exiting", e);
       }
     }
   }

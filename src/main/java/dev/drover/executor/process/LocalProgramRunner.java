@@ -4,6 +4,7 @@ import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.executor.process.ProgramRunner.RunningProgram;
+import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -119,16 +120,8 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
   @Override
   public void close() {
     cancelAll();
-    try {
-      boolean haveEnded =
-          threads.awaitTermination(
-              limits.gracePeriod().toMillis() * 3 + 1000, TimeUnit.MILLISECONDS);
-      if (!haveEnded) {
-        threads.shutdownNow();
-      }
-    } catch (InterruptedException e) {
+    if (!Await.termination(threads, limits.gracePeriod().multipliedBy(3).plusSeconds(1))) {
       threads.shutdownNow();
-      Thread.currentThread().interrupt();
     }
   }
 

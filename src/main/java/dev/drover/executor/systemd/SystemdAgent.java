@@ -5,6 +5,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.UnitName;
 import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
+import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -116,13 +116,8 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
           bus.close();
         });
     agentThread.shutdown();
-    try {
-      if (!agentThread.awaitTermination(5, TimeUnit.SECONDS)) {
-        agentThread.shutdownNow();
-      }
-    } catch (InterruptedException e) {
+    if (!Await.termination(agentThread, Duration.ofSeconds(5))) {
       agentThread.shutdownNow();
-      Thread.currentThread().interrupt();
     }
   }
 

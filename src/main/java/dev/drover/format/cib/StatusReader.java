@@ -73,7 +73,9 @@ record StatusReader(CibDocument document, SettingReader settingReader) {
             cib.get("execution-date") == null ? null : document.number(cib, "execution-date", 0),
             nodes,
             tickets,
-            document.number(cib, "no-quorum-panic", 0) != 0)
+            document.number(cib, "no-quorum-panic", 0) != 0,
+            null,
+            null)
         .withMemory(memory);
   }
 

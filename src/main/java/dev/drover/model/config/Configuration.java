@@ -1,5 +1,6 @@
 package dev.drover.model.config;
 
+import dev.drover.model.NodeKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,11 @@ public record Configuration(
 
   public Optional<NodeConfig> findNode(String name) {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
+  }
+
+  /** Returns the nodes that are neither remote nor guest nodes. */
+  public List<NodeConfig> memberNodes() {
+    return nodes.stream().filter(node -> node.kind() == NodeKind.MEMBER).toList();
   }
 
   /** Returns a copy with other location constraints. */

@@ -33,6 +33,14 @@ public record ClusterAssessment(
     return new ClusterAssessment(quorate, management, nodes, resources, problems, conflicts);
   }
 
+  /** Returns the names of the nodes that have to be fenced. */
+  public List<String> uncleanNodes() {
+    return nodes.stream()
+        .filter(node -> node.uncleanReason() != null)
+        .map(NodeAssessment::name)
+        .toList();
+  }
+
   /** Returns the node with a name. */
   public Optional<NodeAssessment> findNode(String name) {
     return nodes.stream().filter(node -> node.name().equals(name)).findFirst();

@@ -86,12 +86,7 @@ public record SubjectExplanation(
       String text,
       @Nullable StateReference reference,
       List<Cause> causes,
-      @Nullable CitedRule rule) {
-    /** Creates a cause that is not a rule. */
-    public Cause(String text, @Nullable StateReference reference, List<Cause> causes) {
-      this(text, reference, causes, null);
-    }
-  }
+      @Nullable CitedRule rule) {}
 
   /**
    * A rule as it is written.

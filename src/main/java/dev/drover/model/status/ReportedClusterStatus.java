@@ -33,17 +33,6 @@ public record ReportedClusterStatus(
     remembered = ClusterMemory.EMPTY.equals(remembered) ? null : remembered;
   }
 
-  /** Creates a status without notification rounds and memory. */
-  public ReportedClusterStatus(
-      boolean quorate,
-      @Nullable String leader,
-      @Nullable Long executionDate,
-      List<NodeState> nodes,
-      List<TicketState> tickets,
-      boolean fenceWithoutQuorum) {
-    this(quorate, leader, executionDate, nodes, tickets, fenceWithoutQuorum, null, null);
-  }
-
   /**
    * Creates a status in which a partition may fence nodes for missing quorum only if it had quorum
    * before.
@@ -54,7 +43,7 @@ public record ReportedClusterStatus(
       @Nullable Long executionDate,
       List<NodeState> nodes,
       List<TicketState> tickets) {
-    this(quorate, leader, executionDate, nodes, tickets, false);
+    this(quorate, leader, executionDate, nodes, tickets, false, null, null);
   }
 
   /** Returns a copy with another quorum, nodes and tickets. */

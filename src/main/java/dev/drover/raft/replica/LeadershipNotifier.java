@@ -1,5 +1,6 @@
 package dev.drover.raft.replica;
 
+import dev.drover.format.Await;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.LeadershipListener;
 import dev.drover.raft.replica.LeadershipNotifier.LeadershipStatus;
@@ -110,10 +111,6 @@ final class LeadershipNotifier implements AutoCloseable {
   public void close() {
     execute(() -> notifyIfChanged(LeadershipStatus.NO_LEADER));
     executor.shutdown();
-    try {
-      executor.awaitTermination(1, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Await.termination(executor, Duration.ofSeconds(1));
   }
 }

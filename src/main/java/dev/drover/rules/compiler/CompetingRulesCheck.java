@@ -32,50 +32,40 @@ final class CompetingRulesCheck {
 
   private static final Map<String, SingleValue> SINGLE_VALUES =
       Map.ofEntries(
-          Map.entry(
-              "ClusterManagement",
-              new SingleValue(List.of(), "`maintenance` takes precedence over `stopped`")),
-          Map.entry(
+          single("ClusterManagement", "`maintenance` takes precedence over `stopped`"),
+          single(
               "CloneOptions",
-              new SingleValue(
-                  List.of("resource"),
-                  "the lowest number of instances wins, and then the first in alphabetical order")),
-          Map.entry(
+              "the lowest number of instances wins, and then the first in alphabetical order",
+              "resource"),
+          single(
               "Colocation",
-              new SingleValue(
-                  List.of("dependent", "primary"),
-                  "the weakest pull wins, or both colocations apply if only one has influence")),
-          Map.entry("FencingDelay", new SingleValue(List.of("node"), "the longest delay wins")),
-          Map.entry("FencingTimeout", new SingleValue(List.of(), "the longest timeout wins")),
-          Map.entry("GroupColocation", new SingleValue(List.of("group"), "the lowest score wins")),
-          Map.entry(
-              "HealthColour",
-              new SingleValue(List.of("node"), "`red` takes precedence over `yellow`")),
-          Map.entry(
-              "NodeCapacity", new SingleValue(List.of("node", "name"), "the lowest amount wins")),
-          Map.entry(
-              "NodeScoreForAllResources",
-              new SingleValue(List.of("node"), "a ban wins, or else the highest score")),
-          Map.entry(
-              "PlacementStrategy", new SingleValue(List.of(), "the settings of all of them apply")),
-          Map.entry("Priority", new SingleValue(List.of("resource"), "the highest priority wins")),
-          Map.entry(
-              "QuorumLossGracePeriod", new SingleValue(List.of("node"), "the shortest time wins")),
-          Map.entry("RecheckInterval", new SingleValue(List.of(), "the shortest interval wins")),
-          Map.entry(
-              "RequiredCapacity",
-              new SingleValue(List.of("resource", "name"), "the highest amount wins")),
-          Map.entry(
-              "SkippableFencingDelay", new SingleValue(List.of("node"), "the longest delay wins")),
-          Map.entry("StartDelay", new SingleValue(List.of("operation"), "the longest delay wins")),
-          Map.entry(
-              "Stickiness", new SingleValue(List.of("resource"), "the highest stickiness wins")),
-          Map.entry("TargetRole", new SingleValue(List.of("resource"), "the lowest role wins")),
-          Map.entry("WatchdogTimeout", new SingleValue(List.of(), "the highest number wins")));
+              "the weakest pull wins, or both colocations apply if only one has influence",
+              "dependent",
+              "primary"),
+          single("FencingDelay", "the longest delay wins", "node"),
+          single("FencingTimeout", "the longest timeout wins"),
+          single("GroupColocation", "the lowest score wins", "group"),
+          single("HealthColour", "`red` takes precedence over `yellow`", "node"),
+          single("NodeCapacity", "the lowest amount wins", "node", "name"),
+          single("NodeScoreForAllResources", "a ban wins, or else the highest score", "node"),
+          single("PlacementStrategy", "the settings of all of them apply"),
+          single("Priority", "the highest priority wins", "resource"),
+          single("QuorumLossGracePeriod", "the shortest time wins", "node"),
+          single("RecheckInterval", "the shortest interval wins"),
+          single("RequiredCapacity", "the highest amount wins", "resource", "name"),
+          single("SkippableFencingDelay", "the longest delay wins", "node"),
+          single("StartDelay", "the longest delay wins", "operation"),
+          single("Stickiness", "the highest stickiness wins", "resource"),
+          single("TargetRole", "the lowest role wins", "resource"),
+          single("WatchdogTimeout", "the highest number wins"));
 
   private static final Pattern EQUAL_TO_CONSTANT = Pattern.compile("(\\w+)==(\"[^\"]*\"|[\\w.]+)");
 
   private CompetingRulesCheck() {}
+
+  private static Map.Entry<String, SingleValue> single(String fact, String choice, String... keys) {
+    return Map.entry(fact, new SingleValue(List.of(keys), choice));
+  }
 
   /**
    * Compares each rule that an operator wrote with all others.

@@ -120,7 +120,8 @@ final class CitationFinder {
     for (Reason further : reason.causes()) {
       List<Cause> behind = trace(further);
       boolean isStep = !behind.isEmpty() && (reason instanceof Via || reason.causes().size() > 1);
-      causes.addAll(isStep ? List.of(new Cause(Sentences.clause(further), null, behind)) : behind);
+      causes.addAll(
+          isStep ? List.of(new Cause(Sentences.clause(further), null, behind, null)) : behind);
     }
     return causes.stream().distinct().toList();
   }
@@ -189,7 +190,8 @@ final class CitationFinder {
             new Cause(
                 Sentences.clause(FactExplainer.ofTicket(ticket.ticket(), ticket.revoked())),
                 new StateReference(Kind.TICKET, "", ticket.ticket()),
-                List.of()))
+                List.of(),
+                null))
         : Optional.empty();
   }
 
@@ -245,7 +247,7 @@ final class CitationFinder {
   }
 
   private static Cause leaf(StateReference reference, String value) {
-    return new Cause(Sentences.citation(reference, value), reference, List.of());
+    return new Cause(Sentences.citation(reference, value), reference, List.of(), null);
   }
 
   private boolean isConfigured(ClusterOption option) {

@@ -1,6 +1,7 @@
 package dev.drover.scheduler.explanation;
 
 import dev.drover.model.AgentId;
+import dev.drover.model.Grouping;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Colocation;
@@ -103,11 +104,7 @@ record StoppedResourceExplainer(ExplanationContext context) {
 
   private static Collection<List<ResourceAssessment>> groupByName(
       Stream<ResourceAssessment> primitives) {
-    return primitives
-        .collect(
-            Collectors.groupingBy(
-                ResourceAssessment::baseName, LinkedHashMap::new, Collectors.toList()))
-        .values();
+    return primitives.collect(Grouping.by(ResourceAssessment::baseName)).values();
   }
 
   static Set<String> findOnlineNodes(Decision decision) {

@@ -249,7 +249,7 @@ public final class SimulatedMembership {
     ReportedClusterStatus old = state.status();
     ReportedClusterStatus status =
         new ReportedClusterStatus(
-            false, null, null, List.of(), old.tickets(), old.fenceWithoutQuorum());
+            false, null, null, List.of(), old.tickets(), old.fenceWithoutQuorum(), null, null);
     return new ClusterState(state.configuration(), status.withMemory(state.status().memory()));
   }
 }

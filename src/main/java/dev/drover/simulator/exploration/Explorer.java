@@ -1,6 +1,7 @@
 package dev.drover.simulator.exploration;
 
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.DurationFormat;
 import dev.drover.model.NodeKind;
@@ -22,11 +23,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -299,20 +298,9 @@ public final class Explorer {
   private List<Trial> await(Future<List<Trial>> trials) {
     try {
       Duration left = limits.time().minusNanos(System.nanoTime() - startNanos);
-      return trials.get(left.toMillis(), TimeUnit.MILLISECONDS);
+      return Await.result(trials, left);
     } catch (TimeoutException timeIsUp) {
       throw new CancellationException();
-    } catch (ExecutionException failed) {
-      if (failed.getCause() instanceof RuntimeException problem) {
-        throw problem;
-      }
-      if (failed.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw new IllegalStateException(failed.getCause());
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(stopped);
     }
   }
 }

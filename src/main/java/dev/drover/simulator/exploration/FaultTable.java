@@ -2,6 +2,7 @@ package dev.drover.simulator.exploration;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingEffects;
+import dev.drover.model.Grouping;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Action.ExecutorKind;
@@ -13,7 +14,6 @@ import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,11 +115,9 @@ public record FaultTable(List<String> services, List<Row> rows) {
     Map<String, List<Entry>> byTitle =
         entries.stream()
             .collect(
-                Collectors.groupingBy(
+                Grouping.by(
                     entry ->
-                        entry.join(fault -> isExact ? fault.description() : fault.title(level)),
-                    LinkedHashMap::new,
-                    Collectors.toList()));
+                        entry.join(fault -> isExact ? fault.description() : fault.title(level))));
     List<Row> rows = new ArrayList<>();
     byTitle.forEach(
         (title, similar) -> {

@@ -2,7 +2,7 @@ package dev.drover.simulator.exploration;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RequestedFencing;
-import dev.drover.model.NodeKind;
+import dev.drover.model.Grouping;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,9 +56,7 @@ public record StartingPoint(
             .flatMap(ResourceAssessment::selfAndDescendants)
             .filter(ResourceAssessment::promotable)
             .flatMap(ResourceAssessment::primitives)
-            .collect(
-                Collectors.groupingBy(
-                    ResourceAssessment::baseName, LinkedHashMap::new, Collectors.toList()))
+            .collect(Grouping.by(ResourceAssessment::baseName))
             .entrySet()
             .stream()
             .filter(
@@ -82,7 +79,8 @@ public record StartingPoint(
     }
     QuorumRule quorum = QuorumRule.defaultFor(state.configuration());
     List<Step> steps = List.of(new Step("the cluster settles", events, List.of()));
-    Scenario scenario = new Scenario(name, "", state, quorum, time, List.of(), steps);
+    Scenario scenario =
+        new Scenario(name, "", state, quorum, time, List.of(), steps, Scenario.Origin.NONE);
     return new StartingPoint(scenario, assumptions, List.of(), Map.of());
   }
 
@@ -103,7 +101,8 @@ public record StartingPoint(
             Stream.concat(scenario.permanentExpectations().stream(), invariants.stream())
                 .distinct()
                 .toList(),
-            scenario.steps()),
+            scenario.steps(),
+            Scenario.Origin.NONE),
         assumptions,
         gaps,
         attributes);
@@ -112,8 +111,7 @@ public record StartingPoint(
   /** Notes where the real votes differ from the simulator's, which gives one to every node. */
   public StartingPoint withVoters(Voters voters) {
     List<String> workers =
-        scenario.cluster().configuration().nodes().stream()
-            .filter(node -> node.kind() == NodeKind.MEMBER)
+        scenario.cluster().configuration().memberNodes().stream()
             .map(node -> node.name())
             .filter(node -> !voters.members().contains(node) && !voters.witnesses().contains(node))
             .toList();

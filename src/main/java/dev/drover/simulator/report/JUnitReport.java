@@ -2,13 +2,12 @@ package dev.drover.simulator.report;
 
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlWriter;
+import dev.drover.model.Grouping;
 import dev.drover.simulator.report.TestResult.Failure;
 import java.io.Writer;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Writes the results of tests in the XML format of JUnit, which CI servers show. */
 public final class JUnitReport {
@@ -29,9 +28,7 @@ public final class JUnitReport {
     JUnitReport report = new JUnitReport(xml);
     xml.writeDeclaration();
     xml.startElement(XmlElement.of("testsuites"));
-    results.stream()
-        .collect(Collectors.groupingBy(TestResult::file, LinkedHashMap::new, Collectors.toList()))
-        .forEach(report::writeSuite);
+    results.stream().collect(Grouping.by(TestResult::file)).forEach(report::writeSuite);
     unreadableFiles.forEach(report::writeUnreadable);
     xml.endElement();
     xml.endDocument();

@@ -1,7 +1,6 @@
 package dev.drover.simulator.scenario;
 
 import dev.drover.controller.state.StatusDraft;
-import dev.drover.model.NodeKind;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -14,10 +13,7 @@ public final class InitialStatus {
 
   /** Returns a state in which all members are up, have quorum and run nothing. */
   public static ClusterState allOnline(ClusterState state) {
-    List<NodeConfig> members =
-        state.configuration().nodes().stream()
-            .filter(node -> node.kind() == NodeKind.MEMBER)
-            .toList();
+    List<NodeConfig> members = state.configuration().memberNodes();
     String leader = members.isEmpty() ? null : members.get(0).id();
     StatusDraft status = new StatusDraft(withoutNodes(state, leader));
     members.forEach(member -> status.node(member.name()).markOnline());

@@ -1,6 +1,5 @@
 package dev.drover.simulator.scenario;
 
-import dev.drover.model.NodeKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
 import java.time.Instant;
@@ -30,26 +29,6 @@ public record Scenario(
     List<Step> steps,
     Origin origin) {
 
-  /** Creates a scenario that is in no file. */
-  public Scenario(
-      String name,
-      String description,
-      ClusterState cluster,
-      QuorumRule quorumRule,
-      Instant startTime,
-      List<Expectation> permanentExpectations,
-      List<Step> steps) {
-    this(
-        name,
-        description,
-        cluster,
-        quorumRule,
-        startTime,
-        permanentExpectations,
-        steps,
-        new Origin(0, 0, List.of(), null));
-  }
-
   public Scenario withOrigin(Origin other) {
     return new Scenario(
         name, description, cluster, quorumRule, startTime, permanentExpectations, steps, other);
@@ -72,6 +51,9 @@ public record Scenario(
    * @param clusterFile the path of its cluster file; null if the scenario contains its cluster
    */
   public record Origin(int line, int exampleLine, List<String> tags, @Nullable String clusterFile) {
+    /** The origin of a scenario that is in no file. */
+    public static final Origin NONE = new Origin(0, 0, List.of(), null);
+
     /** Ignores the path, so that a copy of a scenario in another directory equals the original. */
     @Override
     public boolean equals(@Nullable Object other) {
@@ -101,8 +83,7 @@ public record Scenario(
 
     /** Returns the rule of a cluster whose scenario names none. */
     public static QuorumRule defaultFor(Configuration configuration) {
-      long members =
-          configuration.nodes().stream().filter(node -> node.kind() == NodeKind.MEMBER).count();
+      long members = configuration.memberNodes().size();
       return members == 2 ? TWO_NODE : MAJORITY;
     }
   }

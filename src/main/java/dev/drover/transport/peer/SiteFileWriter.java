@@ -48,18 +48,17 @@ public final class SiteFileWriter {
                     entry("min", DurationFormat.format(site.electionTimeout().min())),
                     entry("max", DurationFormat.format(site.electionTimeout().max())))),
             entry("resource-agents", fields(site.resourceAgents())));
-    // Release 0.2.0 must be able to read the file, so renamed keys have their former names.
-    // They are omitted while they have their defaults.
+    // Release 0.2.0 does not know these keys, so they are omitted while they have their defaults.
     if (!site.timeouts().equals(SiteConfiguration.Timeouts.DEFAULT)) {
       Map<String, Object> periods =
           orderedMap(
               entry("restart", DurationFormat.format(site.timeouts().restart())),
-              entry("standstill", DurationFormat.format(site.timeouts().unresponsive())),
+              entry("hang", DurationFormat.format(site.timeouts().unresponsive())),
               entry("boot", DurationFormat.format(site.timeouts().boot())));
       if (!site.timeouts().machine().isZero()) {
         periods.put("machine", DurationFormat.format(site.timeouts().machine()));
       }
-      fields.put("patience", periods);
+      fields.put("grace-periods", periods);
     }
     putUnlessEmpty(fields, "reach", site.networkCheckAddresses());
     if (site.watchdogDevice() != null) {
@@ -102,7 +101,7 @@ public final class SiteFileWriter {
             entry("init-scripts", agents.initScriptFolder().toString()));
     putUnlessEmpty(fields, "fence", agents.fenceAgentFolders());
     if (agents.maxConcurrent() != SiteConfiguration.ResourceAgents.DEFAULT.maxConcurrent()) {
-      fields.put("at-once", agents.maxConcurrent());
+      fields.put("max-concurrent", agents.maxConcurrent());
     }
     fields.put("watch", DurationFormat.format(agents.processCheckInterval()));
     return fields;

@@ -91,7 +91,8 @@ class MessageCodecTest {
         new ClusterMessage.FencingResultMessage(fencing, false, "no device"),
         new ClusterMessage.ShutdownRequest("quay"),
         new ClusterMessage.ShutdownConfirmation("quay", true),
-        new ClusterMessage.LogStatus("quay", 3, "6c2f", true, false, true, false),
+        new ClusterMessage.LogStatus(
+            "quay", 3, "6c2f", true, false, true, MessageCodec.VERSION, false),
         new ClusterMessage.CommandRequest(1, "ann", "status", Map.of("as", "json")),
         new ClusterMessage.CommandResponse(1, 0, "text"),
         new ClusterMessage.LeaseGrant(TOKEN, 5, 0, true),

@@ -236,7 +236,8 @@ class ClusterStateMachineTest {
         StatusPatch.between(stateMachine.snapshot().status(), stateMachine.snapshot().status());
     for (int i = 1; i <= ClusterStateMachine.MAX_FENCING_RECORDS + 5; i++) {
       FencingRecord record = new FencingRecord("pcmk1", "off", true, "pcmk2", "by power", i);
-      stateMachine.apply(i, new LogEntry.StatusChange(nothing, List.of(), List.of(record), i));
+      stateMachine.apply(
+          i, new LogEntry.StatusChange(nothing, List.of(), List.of(record), i, List.of(), null));
     }
     List<FencingRecord> fencings = stateMachine.snapshot().fencingRecords();
     assertEquals(ClusterStateMachine.MAX_FENCING_RECORDS, fencings.size());

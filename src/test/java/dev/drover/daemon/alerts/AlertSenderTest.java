@@ -99,7 +99,9 @@ class AlertSenderTest {
             StatusPatch.between(state.status(), changed.status()),
             List.of(),
             List.of(new FencingRecord("b", "off", false, "a", "no answer", time.toEpochMilli())),
-            time.toEpochMilli()),
+            time.toEpochMilli(),
+            List.of(),
+            null),
         state,
         isLeader);
     state = changed;

@@ -55,7 +55,7 @@ class AppliedConfigurationNotifierTest {
   void statusChangeCausesNoUpdate() {
     configurationNotifier.entryApplied(
         new LogEntry.StatusChange(
-            new StatusPatch(true, List.of(), List.of(), null, null), List.of("news"), 0));
+            new StatusPatch(true, List.of(), List.of(), null, null, null), List.of("news"), 0));
     runLoop();
     assertEquals(List.of(), updates);
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.MessageCodec;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,8 @@ class MemberLogStatesTest {
   private final MemberLogStates logs = new MemberLogStates();
 
   private static ClusterMessage.LogStatus withoutLog(String node) {
-    return new ClusterMessage.LogStatus(node, -1, "", false, false, false, false);
+    return new ClusterMessage.LogStatus(
+        node, -1, "", false, false, false, MessageCodec.VERSION, false);
   }
 
   private static ClusterMessage.LogStatus withLog(

@@ -164,7 +164,9 @@ final class SampleMetrics implements AutoCloseable {
                 StatusPatch.between(state.status(), state.status()),
                 List.of(),
                 List.of(fencing, old(fencing)),
-                NOW.toEpochMilli()));
+                NOW.toEpochMilli(),
+                List.of(),
+                null));
   }
 
   private static FencingRecord old(FencingRecord record) {

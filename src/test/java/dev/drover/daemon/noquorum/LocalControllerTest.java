@@ -7,6 +7,7 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
+import dev.drover.controller.TransitionListener;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
@@ -82,6 +83,7 @@ class LocalControllerTest {
           new ClusterController(
               PLANNER,
               dispatcher,
+              TransitionListener.NONE,
               new LeaderToken(1, 1, 0),
               ClusterFileReader.read(yaml, "cluster.yaml"));
       for (String node : List.of("a", "b")) {

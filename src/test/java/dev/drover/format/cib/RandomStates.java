@@ -319,7 +319,9 @@ final class RandomStates {
         valueOrNull(() -> 1_700_000_000L),
         upToTwo(this::nodeState),
         upToTwo(this::ticketState),
-        random.nextBoolean());
+        random.nextBoolean(),
+        null,
+        null);
   }
 
   private TicketState ticketState() {

@@ -1,5 +1,6 @@
 package dev.drover.transport.peer;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -101,16 +102,13 @@ class SiteFileReaderTest {
   }
 
   @Test
-  void writesNoKeyThatOlderReleasesReject() throws InputException {
+  void omitsRenamedKeysThatHaveTheirDefaults() throws InputException {
     String text =
         SiteFileWriter.write(
             SiteFileReader.read(
                 "cluster: c\nnode: a\nrole: member\nmembers: {a: a}", "site.yaml", ETC));
     assertEquals(
-        List.of(),
-        SiteFileReader.FORMER_KEYS.values().stream()
-            .filter((text + SiteFileWriter.write(SITE))::contains)
-            .toList());
+        List.of(), SiteFileReader.FORMER_KEYS.values().stream().filter(text::contains).toList());
   }
 
   @Test
@@ -318,5 +316,12 @@ class SiteFileReaderTest {
     InputException failure =
         assertThrows(InputException.class, () -> SiteFileReader.read(text, "site.yaml", ETC));
     assertEquals(expected, failure.getMessage());
+  }
+
+  @Test
+  void writerUsesCurrentKeys() throws Exception {
+    assertThat(SiteFileWriter.write(SiteFileReader.read(FULL, "site.yaml", Path.of("/etc/drover"))))
+        .contains(SiteFileReader.FORMER_KEYS.values())
+        .doesNotContain(SiteFileReader.FORMER_KEYS.keySet());
   }
 }

@@ -2,6 +2,7 @@ package dev.drover.daemon.command.client;
 
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.messaging.NodeConnections;
+import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.transport.Backoff;
 import dev.drover.transport.Connection;
@@ -20,10 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Sends commands over TLS connections to all members, which stay open. Thread-safe. */
@@ -79,15 +78,9 @@ final class NetworkSession implements AutoCloseable {
           connection, new ClusterMessage.CommandRequest(number, site.node(), verb, arguments))) {
         throw new IOException(connection.peer().name() + " is not accepting commands");
       }
-      return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      return Await.response(response, timeout);
     } catch (TimeoutException e) {
       throw new IOException(connection.peer().name() + " did not respond", e);
-    } catch (ExecutionException e) {
-      Throwable cause = e.getCause();
-      throw new IOException(String.valueOf(cause == null ? e.getMessage() : cause.getMessage()), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
     } finally {
       connections.forget(number);
     }

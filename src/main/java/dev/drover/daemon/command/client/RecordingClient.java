@@ -13,6 +13,7 @@ import dev.drover.daemon.recording.RecordingList;
 import dev.drover.daemon.recording.RecordingList.Gap;
 import dev.drover.daemon.recording.RecordingSource;
 import dev.drover.daemon.recording.RecordingSummary;
+import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
@@ -27,9 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -90,17 +89,12 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
     long end = System.nanoTime() + LIST_TIMEOUT.toNanos();
     for (Map.Entry<String, FutureTask<RecordingList>> answer : answers.entrySet()) {
       try {
-        lists.add(answer.getValue().get(end - System.nanoTime(), TimeUnit.NANOSECONDS));
-      } catch (ExecutionException failed) {
-        String reason =
-            String.valueOf(Objects.requireNonNullElse(failed.getCause(), failed).getMessage());
-        lists.add(noAnswer(answer.getKey(), reason));
+        lists.add(Await.response(answer.getValue(), Duration.ofNanos(end - System.nanoTime())));
+      } catch (IOException failed) {
+        lists.add(noAnswer(answer.getKey(), String.valueOf(failed.getMessage())));
       } catch (TimeoutException late) {
         answer.getValue().cancel(true);
         lists.add(noAnswer(answer.getKey(), "no list within " + LIST_TIMEOUT.toSeconds() + " s"));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IOException("interrupted", e);
       }
     }
     RecordingList all = RecordingList.merge(lists);

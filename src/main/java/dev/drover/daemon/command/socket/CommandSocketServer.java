@@ -2,6 +2,7 @@ package dev.drover.daemon.command.socket;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.transport.Admission;
 import dev.drover.transport.peer.PeerIdentity;
@@ -160,11 +161,7 @@ public final class CommandSocketServer implements AutoCloseable {
   public void close() throws IOException {
     server.close();
     threads.shutdown();
-    try {
-      threads.awaitTermination(1, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Await.termination(threads, Duration.ofSeconds(1));
     threads.shutdownNow();
     Files.deleteIfExists(file);
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.ClusterMessage.LogStatus;
+import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
@@ -59,7 +60,8 @@ class ClusterFileCompatibilityCheckTest {
     check.checkAddedOptions("c.yaml", without, "c.yaml", without);
     check.checkAddedOptions("c.xml", with, "c.yaml", without);
     check.checkAddedOptions("c.yaml", with, "c.yaml", with);
-    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, true));
+    versions.recordVersion(
+        "b", new LogStatus("b", 1, "6c2f", true, false, false, MessageCodec.VERSION, true));
     check.checkAddedOptions("c.yaml", with, "c.yaml", without);
   }
 
