@@ -29,7 +29,7 @@
       - PacemakerConflict:
           - n1
           - "this node has not reported that Pacemaker is stopped: start Drover there, or turn it off and confirm that"
-          - drover fence confirm --it-is-off NODE
+          - drover stonith confirm --it-is-off NODE
   silent:
     - changed: {ClusterOption: [pacemaker-migration, finished]}
     - with: {PacemakerOnNode: [n1, STOPPED]}

@@ -30,8 +30,8 @@
     concludes:
       - NodeWarning:
           - n1
-          - "fencing it fails again and again: nothing that ran there starts elsewhere until it is fenced, or `drover fence confirm` says that it is off"
-          - drover fence confirm --it-is-off NODE
+          - "fencing it fails again and again: nothing that ran there starts elsewhere until it is fenced, or `drover stonith confirm` says that it is off"
+          - drover stonith confirm --it-is-off NODE
   silent:
     - changed: {FencingFailed: [n1, 9]}
     - changed: {Unclean: [n2, it is lost, 0, true]}

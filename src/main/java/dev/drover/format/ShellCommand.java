@@ -2,6 +2,7 @@ package dev.drover.format;
 
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Builds commands that people copy into a shell, which must not interpret their arguments. */
 public final class ShellCommand {
@@ -18,5 +19,12 @@ public final class ShellCommand {
   public static String onNode(String node, String command) {
     boolean isPlain = Stream.of(command.split(" ", -1)).allMatch(PLAIN_WORD.asMatchPredicate());
     return "ssh " + quote(node) + " " + (isPlain ? command : quote(command));
+  }
+
+  /** Returns a command as all releases spell it in JSON, because programs compare it. */
+  public static @Nullable String forPrograms(@Nullable String command) {
+    return command == null
+        ? null
+        : command.replace("drover stonith confirm", "drover fence confirm");
   }
 }

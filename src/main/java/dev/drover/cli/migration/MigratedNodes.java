@@ -1,5 +1,7 @@
 package dev.drover.cli.migration;
 
+import static dev.drover.transport.peer.NodeList.MAX_VOTERS;
+
 import dev.drover.format.InputException;
 import dev.drover.format.corosync.CorosyncCluster;
 import dev.drover.model.AgentId;
@@ -28,7 +30,6 @@ import java.util.stream.Stream;
  */
 record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
   /** More voters make each change slower, and no safer. */
-  private static final int MAX_VOTERS = 7;
 
   /**
    * A machine of the new cluster.

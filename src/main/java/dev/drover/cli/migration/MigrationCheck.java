@@ -87,7 +87,7 @@ final class MigrationCheck {
     List<Finding> blockers = found.select(Finding.Severity.BLOCKS_MIGRATION);
     if (!blockers.isEmpty()) {
       throw MigratingCluster.rejection(
-          "nothing was changed: these findings block a live migration%n%s%nhint: fix them under Pacemaker first, or stop the whole cluster and use `--force`"
+          "nothing was changed: these findings block the takeover%n%s%nhint: fix them under Pacemaker first, or stop the whole cluster and use `--force`"
               .formatted(describe(blockers)));
     }
   }

@@ -4,6 +4,7 @@ import dev.drover.cli.archive.BackupCommand;
 import dev.drover.cli.archive.ReportCommand;
 import dev.drover.cli.archive.RestoreCommand;
 import dev.drover.cli.common.CommandWithSubcommands;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
 import dev.drover.cli.configuration.CibCommands;
@@ -14,6 +15,7 @@ import dev.drover.cli.configuration.ClusterWaitCommand;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.DurationParser;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;
@@ -164,6 +166,13 @@ public final class ClusterCommand extends CommandWithSubcommands {
         clusterNodes.setNodeTimeout(readNodeTimeout());
       } catch (IllegalArgumentException invalid) {
         throw new UsageException(invalid);
+      }
+      int voters = members.size() + witnesses.size();
+      if (voters > NodeList.MAX_VOTERS) {
+        Diagnostics.warning(
+            spec.commandLine().getErr(),
+            "found %d members and witnesses, but at most %d are supported%nhint: declare the other nodes with `--worker`"
+                .formatted(voters, NodeList.MAX_VOTERS));
       }
       ClusterFolder folder =
           new ClusterFolder(outputFolder == null ? Path.of(cluster) : outputFolder);

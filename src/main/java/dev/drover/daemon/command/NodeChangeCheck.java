@@ -125,7 +125,7 @@ final class NodeChangeCheck {
   private Optional<String> findRemovalProblem(String node, NodeList list, ActiveLeader leader) {
     if (MigrationPhase.of(leader.state().configuration()) == MigrationPhase.STARTED) {
       return Optional.of(
-          "`%1$s` cannot be removed during a migration, because Pacemaker could keep running there%nhint: run `drover migrate finish` first; if the node is off, run `drover fence confirm --it-is-off %1$s` before"
+          "`%1$s` cannot be removed during a migration, because Pacemaker could keep running there%nhint: run `drover migrate finish` first; if the node is off, run `drover stonith confirm --it-is-off %1$s` before"
               .formatted(node));
     }
     if (ListedNodes.remoteNodes(leader.state().configuration()).contains(node)) {
@@ -137,7 +137,7 @@ final class NodeChangeCheck {
         && !NodeListUpdater.runsNothing(leader.state(), node)) {
       if (!updater.isConnected(node)) {
         return Optional.of(
-            "`%1$s` is unreachable, and may still run services%nhint: wait until it is fenced; or power it off, and run `drover fence confirm --it-is-off %1$s`"
+            "`%1$s` is unreachable, and may still run services%nhint: wait until it is fenced; or power it off, and run `drover stonith confirm --it-is-off %1$s`"
                 .formatted(node));
       }
       if (leader.state().status().nodes().stream()

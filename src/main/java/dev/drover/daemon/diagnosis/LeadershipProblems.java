@@ -36,7 +36,8 @@ final class LeadershipProblems extends ProblemSearch {
       addError(
           "%1$s has lost its copy of the cluster state, and cannot vote: %2$s until it is fenced. If fencing fails, power it off and confirm that it is off."
               .formatted(replication.memberWithoutLog(), NOTHING_HAPPENS),
-          "drover fence confirm --it-is-off " + ShellCommand.quote(replication.memberWithoutLog()));
+          "drover stonith confirm --it-is-off "
+              + ShellCommand.quote(replication.memberWithoutLog()));
     } else if (replication.lostPartner() != null) {
       addError(
           "%1$s failed while a third member was gaining or losing its vote: %2$s until it is back with its copy of the cluster state. If it or that copy is lost for good, power %1$s off, and continue on %3$s without the changes that only the others have."
@@ -176,7 +177,7 @@ final class LeadershipProblems extends ProblemSearch {
     } else {
       addError(
           "%s%s is back, or you have checked and confirmed that it is off.".formatted(text, other),
-          "drover fence confirm --it-is-off " + ShellCommand.quote(other));
+          "drover stonith confirm --it-is-off " + ShellCommand.quote(other));
     }
   }
 
@@ -194,7 +195,7 @@ final class LeadershipProblems extends ProblemSearch {
   }
 
   private static String confirmLossCommand(String node) {
-    return "drover fence confirm --it-is-off --accept-data-loss " + ShellCommand.quote(node);
+    return "drover stonith confirm --it-is-off --accept-data-loss " + ShellCommand.quote(node);
   }
 
   private static String connectCommand(Address address) {

@@ -75,7 +75,7 @@ final class MembershipProblems extends ProblemSearch {
           node,
           "%s has a vote, but is missing from the site file: add it there, or remove its vote if it is permanently off."
               .formatted(node),
-          "drover fence confirm --it-is-off " + ShellCommand.quote(node));
+          "drover stonith confirm --it-is-off " + ShellCommand.quote(node));
     }
     for (String node : observation.votes().withoutVote()) {
       if (observation.otherNodes().stream().anyMatch(other -> isMissing(other, node))) {

@@ -122,7 +122,7 @@ final class NodeProblems extends ProblemSearch {
         name,
         "%s %s: its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off."
             .formatted(name, failure),
-        "drover fence confirm --it-is-off " + ShellCommand.quote(name));
+        "drover stonith confirm --it-is-off " + ShellCommand.quote(name));
   }
 
   /** Returns the last failed fencing of a node if that was tried again soon. */
@@ -171,7 +171,7 @@ final class NodeProblems extends ProblemSearch {
                     ? "cannot start elsewhere until the node is back, or you confirm that it is off"
                     : "cannot start elsewhere until the node is back or fenced"),
         canConfirm
-            ? "drover fence confirm --it-is-off " + ShellCommand.quote(node.name())
+            ? "drover stonith confirm --it-is-off " + ShellCommand.quote(node.name())
             : ShellCommand.onNode(node.name(), "systemctl start drover"));
   }
 

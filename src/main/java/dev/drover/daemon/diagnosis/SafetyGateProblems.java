@@ -66,6 +66,6 @@ final class SafetyGateProblems {
   }
 
   private static String confirmation(String node) {
-    return "drover fence confirm --it-is-off " + ShellCommand.quote(node);
+    return "drover stonith confirm --it-is-off " + ShellCommand.quote(node);
   }
 }

@@ -152,7 +152,7 @@ public final class NodeListUpdater {
 
   private Step nextDrainStep(ActiveLeader leader, String node) {
     Optional<NodeState> status = statusOf(leader.state(), node);
-    String confirm = "drover fence confirm --it-is-off " + ShellCommand.quote(node);
+    String confirm = "drover stonith confirm --it-is-off " + ShellCommand.quote(node);
     if (status.filter(NodeState::wentOffline).isPresent() && !runsNothing(leader.state(), node)) {
       return Step.waitFor(
           "the end of the unmanaged services that it may have left running: power it off, and confirm that",

@@ -159,7 +159,7 @@ public final class PowerOffConfirmation {
   }
 
   private String rejectionMessage(String node, String problem) {
-    return "`%1$s` does not continue alone, even if `%2$s` is down: %3$s%nhint: start `%2$s`; if it will never return, run `drover fence confirm --it-is-off --accept-data-loss %2$s`"
+    return "`%1$s` does not continue alone, even if `%2$s` is down: %3$s%nhint: start `%2$s`; if it will never return, run `drover stonith confirm --it-is-off --accept-data-loss %2$s`"
         .formatted(context.node(), node, problem);
   }
 }

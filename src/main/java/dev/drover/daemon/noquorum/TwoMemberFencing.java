@@ -163,7 +163,7 @@ final class TwoMemberFencing {
       context
           .logger()
           .warn(
-              "`%s` is lost and the rules do not fence it: nothing is started here%nhint: nodes are fenced only with a device, and while a resource is managed; if it is off, run `drover fence confirm --it-is-off %1$s`"
+              "`%s` is lost and the rules do not fence it: nothing is started here%nhint: nodes are fenced only with a device, and while a resource is managed; if it is off, run `drover stonith confirm --it-is-off %1$s`"
                   .formatted(peer));
       context.loop().schedule(MAX_RETRY_INTERVAL, () -> retryWhenReachable.accept(this::start));
       return;
@@ -221,7 +221,7 @@ final class TwoMemberFencing {
       context
           .logger()
           .warn(
-              "this member does not continue alone: `%s` still has power, because its fencing only isolates it (%s)%nhint: power it off, and run `drover fence confirm --it-is-off %s`"
+              "this member does not continue alone: `%s` still has power, because its fencing only isolates it (%s)%nhint: power it off, and run `drover stonith confirm --it-is-off %s`"
                   .formatted(peer, reason, peer));
     } else if (!hasFailed) {
       isEnded = true;

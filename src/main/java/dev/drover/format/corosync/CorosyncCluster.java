@@ -206,7 +206,7 @@ public record CorosyncCluster(
     }
     if (isPair && quorum.get("wait_for_all").equals("0")) {
       differences.add(
-          "`wait_for_all: 0`: a member of a pair that boots alone waits for the other one, or for `drover fence confirm`");
+          "`wait_for_all: 0`: a member of a pair that boots alone waits for the other one, or for `drover stonith confirm`");
     }
     String expected = quorum.get("expected_votes");
     if (!expected.isEmpty() && !expected.equals(Long.toString(voters))) {

@@ -1,5 +1,6 @@
 package dev.drover.format.report;
 
+import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.status.ClusterProblem;
@@ -69,7 +70,7 @@ public final class ClusterStatusJson {
     json.writeText("severity", DecisionJson.toKebabCase(problem.severity()));
     json.writeText("subject", problem.subject());
     json.writeText("sentence", problem.sentence());
-    json.writeText("command", problem.command());
+    json.writeText("command", ShellCommand.forPrograms(problem.command()));
   }
 
   private void write(FailedOperation failed) throws IOException {

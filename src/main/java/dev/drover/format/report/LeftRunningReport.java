@@ -50,7 +50,7 @@ final class LeftRunningReport {
   private static String endOfWaiting(NodeAssessment node) {
     String name = node.name();
     if (node.leftRunningCondition() == RecoveryWaitCondition.RETURN_OR_CONFIRMATION) {
-      return "%s is back, or `drover fence confirm --it-is-off %s` confirms that it is down"
+      return "%s is back, or `drover stonith confirm --it-is-off %s` confirms that it is down"
           .formatted(name, ShellCommand.quote(name));
     }
     return node.uncleanReason() != null

@@ -1,5 +1,6 @@
 package dev.drover.format.report;
 
+import dev.drover.format.ShellCommand;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.model.Score;
@@ -269,7 +270,8 @@ public final class SubjectExplanationReport {
 
     private void write(Advice advice) throws IOException {
       json.writeText("text", advice.text());
-      json.writeText("command", StateReferenceCommands.of(advice).orElse(null));
+      String command = StateReferenceCommands.of(advice).orElse(null);
+      json.writeText("command", ShellCommand.forPrograms(command));
     }
 
     private void write(ScorePart part) throws IOException {

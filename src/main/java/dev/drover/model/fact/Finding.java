@@ -39,7 +39,7 @@ public record Finding(
   public enum Severity {
     /** A change that adds this finding is rejected, unless it is forced. */
     BLOCKS_CHANGE,
-    /** A live migration from Pacemaker is rejected, unless it is forced. */
+    /** A takeover from Pacemaker is rejected, unless it is forced. */
     BLOCKS_MIGRATION,
     /** A service can run twice, or a failed node cannot be fenced. */
     DANGER,

@@ -206,7 +206,7 @@ class MigrateCommandTest {
         .startsWith("0\n");
     assertThat(run("migrate import /cib.xml /made --rules /policy --site /made/a/site.yaml"))
         .startsWith("1\n")
-        .contains("block a live migration", "[no-owner]");
+        .contains("block the takeover", "[no-owner]");
   }
 
   @Test

@@ -297,4 +297,16 @@ class ClusterCommandTest extends ClusterCommandTestBase {
       return found.map(each -> folder.relativize(each).toString()).sorted().toList();
     }
   }
+
+  @Test
+  void warnsOfMoreThanSevenVoters() {
+    for (int voters : List.of(7, 8)) {
+      List<String> arguments = new ArrayList<>(List.of(initArguments(temp.resolve("of" + voters))));
+      for (int i = 3; i < voters; i++) {
+        arguments.add("--member=n%d=192.0.2.%d".formatted(i, i));
+      }
+      assertEquals(0, run(arguments.toArray(String[]::new)), err::toString);
+      assertEquals(voters > 7, err.toString().contains("at most 7 are supported"), err::toString);
+    }
+  }
 }

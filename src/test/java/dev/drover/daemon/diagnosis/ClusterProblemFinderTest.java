@@ -284,7 +284,7 @@ class ClusterProblemFinderTest {
     votes = new Votes(1, 2, List.of(), List.of());
     others.remove("w");
     assertEquals(
-        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back, or you have checked and confirmed that it is off. $ drover fence confirm --it-is-off b",
+        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back, or you have checked and confirmed that it is off. $ drover stonith confirm --it-is-off b",
         problems().get(0));
     editStatus(status -> status.node("b").markLost());
     assertEquals(
@@ -337,7 +337,7 @@ class ClusterProblemFinderTest {
     replication =
         replication(new UnopenedLog(UnopenedLog.Reason.MAYBE_OUTDATED, List.of("b"), ""), null);
     assertEquals(
-        "ERROR cluster: a waits for b, which may have continued while a was off: until then, no service is started, moved or recovered. If b is off and will never return, you can continue without the changes that only it has. $ drover fence confirm --it-is-off --accept-data-loss b",
+        "ERROR cluster: a waits for b, which may have continued while a was off: until then, no service is started, moved or recovered. If b is off and will never return, you can continue without the changes that only it has. $ drover stonith confirm --it-is-off --accept-data-loss b",
         problems().get(0));
   }
 
@@ -368,7 +368,7 @@ class ClusterProblemFinderTest {
     others.put("b", node("b", false));
     replication = replication(null, "no contact with `b` since this machine was booted");
     assertEquals(
-        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back. a does not continue alone: no contact with b since this machine was booted. If b is off and will never return, you can continue without the changes that only it has. $ drover fence confirm --it-is-off --accept-data-loss b",
+        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back. a does not continue alone: no contact with b since this machine was booted. If b is off and will never return, you can continue without the changes that only it has. $ drover stonith confirm --it-is-off --accept-data-loss b",
         problems().get(0));
     replication =
         new ReplicationState(
@@ -390,7 +390,7 @@ class ClusterProblemFinderTest {
   void votesThatDifferFromSiteFile() {
     votes = new Votes(3, 3, List.of("c"), List.of("w"));
     assertProblems(
-        "WARNING c: c has a vote, but is missing from the site file: add it there, or remove its vote if it is permanently off. $ drover fence confirm --it-is-off c",
+        "WARNING c: c has a vote, but is missing from the site file: add it there, or remove its vote if it is permanently off. $ drover stonith confirm --it-is-off c",
         "WARNING w: w currently has no vote: it regains it when its daemon rejoins. If its disk works and this persists, check whether a firewall blocks 10.0.0.3:7801. $ ssh w systemctl restart drover");
   }
 
@@ -439,13 +439,13 @@ class ClusterProblemFinderTest {
   void lostNodeThatIsNotFencedYet() {
     editStatus(status -> status.node("b").markLost());
     assertProblems(
-        "ERROR b: b is not fenced yet, because peer is no longer part of the cluster: its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover fence confirm --it-is-off b");
+        "ERROR b: b is not fenced yet, because peer is no longer part of the cluster: its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover stonith confirm --it-is-off b");
     fenced("b", FencingReportEntry.State.FAILED, "the switch does not answer");
     assertProblems(
-        "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover fence confirm --it-is-off b");
+        "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover stonith confirm --it-is-off b");
     fenced("b", FencingReportEntry.State.PENDING, "");
     assertProblems(
-        "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover fence confirm --it-is-off b");
+        "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover stonith confirm --it-is-off b");
     fencing.remove(0);
     assertProblems(
         "ERROR b: b is being fenced, because peer is no longer part of the cluster: its services start elsewhere afterwards. $ null");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what operators see of the safety gate, and that the commands in its problems work. */
 class GateRefusalTest {
-  private static final String CONFIRMATION = "drover fence confirm --it-is-off n1";
+  private static final String CONFIRMATION = "drover stonith confirm --it-is-off n1";
 
   private static String edited(ScriptedCluster cluster, String edits) {
     return new ClusterFile(cluster.simulation.setup).edit("prefer=n1+" + edits).text();
@@ -57,6 +57,8 @@ class GateRefusalTest {
 
       cluster.awaitStatus("n1 was shut down while services were not managed");
       assertThat(cluster.status()).contains(CONFIRMATION);
+      assertThat(cluster.send("status", Map.of("as", "json")).text())
+          .contains("\"command\" : \"drover fence confirm --it-is-off n1\"");
       cluster.assertFenced();
       assertThat(cluster.countCalls("stop web")).isEqualTo(stops);
 

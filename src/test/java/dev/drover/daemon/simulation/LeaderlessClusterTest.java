@@ -44,7 +44,7 @@ class LeaderlessClusterTest {
       awaitProblem(
           cluster,
           "n1 waits for n2, which may have continued while n1 was off",
-          "drover fence confirm --it-is-off --accept-data-loss n2");
+          "drover stonith confirm --it-is-off --accept-data-loss n2");
       assertThat(cluster.status())
           .contains("Nodes and resources: unknown until there is a leader")
           .doesNotContain("configured", "No resources");
@@ -63,7 +63,7 @@ class LeaderlessClusterTest {
       awaitProblem(
           cluster,
           "the switch is broken): its services cannot start elsewhere until it is fenced",
-          "drover fence confirm --it-is-off n1");
+          "drover stonith confirm --it-is-off n1");
 
       assertEquals("", cluster.succeed("fence-confirm", Map.of("node", "n1")));
 

@@ -188,7 +188,7 @@ class NodeChangesTest {
       cluster.await("n2 runs", cluster.machine("n2")::isRunning);
       assertThat(cluster.sendTo("n2", "status", Map.of()).text())
           .contains("n2 was being removed")
-          .doesNotContain("fence confirm");
+          .doesNotContain("stonith confirm");
     }
   }
 }

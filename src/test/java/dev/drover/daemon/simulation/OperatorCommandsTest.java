@@ -230,7 +230,7 @@ class OperatorCommandsTest {
       assertTrue(status.contains("Leader: none"), status);
       assertTrue(status.contains("1 of 2 votes"), status);
       assertTrue(status.contains("Node n1: UNCLEAN (offline)"), status);
-      assertTrue(status.contains("$ drover fence confirm --it-is-off n1\n"), status);
+      assertTrue(status.contains("$ drover stonith confirm --it-is-off n1\n"), status);
       String json = cluster.send("status", Map.of("as", "json")).text();
       assertFalse(json.contains("\"coordinator\""), json);
       assertTrue(json.contains("\"present\" : 1"), json);

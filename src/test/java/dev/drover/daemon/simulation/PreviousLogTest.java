@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Lets one of two members continue from the log that it had before it left or was fenced. */
 class PreviousLogTest {
   private static final int UNAVAILABLE = 69;
-  private static final String REMEDY = "drover fence confirm --it-is-off --accept-data-loss n1";
+  private static final String REMEDY = "drover stonith confirm --it-is-off --accept-data-loss n1";
 
   /** Destroys n1 with its fencing device, and follows the advice of n2. */
   private static void continueWithoutFirst(ScriptedCluster cluster) {

@@ -317,7 +317,8 @@ class TwoMemberFailoverTest {
       cluster.boot("n1");
       cluster.assertFenced();
       String status = cluster.sendTo("n2", "status", Map.of()).text();
-      assertTrue(status.contains("drover fence confirm --it-is-off --accept-data-loss n1"), status);
+      assertTrue(
+          status.contains("drover stonith confirm --it-is-off --accept-data-loss n1"), status);
 
       cluster.cutPower("n1");
       cluster.runFor(Duration.ofSeconds(5));
@@ -455,7 +456,7 @@ class TwoMemberFailoverTest {
 
       cluster.cutPower("n2");
       cluster.assertFenced();
-      cluster.awaitStatus("drover fence confirm --it-is-off n2");
+      cluster.awaitStatus("drover stonith confirm --it-is-off n2");
       cluster.succeed("fence-confirm", SECOND);
 
       assertEquals("n1", cluster.awaitLeader());

@@ -182,7 +182,7 @@ class ClusterStatusReportTest {
         leftRunningLine(maintenance, false));
     assertEquals(start + "a is back or has been fenced", leftRunningLine(maintenance, true));
     assertEquals(
-        start + "a is back, or `drover fence confirm --it-is-off a` confirms that it is down",
+        start + "a is back, or `drover stonith confirm --it-is-off a` confirms that it is down",
         leftRunningLine("leaving/without-fencing.yaml", false));
   }
 

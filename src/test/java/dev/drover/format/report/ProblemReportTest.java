@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class ProblemReportTest {
   @Test
   void wrapsSentencesAndKeepsCommandsWhole() {
-    String command = "drover fence confirm --it-is-off " + "a-very-long-name-of-a-node-".repeat(3);
+    String command =
+        "drover stonith confirm --it-is-off " + "a-very-long-name-of-a-node-".repeat(3);
     assertEquals(
         """
         2 problems:

@@ -207,9 +207,9 @@ class FirstSentenceTest {
         .contains(
             "2 attempts with pdu have failed (no route to host).\n",
             "$ drover stonith test pdu",
-            "$ drover fence confirm --it-is-off n1");
+            "$ drover stonith confirm --it-is-off n1");
     assertThat(report(explanationOf("slow-stop-fences-node"), "n1"))
-        .doesNotContain("fence confirm");
+        .doesNotContain("stonith confirm");
   }
 
   @Test

@@ -50,7 +50,7 @@ public record Remedy(Kind kind, String name, String node) {
       case CONFIRM_FENCING ->
           advise(
               "if you have checked that %2$s is powered off, confirm it; otherwise its services could run twice",
-              "fence", "confirm", "--it-is-off", node);
+              "stonith", "confirm", "--it-is-off", node);
       case CONFIGURE_DEVICE ->
           advise(
               "configure a device that can fence %2$s: it must be enabled, and list this name in `pcmk_host_list` or `pcmk_host_map`",
