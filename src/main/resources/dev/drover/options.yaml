@@ -94,7 +94,7 @@ resource:
 clone:
   clone-max: {type: integer, meaning: "How many instances there are; one for each node unless it is set."}
   clone-node-max: {type: integer, default: "1", meaning: "How many instances may be active on one node, if the clone is globally unique."}
-  clone-min: {type: integer, default: "0", meaning: "How many instances must be able to run before resources that depend on the clone may start; 0 for all."}
+  clone-min: {type: integer, default: "0", meaning: "How many instances must be able to run before resources that depend on the clone may start; with 0, one is enough."}
   globally-unique: {type: boolean, meaning: "Whether each instance has a task of its own; by default true if clone-node-max is above 1."}
   interleave: {type: boolean, default: "false", meaning: "Whether instances wait only for the instance on their own node, and not for all instances, of a clone that they follow."}
   ordered: {type: boolean, default: "false", meaning: "Whether instances start one after the other."}

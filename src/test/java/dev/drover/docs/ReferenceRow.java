@@ -1,5 +1,6 @@
 package dev.drover.docs;
 
+import dev.drover.fencing.agent.FenceAgentAction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ record ReferenceRow(
     TreeSet<String> rules,
     TreeSet<String> classes) {
   private static final Path FOLDER = Path.of("docs/reference");
+  private static final String SEPARATOR = " ?\\| ?";
   private static final Pattern WORD = Pattern.compile("`([^`]+)`");
 
   static List<ReferenceRow> readAll() throws IOException {
@@ -48,17 +50,27 @@ record ReferenceRow(
     String section = "";
     try {
       for (String line : Files.readAllLines(page)) {
-        String[] cells = line.split(" ?\\| ?", -1);
+        String[] cells = line.split(SEPARATOR, -1);
         if (line.startsWith("## ")) {
           section = line.substring(3);
         } else if (line.startsWith("| `") && cells.length == 7) {
-          rows.add(parse(page.getFileName().toString(), section, cells));
+          for (String each : forEachAction(line)) {
+            rows.add(parse(page.getFileName().toString(), section, each.split(SEPARATOR, -1)));
+          }
         }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return rows;
+  }
+
+  /** Expands a row such as {@code pcmk_ACTION_timeout} to one for each action of a fence agent. */
+  private static List<String> forEachAction(String line) {
+    return Stream.of(FenceAgentAction.values())
+        .map(action -> line.replace("ACTION", action.apiName()))
+        .distinct()
+        .toList();
   }
 
   private static ReferenceRow parse(String page, String section, String[] cells) {

@@ -223,7 +223,14 @@ class ReferenceTest {
         .collect(Collectors.groupingBy(row -> row.page() + ", " + row.section()))
         .forEach(
             (table, own) -> {
-              List<String> names = own.stream().map(ReferenceRow::name).toList();
+              List<String> names =
+                  own.stream()
+                      .map(
+                          row ->
+                              row.name()
+                                  .replaceAll(
+                                      "(?<=pcmk_).*(?=_(action|retries|timeout))", "ACTION"))
+                      .toList();
               assertEquals(names.stream().sorted().toList(), names, table);
             });
   }

@@ -1,102 +1,71 @@
 package dev.drover.cli.policy;
 
+import static java.util.stream.Collectors.joining;
+
+import dev.drover.format.PackagedText;
 import dev.drover.model.Grouping;
 import dev.drover.rules.source.FactCatalogue;
 import dev.drover.rules.source.FactCatalogue.FactDescription;
 import dev.drover.rules.source.FactCatalogue.ValueList;
 import dev.drover.rules.source.FactContract;
 import dev.drover.rules.source.FactExample;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Writes the manual's page about facts. */
 final class FactsPage {
-  private static final String PAGE =
-      """
-      # Facts
-
-      Rules are written with facts: conditions match them, conclusions create new ones. Most policies need only these; the
-      [others](#other-facts) follow. `drover rules facts NAME` describes one fact, with the names of its rules. This page is the
-      output of `drover rules facts --markdown`.
-
-      | Topic | Facts |
-      |---|---|
-      %s
-
-      Each fact is of one kind, and is known from one [stage](../decisions.md) on:
-
-      | Kind | Meaning |
-      |---|---|
-      | input | Drover derives it from the configuration, from what nodes report, or from what earlier stages decided. |
-      | conclusion | Rules conclude it, and Drover acts on it. After the stage that is named, it comes too late. |
-      | internal | It passes between built-in rules. A policy can use it, but must know these rules. |
-
-      A name in brackets is that of an earlier release; rules that use it still work. A score is `Score.of(100)`,
-      `Score.INFINITY` or `Score.MINUS_INFINITY`. A file for the examples begins with:
-
-      ```
-      %s```
-      %s
-      ## Other facts
-
-      `drover rules facts NAME` also explains the fields of internal facts.
-
-      | Fact | Meaning | Fields, methods and factories | Kind | Known from |
-      |---|---|---|---|---|
-      %s
-
-      ## Values
-
-      A field of one of these types has one of its values, such as `OnFail.FENCE`.
-
-      | Type | Value | Meaning |
-      |---|---|---|
-      %s
-      """;
+  private static final String PAGE = PackagedText.read(FactsPage.class, "facts-page.txt");
 
   private static final String SECTION =
       """
+
 
       ### %s
 
       %s
 
-      Kind: %s. Known from `%s`.%s
+      %s.%s
 
       %s
 
       In `%s`:
 
       ```
-      %s```
-      """;
+      %s```""";
 
-  private FactsPage() {}
+  private static final String LIST = "\n### %s\n\n%s";
+  private static final int MIN_COMMON_USES = 3;
+
+  /** The most frequent meaning of each field or method that several facts share. */
+  private final Map<String, Member> common = new TreeMap<>();
+
+  private FactsPage(FactCatalogue facts) {
+    List<Member> all = facts.facts().stream().flatMap(FactsPage::members).toList();
+    group(all.stream().filter(member -> !member.meaning().isEmpty()), member -> member)
+        .filter(uses -> uses.size() >= MIN_COMMON_USES)
+        .sorted(Comparator.comparingInt(List::size))
+        .forEach(uses -> common.put(uses.get(0).declaration(), uses.get(0)));
+  }
 
   static String of(FactCatalogue facts) {
+    FactsPage page = new FactsPage(facts);
     List<FactExample> examples = FactExample.loadAll();
-    Map<String, List<FactExample>> topics =
-        examples.stream().collect(Grouping.by(FactExample::topic));
-    StringBuilder sections = new StringBuilder();
-    topics.forEach(
-        (topic, listed) -> {
-          sections.append("\n## ").append(topic).append('\n');
-          listed.forEach(
-              each -> sections.append(section(facts.find(each.fact()).orElseThrow(), each)));
-        });
+    Stream<FactDescription> others =
+        facts.facts().stream()
+            .filter(fact -> examples.stream().noneMatch(each -> each.fact().equals(fact.name())))
+            .sorted(Comparator.comparing(FactsPage::stageAndKind));
     return PAGE.formatted(
-        lines(topics.values().stream().map(FactsPage::topicRow)),
+        lines(group(examples.stream(), FactExample::topic).map(FactsPage::topicRow)),
         FactExample.IMPORTS,
-        sections,
-        lines(
-            facts.facts().stream()
-                .filter(
-                    fact -> examples.stream().noneMatch(each -> each.fact().equals(fact.name())))
-                .map(FactsPage::row)),
-        lines(facts.valueLists().stream().flatMap(FactsPage::rows)));
+        lines(group(examples.stream(), FactExample::topic).map(each -> page.topic(facts, each))),
+        bullets(page.common.values().stream().map(Member::describe)),
+        lines(group(others, FactsPage::stageAndKind).map(page::otherFacts)),
+        lines(facts.valueLists().stream().map(FactsPage::values)));
   }
 
   /** Names the kind of a fact, and for a conclusion its last stage. */
@@ -107,55 +76,71 @@ final class FactsPage {
   }
 
   private static String lines(Stream<String> lines) {
-    return lines.collect(Collectors.joining("\n"));
+    return lines.collect(joining("\n"));
   }
 
   private static String topicRow(List<FactExample> topic) {
     return topic.stream()
         .map(each -> "[`%s`](#%s)".formatted(each.fact(), each.fact().toLowerCase(Locale.ROOT)))
-        .collect(Collectors.joining(", ", "| " + topic.get(0).topic() + " | ", " |"));
+        .collect(joining(", ", "| " + topic.get(0).topic() + " | ", " |"));
   }
 
-  private static String section(FactDescription fact, FactExample example) {
+  private static String bullets(Stream<String> items) {
+    return lines(items.map(item -> "- " + item));
+  }
+
+  private static <T> Stream<List<T>> group(Stream<T> items, Function<T, Object> key) {
+    return items.collect(Grouping.by(key)).values().stream();
+  }
+
+  private String topic(FactCatalogue facts, List<FactExample> topic) {
+    return topic.stream()
+        .map(each -> section(facts.find(each.fact()).orElseThrow(), each))
+        .collect(joining("", "\n## " + topic.get(0).topic(), ""));
+  }
+
+  private String section(FactDescription fact, FactExample example) {
     return SECTION.formatted(
         fact.name(),
-        cell(fact.meaning()),
-        kindOf(fact),
-        fact.contract().knownFrom(),
+        escape(fact.meaning()),
+        stageAndKind(fact),
         fact.former().isEmpty() ? "" : " Formerly `" + fact.former() + "`.",
-        lines(members(fact).map(member -> "- " + member.describe())),
+        bullets(describeMembers(fact)),
         example.stage(),
         example.rule());
   }
 
-  private static Stream<String> rows(ValueList list) {
-    return list.values().stream()
-        .map(
-            value ->
-                "| `%s` | %s | %s |"
-                    .formatted(
-                        list.type(), named(value.name(), value.former()), cell(value.meaning())));
+  private static String stageAndKind(FactDescription fact) {
+    return "From " + fact.contract().knownFrom() + ": " + kindOf(fact);
   }
 
-  private static String row(FactDescription fact) {
+  private static String values(ValueList list) {
+    Stream<Member> values =
+        list.values().stream().map(v -> new Member(named(v.name(), v.former()), v.meaning()));
+    return LIST.formatted(list.type(), bullets(group(values, Member::meaning).map(Member::merge)));
+  }
+
+  private String otherFacts(List<FactDescription> facts) {
+    return LIST.formatted(stageAndKind(facts.get(0)), bullets(facts.stream().map(this::item)));
+  }
+
+  private String item(FactDescription fact) {
+    String head = "**" + named(fact.name(), fact.former()) + "**: " + escape(fact.meaning());
+    return Stream.concat(Stream.of(head), describeMembers(fact)).collect(joining("<br>"));
+  }
+
+  private Stream<String> describeMembers(FactDescription fact) {
     boolean isInternal = fact.contract().kind() == FactContract.Kind.INTERNAL;
-    return Stream.of(
-            named(fact.name(), fact.former()),
-            cell(fact.meaning()),
-            members(fact)
-                .map(member -> isInternal ? cell(member.declaration()) : member.describe())
-                .collect(Collectors.joining("<br>")),
-            kindOf(fact),
-            fact.contract().knownFrom())
-        .collect(Collectors.joining(" | ", "| ", " |"));
+    return members(fact)
+        .map(m -> isInternal || common.containsValue(m) ? escape(m.declaration()) : m.describe());
   }
 
   /** Describes the fields, then the methods, then the factories. */
   private static Stream<Member> members(FactDescription fact) {
     Stream.Builder<Member> members = Stream.builder();
     for (FactDescription.Field field : fact.fields()) {
-      members.add(
-          new Member(named(field.name(), field.former()) + " " + field.type(), field.meaning()));
+      String type = field.type().equals("String") ? "" : " " + field.type();
+      members.add(new Member(named(field.name(), field.former()) + type, field.meaning()));
     }
     for (FactDescription.Method method : fact.methods()) {
       String call = "`%s(%s)` %s".formatted(method.name(), method.parameters(), method.type());
@@ -169,8 +154,13 @@ final class FactsPage {
   }
 
   private record Member(String declaration, String meaning) {
+    static String merge(List<Member> synonyms) {
+      String names = synonyms.stream().map(Member::declaration).collect(joining(", "));
+      return new Member(names, synonyms.get(0).meaning()).describe();
+    }
+
     String describe() {
-      return cell(meaning.isEmpty() ? declaration : declaration + ": " + meaning);
+      return escape(meaning.isEmpty() ? declaration : declaration + ": " + meaning);
     }
   }
 
@@ -178,7 +168,7 @@ final class FactsPage {
     return "`" + name + "`" + (former.isEmpty() ? "" : " (`" + former + "`)");
   }
 
-  private static String cell(String text) {
-    return text.replace("|", "\\|").replace("<", "&lt;");
+  private static String escape(String text) {
+    return text.replace("<", "&lt;");
   }
 }

@@ -16,7 +16,7 @@ import java.util.List;
  * @param promotedMax the option {@code promoted-max}; 0 if the clone is not promotable
  * @param promotedNodeMax the option {@code promoted-node-max}; 0 if the clone is not promotable
  * @param cloneMin the option {@code clone-min}: how many instances must be able to run before
- *     dependent resources may start; 0 for all
+ *     dependent resources may start; with 0, one is enough
  * @param globallyUnique whether its instances differ from each other
  * @param promotable whether its instances can be promoted
  * @param interleave the option {@code interleave}

@@ -8,7 +8,7 @@ import dev.drover.model.contract.Stage;
 /**
  * Summarizes what the history of a resource on a node says about its role and its failures.
  *
- * <p>There is no such fact if the resource is only known to be stopped there, an {@link
+ * <p>There is no such fact if the resource is only known to be stopped there, a {@link
  * RoleAfterOutcome} covers every result, and the resource has no incident on any node.
  *
  * @param resource the primitive or instance

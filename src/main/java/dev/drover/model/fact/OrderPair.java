@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param first the resource whose action comes first; null for a resource set
  * @param firstAction {@code start}, {@code stop}, {@code promote} or {@code demote}; null for a
  *     resource set
- * @param firstAnyOf the name of the resource set that comes first, such as {@code one-or-
- *     more:set1}; null for a resource
+ * @param firstAnyOf the name of the resource set that comes first, such as {@code
+ *     one-or-more:set1}; null for a resource
  * @param next the resource whose action follows; null for a resource set
  * @param nextAction {@code start}, {@code stop}, {@code promote} or {@code demote}; null for a
  *     resource set

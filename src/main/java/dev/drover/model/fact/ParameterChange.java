@@ -18,9 +18,8 @@ public enum ParameterChange {
   RESTART,
 
   /**
-   * No parameters were recorded for a comparison. This does not clear a failure. If the resource is
-   * active, it counts as a change: a recurring operation is scheduled again, any other operation is
-   * done again.
+   * No parameters were recorded for a comparison. This neither clears a failure nor repeats an
+   * operation.
    */
   UNKNOWN
 }
