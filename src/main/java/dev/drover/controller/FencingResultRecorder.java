@@ -7,6 +7,7 @@ import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.FencingRetry;
 import dev.drover.controller.transition.RecordedResourceNames;
+import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
@@ -36,7 +37,15 @@ final class FencingResultRecorder {
       fencingRetry
           .givenUpEvent()
           .ifPresent(text -> events.accept(new EventLine(text, true, assignment.token())));
-      return fencingRetry.recordFailures(state);
+      ClusterState failed = fencingRetry.recordFailures(state);
+      if (!RequestedFencing.hasFailed(failed, fencingRetry)) {
+        return failed;
+      }
+      StatusDraft status = new StatusDraft(failed);
+      RequestedFencing.withdraw(status.node(assignment.target()));
+      String text = ": the request to fence it is withdrawn, because fencing has failed";
+      events.accept(new EventLine(assignment.target() + text, true, assignment.token()));
+      return status.toState();
     }
     Action action = pending.originalAction;
     if (!succeeded || !hasEffect(pending, assignment) || action == null) {

@@ -48,8 +48,8 @@ final class StonithFenceCommand implements Callable<Integer> {
     if (response.succeeded()
         && !Polling.await(Duration.ofSeconds(timeoutSeconds), () -> fetchResult(sender))) {
       String text =
-          "%s is not known to be fenced: %s%n%s"
-              .formatted(node, response.text(), RequestedFencing.withdrawalHint(node));
+          "%s is not known to be fenced: %s%nhint: the cluster keeps trying; to withdraw the request, run `drover attribute unset --transient %1$s '%s'`"
+              .formatted(node, response.text(), RequestedFencing.ATTRIBUTE);
       response = CommandResponse.of(ExitCode.TIMED_OUT.number(), text);
     }
     return sender.print(response);

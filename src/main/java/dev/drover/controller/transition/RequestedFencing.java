@@ -18,10 +18,20 @@ public final class RequestedFencing {
     node.set(NodeFlag.FENCING_REQUESTED, operator);
   }
 
-  /** Returns the hint for a request that is still pending. */
-  public static String withdrawalHint(String node) {
-    return "hint: the cluster keeps trying; to withdraw the request, run `drover attribute unset --transient %s '%s'`"
-        .formatted(node, ATTRIBUTE);
+  /** Ends a request whose node was not fenced. */
+  public static void withdraw(NodeDraft node) {
+    node.attributes().remove(ATTRIBUTE);
+  }
+
+  /**
+   * Returns whether a request is pending although each node has had its turn to carry it out. It
+   * would block the recovery of services, and fence the node when nobody expects it any more.
+   */
+  public static boolean hasFailed(ClusterState state, FencingRetry retry) {
+    long nodes = state.status().nodes().stream().filter(node -> !node.remote()).count();
+    return operator(state, retry.node()).isPresent()
+        && FencingRetry.failures(state, retry.node(), "off")
+            >= Math.min(nodes, retry.maxAttempts());
   }
 
   /** Returns the operator whose request to fence a node is pending. */

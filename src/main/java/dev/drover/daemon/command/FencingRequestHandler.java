@@ -4,9 +4,9 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.FenceNode;
 import dev.drover.controller.protocol.OperatorRequest.ShowFencingResult;
+import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
-import dev.drover.controller.transition.FencingRetry;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
@@ -18,6 +18,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import java.util.List;
+import java.util.Optional;
 
 /** Has a node fenced for an operator, and reports the result. On the event loop only. */
 record FencingRequestHandler(
@@ -73,7 +74,7 @@ record FencingRequestHandler(
         .decision();
   }
 
-  /** Reports what is committed. Fencing counts as failed once each member may have tried it. */
+  /** Reports what is committed. */
   void showResult(ShowFencingResult command, LeaderCommandContext request) {
     String name = command.node();
     var committed = dependencies.replicatedState().current();
@@ -83,22 +84,19 @@ record FencingRequestHandler(
             .status()
             .findNode(name)
             .orElseThrow(() -> new IllegalArgumentException(name + " is not in the cluster"));
-    String latest =
+    Optional<FencingRecord> latest =
         committed.snapshot().fencingRecords().stream()
             .filter(record -> record.target().equals(name))
-            .map(record -> record.reason())
-            .reduce("", (earlier, later) -> later);
-    int members = dependencies.context().site().memberNames().size();
+            .reduce((earlier, later) -> later);
+    String reason = latest.map(FencingRecord::reason).orElse("");
     if (!node.has(NodeFlag.FENCING_REQUESTED)) {
       request.respondOnceCommitted(
-          name + (node.shouldBeUp() ? " has rebooted" : " was fenced: " + latest));
+          name + (node.shouldBeUp() ? " has rebooted" : " was fenced: " + reason));
     } else if (!node.attributes().containsKey(RequestedFencing.ATTRIBUTE)) {
       request.reject(
-          name + " was not fenced: the request was withdrawn, or the node has shut down");
-    } else if (FencingRetry.failures(committed.state(), name, "off") >= members) {
-      request.reject(
-          "fencing %s failed: %s%n%s"
-              .formatted(name, latest, RequestedFencing.withdrawalHint(name)));
+          latest.filter(record -> !record.succeeded()).isPresent()
+              ? "fencing %s failed, and the request is withdrawn: %s".formatted(name, reason)
+              : name + " was not fenced: the request was withdrawn, or the node has shut down");
     } else {
       request.respond(CommandResponse.unavailable("fencing has not ended"));
     }

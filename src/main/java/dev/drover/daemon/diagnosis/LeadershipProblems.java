@@ -128,6 +128,15 @@ final class LeadershipProblems extends ProblemSearch {
 
   /** Adds that no member leads although enough of them reach each other. */
   private void addMissingLeader() {
+    for (OtherNode other : observation.otherNodes()) {
+      if (!other.isMissing() && observation.isBeingFenced(other.name())) {
+        addError(
+            "%s is being fenced, because it was lost. It is back, but may still lose its power: %s until the fencing device has answered."
+                .formatted(other.name(), NOTHING_HAPPENS),
+            null);
+        return;
+      }
+    }
     Address blocked =
         observation.otherNodes().stream()
             .filter(other -> !other.isMissing())

@@ -168,7 +168,7 @@ public final class LeadershipManager implements PausableLeadership {
     if (RequestedFencing.operator(next.state(), self).isPresent()) {
       next.clusterController()
           .changeStatus(
-              status -> status.node(self).attributes().remove(RequestedFencing.ATTRIBUTE),
+              status -> RequestedFencing.withdraw(status.node(self)),
               EventLine.problem(
                   self + ": the request to fence it is withdrawn, because it has the only vote"),
               context.clock().instant());

@@ -65,10 +65,39 @@ class FencingRequestTest {
   }
 
   @Test
-  void failedRequestCanBeWithdrawn() {
+  void failedRequestEnds() {
     try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
       Runnable repair = cluster.breakFencing();
       assertThat(fence(cluster, "n1")).contains("fencing n1 failed", "the switch is broken");
+      repair.run();
+      cluster.runFor(Duration.ofSeconds(90));
+
+      assertThat(cluster.events()).contains("n1: the request to fence it is withdrawn");
+      cluster.assertFenced();
+      assertThat(fence(cluster, "n1")).startsWith("n1 was fenced");
+    }
+  }
+
+  @Test
+  void nodeThatIsLostDuringAFailedRequestIsStillFenced() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      String node = cluster.awaitFollower();
+      Runnable repair = cluster.breakFencing();
+      cluster.succeed("fence-node", Map.of("node", node));
+      cluster.begin(Step.Kind.ISOLATE, node);
+      cluster.runFor(Duration.ofSeconds(40));
+      repair.run();
+      cluster.runFor(Duration.ofSeconds(30));
+
+      cluster.assertFenced(node);
+    }
+  }
+
+  @Test
+  void pendingRequestCanBeWithdrawn() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      Runnable repair = cluster.breakFencing();
+      cluster.succeed("fence-node", Map.of("node", "n1"));
       var unset =
           new OperatorRequest.SetAttribute("n1", "#fencing-requested-by", null, Duration.ZERO)
               .encode();

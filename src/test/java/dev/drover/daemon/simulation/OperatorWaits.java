@@ -22,6 +22,9 @@ final class OperatorWaits {
     CONFIRMATION,
     /** The same if {@code status} prints one, or else a repair. */
     CONFIRMATION_OR_REPAIR,
+    /** The same, or a repair if {@code status} advises to test the network, which has a fault. */
+    CONFIRMATION_OR_NETWORK_TEST,
+
     /** All faults end, and all machines run again. */
     REPAIR,
     /** The commands with which {@code status} says that maintenance ends. */
@@ -104,7 +107,13 @@ final class OperatorWaits {
         && cluster.history.mayHaveGivenUpVote(withLog.get(0).name)) {
       return wait("one of a pair has given up its vote", Remedy.CONFIRMATION, withLog);
     } else if (isAlone && (cannotFence || isAllInMaintenance(withLog.get(0)))) {
-      return wait("one of a pair does not fence the other", Remedy.CONFIRMATION, withLog);
+      boolean hasNetworkFault =
+          faults.has(Kind.BLOCK_REPLICATION)
+              || (setup.has(Feature.NETWORK_CHECK) && !partitions.reachesPowerSwitch(withLog));
+      return wait(
+          "one of a pair does not fence the other",
+          hasNetworkFault ? Remedy.CONFIRMATION_OR_NETWORK_TEST : Remedy.CONFIRMATION,
+          withLog);
     } else if (!isLed && hasBootedWithoutFormerPartner(members)) {
       return wait("a pair grows or shrinks", Remedy.CONFIRMATION_OR_REPAIR, members);
     } else if (isLed && isInMaintenance) {

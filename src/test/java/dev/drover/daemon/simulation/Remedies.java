@@ -27,6 +27,7 @@ final class Remedies {
   private static final Pattern COMMAND = Pattern.compile("\"command\" : \"([^\"]+)\"");
   private static final Pattern CONFIRMATION =
       Pattern.compile("drover fence confirm --it-is-off (--accept-data-loss )?(\\w+)");
+  private static final Pattern NETWORK_TEST = Pattern.compile("(nc -zv|ping) .+");
   private static final Pattern CLEANUP = Pattern.compile("drover resource cleanup ([a-z][\\w-]*)");
   private static final Pattern END_OF_MAINTENANCE =
       Pattern.compile("drover (?:node maintenance --off (\\w+)|config apply FILE)");
@@ -48,7 +49,8 @@ final class Remedies {
   }
 
   /**
-   * Ends a wait, but does not interfere with a first attempt to fence, which may yet succeed.
+   * Ends a wait, but does not interfere with a first attempt to fence or an election, which may yet
+   * succeed.
    *
    * @param postpone arranges another look at the status; false if the attempt has taken too long
    */
@@ -67,9 +69,11 @@ final class Remedies {
         member,
         status -> {
           List<String> commands = commandsIn(status);
-          if (wait.remedy() != OperatorWaits.Remedy.CONFIRMATION
+          if (wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_REPAIR
+              || wait.remedy() == OperatorWaits.Remedy.END_OF_MAINTENANCE
               || !matches(CONFIRMATION, commands).isEmpty()
-              || !status.contains(" is being fenced, because ")
+              || !(status.contains(" is being fenced, because ")
+                  || status.contains("If this persists"))
               || !postpone.getAsBoolean()) {
             follow(wait, member, commands);
           }
@@ -79,7 +83,11 @@ final class Remedies {
   private void follow(OperatorWaits.Wait wait, String member, List<String> commands) {
     boolean isMaintenance = wait.remedy() == OperatorWaits.Remedy.END_OF_MAINTENANCE;
     List<Matcher> advised = matches(isMaintenance ? END_OF_MAINTENANCE : CONFIRMATION, commands);
-    if (advised.isEmpty() && wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_REPAIR) {
+    boolean isRepairable =
+        wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_REPAIR
+            || (wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_NETWORK_TEST
+                && !matches(NETWORK_TEST, commands).isEmpty());
+    if (advised.isEmpty() && isRepairable) {
       repair();
     } else if (advised.isEmpty()) {
       cluster.violate(

@@ -122,6 +122,12 @@ final class SimulatedMachine implements Closeable {
         || (crashesInARow >= 3 && (process == null || process.isYoung()));
   }
 
+  private void countCrash() {
+    if (process != null) {
+      crashesInARow = process.isEnding ? 0 : process.isYoung() ? crashesInARow + 1 : 1;
+    }
+  }
+
   boolean rejectsWrites() {
     return isDiskFull || diskFaults.contains(DiskFault.READ_ONLY);
   }
@@ -216,6 +222,7 @@ final class SimulatedMachine implements Closeable {
       cluster.log(name, "power off");
       isOn = false;
       boot++;
+      countCrash();
       endProcess();
       watchdog.disarm();
       services.powerLost();
@@ -332,7 +339,7 @@ final class SimulatedMachine implements Closeable {
   void killDaemon() {
     if (process != null) {
       cluster.log(name, "the daemon ends");
-      crashesInARow = process.isEnding ? 0 : process.isYoung() ? crashesInARow + 1 : 1;
+      countCrash();
       endProcess();
       startDaemonAfter(RESTART_PAUSE);
     }
