@@ -69,8 +69,7 @@ public record FileApplication(
                 notes.add(
                     "warning: the cluster ignores `%s`, which was removed from it"
                         .formatted(node)));
-    List<Difference> differences =
-        isFirst ? List.of() : present.differences(wanted, store::request);
+    List<Difference> differences = present.differences(wanted, store::request);
     boolean isStored = expectedIndex == null && text.text().equals(present.text());
     var preview =
         new PreviewConfiguration(store.toFile(text), List.of(), !mode.isSimulation(), true);

@@ -1,6 +1,7 @@
 package dev.drover.cli.console;
 
 import dev.drover.cli.common.DecisionFolding;
+import dev.drover.cli.common.DecisionFolding.Series;
 import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.console.Route.Parameters;
 import dev.drover.cli.console.Route.RejectedRequestException;
@@ -71,7 +72,7 @@ final class DecisionHistory implements AutoCloseable {
             Objects.requireNonNullElse(watcher.current().json(), "{}"),
             new ProblemCollector("the status"));
     RecordingList list = source().client().list(Instant.EPOCH, findUnreachable(status));
-    Map<RecordingSummary, Integer> counts = DecisionFolding.countRepetitions(list.recordings());
+    Map<RecordingSummary, Series> counts = DecisionFolding.countRepetitions(list.recordings());
     counts.keySet().removeIf(each -> each.changeCount() == 0);
     List<RecordingSummary> all = List.copyOf(counts.keySet());
     listed = all;
@@ -99,7 +100,7 @@ final class DecisionHistory implements AutoCloseable {
         Decision following = next == all.size() ? null : tryReplay(all.get(next), warnings);
         Placement after =
             following == null ? readPlacement(status) : Placement.of(following.assessment());
-        String title = describe(summary, counts.getOrDefault(summary, 1));
+        String title = describe(summary, Objects.requireNonNull(counts.get(summary)));
         entries.put(summary, new HistoryTimeline.Entry(summary.time(), title, decision, after));
       }
     }
@@ -130,11 +131,11 @@ final class DecisionHistory implements AutoCloseable {
         SubjectExplanationReport.of(explanation, StatePositionFinder.NONE, ReportForm.JSON));
   }
 
-  private static String describe(RecordingSummary summary, int count) {
+  private static String describe(RecordingSummary summary, Series series) {
     int others = summary.changeCount() - 1;
     return summary.changes().get(0).text()
         + (others == 0 ? "" : ", and " + others + " more")
-        + (count == 1 ? "" : " (planned " + count + " times)");
+        + (series.count() == 1 ? "" : " (" + series.describe() + ")");
   }
 
   private RecordingSummary find(String id) throws RejectedRequestException {

@@ -88,10 +88,10 @@ public final class HistoryCommand implements Callable<Integer> {
     var counts = DecisionFolding.countRepetitions(decisions);
     DecisionFolding.foldRecurrences(counts);
     counts.forEach(
-        (summary, count) -> {
+        (summary, series) -> {
           out.print(HistoryReport.toText(summary));
-          if (count > 1) {
-            out.println("  planned " + count + " times; `--all` lists each");
+          if (series.count() > 1) {
+            out.println("  " + series.describe() + "; `--all` lists each");
           }
         });
   }

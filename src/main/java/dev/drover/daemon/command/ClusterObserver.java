@@ -36,6 +36,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -251,18 +252,28 @@ public final class ClusterObserver {
         .toList();
   }
 
-  /** Returns the last replicated state, with the members marked as lost that are unreachable. */
+  /**
+   * Returns the last replicated state, with the nodes marked as lost that are unreachable. A
+   * minority has no leader to expect, so it also marks worker nodes, and nodes that still have time
+   * to return.
+   */
   ClusterState stateWithoutLeader() {
     StatusDraft draft = new StatusDraft(replicatedState.current().state());
     draft.setQuorum(false);
-    Set<String> reachable = dependencies.membership().reachableNodes().names();
-    context.site().memberNames().stream()
-        .filter(name -> !reachable.contains(name) && isInCluster(name))
-        .forEach(
-            name ->
-                LostNodeMarker.markLost(
-                    draft.node(name), dependencies.failover().isTwoMemberCluster()));
+    boolean isPair = dependencies.failover().isTwoMemberCluster();
+    Set<String> lost = new LinkedHashSet<>(context.site().memberNames());
+    lost.removeAll(dependencies.membership().reachableNodes().names());
+    if (!isPair && votes().present() < votes().majority()) {
+      context.site().nodeList().names().stream().filter(name -> !isLinked(name)).forEach(lost::add);
+    }
+    lost.stream()
+        .filter(this::isInCluster)
+        .forEach(name -> LostNodeMarker.markLost(draft.node(name), isPair));
     return draft.toState();
+  }
+
+  private boolean isLinked(String node) {
+    return node.equals(context.node()) || dependencies.messaging().linkStates().isAnyUp(node);
   }
 
   private boolean isInCluster(String name) {
@@ -275,13 +286,7 @@ public final class ClusterObserver {
     List<String> listed = context.site().memberNames();
     List<String> loggedVoters = dependencies.membership().voters().namesWithLeavingPartner();
     List<String> voters = loggedVoters.isEmpty() ? listed : loggedVoters;
-    long reachable =
-        voters.stream()
-            .filter(
-                voter ->
-                    voter.equals(context.node())
-                        || dependencies.messaging().linkStates().isAnyUp(voter))
-            .count();
+    long reachable = voters.stream().filter(this::isLinked).count();
     return new Votes(
         (int) reachable,
         voters.size(),

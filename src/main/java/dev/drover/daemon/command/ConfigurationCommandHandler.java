@@ -98,7 +98,8 @@ record ConfigurationCommandHandler(
 
   /** Responds with the actions that a configuration would cause, and with warnings. */
   void preview(PreviewConfiguration command, LeaderCommandContext request) {
-    verification.preview(command, read(command.file()), decision -> List.of(), request);
+    Configuration next = read(command.file());
+    verification.preview(command, next, decision -> checkLevels(command.file(), next), request);
   }
 
   /** Applies a file for an operator who may change only the {@link OperatingSettings}. */
@@ -154,7 +155,7 @@ record ConfigurationCommandHandler(
     if (!file.isRestored()) {
       NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
     }
-    watchdogLevelCheck.check(file.name(), configuration, present.state().configuration());
+    checkLevels(file, configuration);
     compatibilityCheck.checkAddedAliases(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedOptions(
         file.name(),
@@ -162,6 +163,11 @@ record ConfigurationCommandHandler(
         present.snapshot().configurationName(),
         present.state().configuration());
     return configuration;
+  }
+
+  private List<String> checkLevels(ConfigurationFile file, Configuration next) {
+    Configuration present = stored.replicatedState().current().state().configuration();
+    return watchdogLevelCheck.check(file, next, present);
   }
 
   void override(OverrideConfiguration command, LeaderCommandContext request) {

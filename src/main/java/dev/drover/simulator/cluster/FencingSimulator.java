@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 /** Simulates the fencing for one leader: powers machines off unless the fencing devices fail. */
 final class FencingSimulator {
 
-  /** How long fencing takes, and whether it succeeds. */
-  private record Outcome(Duration duration, boolean succeeds) {}
+  /** How long fencing takes, whether it succeeds, and whether only its watchdog level does. */
+  private record Outcome(Duration duration, boolean succeeds, boolean isByWatchdogLevel) {}
 
   /**
    * A fencing that has not ended.
@@ -37,7 +37,7 @@ final class FencingSimulator {
    * @param switchTime from then on it cannot be cancelled
    */
   private record RunningFencing(
-      StartedAction started, Instant switchTime, SimulatedTimer.Task end) {}
+      StartedAction started, Outcome outcome, Instant switchTime, SimulatedTimer.Task end) {}
 
   private final SimulatedWorld world;
   private final SimulatedMachines machines;
@@ -62,7 +62,7 @@ final class FencingSimulator {
     Instant switchTime = machines.clock().plus(outcome.duration).minus(SWITCH_DURATION);
     SimulatedTimer.Task end =
         world.timer().schedule(outcome.duration, () -> complete(assignment, outcome.succeeds));
-    running.put(assignment, new RunningFencing(started, switchTime, end));
+    running.put(assignment, new RunningFencing(started, outcome, switchTime, end));
     world.log().actionStarted(started, outcome.duration);
   }
 
@@ -83,12 +83,12 @@ final class FencingSimulator {
     if (result != null) {
       Duration time = Collections.max(List.of(result.duration(), SWITCH_DURATION));
       return resets && !result.hasSucceeded() && policy.watchdogFallbacks().contains(target)
-          ? new Outcome(time.plus(watchdog.duration()), true)
-          : new Outcome(time, result.hasSucceeded());
+          ? new Outcome(time.plus(watchdog.duration()), true, true)
+          : new Outcome(time, result.hasSucceeded(), false);
     }
     return resets
-        ? new Outcome(watchdog.duration(), true)
-        : new Outcome(SWITCH_DURATION, !request.action().isFencing());
+        ? new Outcome(watchdog.duration(), true, policy.watchdogFallbacks().contains(target))
+        : new Outcome(SWITCH_DURATION, !request.action().isFencing(), false);
   }
 
   /** Lets the watchdogs reset the members that get no lease, because they have no majority. */
@@ -148,6 +148,9 @@ final class FencingSimulator {
     started.finish(!succeeded, succeeded ? 0 : 1, machines.clock());
     if (succeeded && !FencingEffects.isUnfencing(started.action())) {
       powerOff(assignment.target(), decisionOf(started));
+    }
+    if (succeeded && fencing.outcome.isByWatchdogLevel) {
+      world.log().addNote(assignment.target() + " was fenced by its last level, the watchdog");
     }
     controller.fencingFinished(assignment, succeeded, "simulated", machines.clock());
     if (!succeeded) {

@@ -25,7 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -60,10 +62,13 @@ class ConfigApplyTest {
   private final StringWriter out = new StringWriter();
 
   @BeforeEach
-  void start() throws Exception {
+  void start(TestInfo test) throws Exception {
     cluster = new TestCluster(folder, "a", "b", "agent1").withSlowFailureDetection();
     TestScripts.write(folder, "ocf/resource.d/test/lamp", LAMP);
-    cluster.start("a", "b", "agent1").applyConfiguration(TestScripts.TWO_NODE_CONFIGURATION);
+    cluster.start("a", "b", "agent1");
+    if (!test.getTags().contains("unconfigured")) {
+      cluster.applyConfiguration(TestScripts.TWO_NODE_CONFIGURATION);
+    }
     checkpoints = ConfigurationCheckpoints.of("ring", System.getenv());
   }
 
@@ -347,5 +352,19 @@ class ConfigApplyTest {
         .startsWith("143 ")
         .contains("interrupted: slow may stay disabled\nhint: run `drover resource enable slow`");
     Files.delete(folder.resolve("stopping"));
+  }
+
+  @Test
+  @Tag("unconfigured")
+  void firstFileListsItsAdditions() throws Exception {
+    cluster.awaitLeader();
+    String text =
+        TestScripts.TWO_NODE_CONFIGURATION.replace(
+            "constraints:",
+            "  - {primitive: lamp, agent: \"ocf:test:lamp\", parameters: {password: hunter22}}\nconstraints:");
+    assertThat(apply(text, "--force", "--output-as=json"))
+        .startsWith("0 ")
+        .containsPattern("(?s)\"changes\" : .*\"after\" : .*ocf:test:lamp")
+        .doesNotContain("\"before\"", "hunter22");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.drover.cli.common.DecisionFolding;
+import dev.drover.cli.common.DecisionFolding.Series;
 import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.yaml.ProblemCollector;
@@ -30,6 +31,10 @@ class DecisionHistoryTest {
         List.of());
   }
 
+  private static Series series(int count, int firstSecond, int lastSecond) {
+    return new Series(count, decision(firstSecond).time(), decision(lastSecond).time());
+  }
+
   @Test
   void foldsOnlyImmediateRepetitions() {
     RecordingSummary first = decision(1, "start web on n2");
@@ -45,7 +50,11 @@ class DecisionHistoryTest {
                     later,
                     other,
                     decision(32))))
-        .containsExactly(entry(first, 3), entry(later, 1), entry(other, 1), entry(decision(32), 1));
+        .containsExactly(
+            entry(first, series(3, 1, 3)),
+            entry(later, series(1, 30, 30)),
+            entry(other, series(1, 31, 31)),
+            entry(decision(32), series(1, 32, 32)));
   }
 
   @Test
@@ -57,7 +66,12 @@ class DecisionHistoryTest {
     var counts = DecisionFolding.countRepetitions(all);
     DecisionFolding.foldRecurrences(counts);
     assertThat(counts)
-        .containsExactly(entry(all.get(7), 1), entry(all.get(90), 1), entry(all.get(247), 246));
+        .containsExactly(
+            entry(all.get(7), series(1, 70, 70)),
+            entry(all.get(90), series(1, 900, 900)),
+            entry(all.get(247), series(246, 0, 2470)));
+    assertThat(counts.get(all.get(247)).describe())
+        .isEqualTo("planned 246 times from 2026-01-31T03:00:00.000Z to 2026-01-31T03:41:10.000Z");
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,16 @@ class TimelineOptionTest {
     onTerminal("--output-dir " + folder + " " + start);
     assertThat(folder.resolve("first-start.summary")).content().contains("Transition Summary");
     assertThat(piped("--timeline --explain " + start)).endsWith("exit 64");
+  }
+
+  @Test
+  void namesTheWatchdogLevel() {
+    String scenario = "scenarios/fencing/watchdog-as-last-level.yaml";
+    for (String report : List.of(onTerminal(scenario), piped(scenario))) {
+      assertThat(report)
+          .contains("c was fenced by its last level, the watchdog")
+          .containsOnlyOnce("was fenced by its last level");
+    }
   }
 
   @Test

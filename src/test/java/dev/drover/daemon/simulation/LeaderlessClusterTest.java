@@ -3,7 +3,9 @@ package dev.drover.daemon.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Brings clusters into a state without a leader, and does what {@code status} says about it. */
@@ -84,6 +86,22 @@ class LeaderlessClusterTest {
 
       assertThat(cluster.send("status", Map.of("as", "xml")).text())
           .contains("<current_dc present=\"true\"", "with_quorum=\"true\"");
+    }
+  }
+
+  @Test
+  void minorityListsOnlyConnectedNodesAsOnline() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 2))) {
+      cluster.start(cluster.configuration());
+      String survivor = cluster.awaitFollower();
+      Stream.of("n1", "n2", "n3", "w1")
+          .filter(node -> !node.equals(survivor))
+          .forEach(node -> cluster.begin(Step.Kind.KILL_DAEMON, node));
+      cluster.runFor(Duration.ofSeconds(1));
+      assertThat(cluster.sendTo(survivor, "status", Map.of()).text())
+          .contains("WITHOUT quorum", "Online: [ " + survivor + " w2 ]");
+      cluster.awaitAllOnline();
+      cluster.assertFenced();
     }
   }
 }

@@ -81,4 +81,25 @@ class WatchdogLevelTest {
       assertThat(response.text()).contains(cause);
     }
   }
+
+  @Test
+  void pairRestoresLevelWithWarningAndDoesNotRelyOnIt() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      String text =
+          cluster
+                  .configuration()
+                  .replaceFirst("(?m)^options: .*", "options: {fencing-watchdog-timeout: 60s}")
+              + "fencing: [{node: n1, level: 1, devices: [power]}, {node: n1, level: 2, devices: [watchdog]}]\n";
+      Map<String, String> backup = Map.of("name", "cluster.yaml", "text", text, "restored", "");
+      assertThat(cluster.succeed("config-plan", backup))
+          .containsPattern("warning: .* fencing level 2, .* no effect with 2 votes");
+      cluster.succeed("config-apply", backup);
+      Runnable repair = cluster.breakFencing();
+      cluster.cutPower("n1");
+      cluster.runFor(Duration.ofMinutes(3));
+      assertThat(cluster.isRunning("web", "n2")).isFalse();
+      repair.run();
+      cluster.awaitRunning("web", "n2");
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.check;
 
+import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
@@ -9,6 +10,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.FencingLevel;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -16,29 +18,39 @@ import java.util.Map;
 public record WatchdogLevelCheck(NodeContext context, NodeProtocolVersions versions) {
 
   /**
-   * Checks the levels that a file adds, and throws {@link IllegalArgumentException} with the cause.
+   * Checks the levels that a file adds. A level without effect only fails to fence, so a backup may
+   * have one.
+   *
+   * @return the warnings about a backup
+   * @throws IllegalArgumentException with the cause
    */
-  public void check(String file, Configuration next, Configuration present) {
+  public List<String> check(ConfigurationFile file, Configuration next, Configuration present) {
+    List<String> older =
+        versions.nodesBefore(NodeProtocolVersions.FENCING_VERSION, context.site().memberNames());
+    List<String> warnings = new ArrayList<>();
     for (FencingLevel level : next.fencingLevels()) {
       boolean isStored =
           present.fencingLevels().contains(level) && present.isWatchdog(FencingLevel.WATCHDOG);
       String problem =
           !isStored && level.devices().stream().anyMatch(next::isWatchdog)
-              ? findProblem(level, next)
+              ? findProblem(level, next, older)
               : "";
       if (!problem.isEmpty()) {
-        throw new IllegalArgumentException(
+        String text =
             "%s: found `watchdog` in fencing level %d, but %s"
-                .formatted(file, level.index(), problem));
+                .formatted(file.name(), level.index(), problem);
+        if (!file.isRestored() || !older.isEmpty()) {
+          throw new IllegalArgumentException(text);
+        }
+        warnings.add("warning: " + text);
       }
     }
+    return warnings.stream().distinct().toList();
   }
 
-  private String findProblem(FencingLevel level, Configuration next) {
+  private String findProblem(FencingLevel level, Configuration next, List<String> older) {
     List<FencingLevel> levels =
         new FencingTopology(next.fencingLevels(), Map.of()).levelsWithSameTarget(level);
-    List<String> older =
-        versions.nodesBefore(NodeProtocolVersions.FENCING_VERSION, context.site().memberNames());
     if (level.devices().size() > 1 || levels.indexOf(level) < levels.size() - 1) {
       return "it must be alone in the last level";
     } else if (!older.isEmpty()) {
