@@ -11,34 +11,19 @@ import java.util.function.Supplier;
  *
  * <p>Only tasks of the timer read the answer. So the timer decides when a delay ends, and can
  * postpone that after the daemon was paused.
+ *
+ * @param isPoweredOff starts a query, whose future never fails
+ * @param isNeeded the watch ends when this returns false
  */
-final class PowerOffWatch {
+record PowerOffWatch(
+    TaskTimer timer,
+    Supplier<CompletableFuture<Boolean>> isPoweredOff,
+    BooleanSupplier isNeeded,
+    Runnable onPoweredOff) {
   private static final Duration TICK = Duration.ofMillis(100);
 
   /** The time between an answer and the next query. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
-
-  private final TaskTimer timer;
-  private final Supplier<CompletableFuture<Boolean>> isPoweredOff;
-  private final BooleanSupplier isNeeded;
-  private final Runnable onPoweredOff;
-
-  /**
-   * Creates a watch that has not started.
-   *
-   * @param isPoweredOff starts a query, whose future never fails
-   * @param isNeeded the watch ends when this returns false
-   */
-  PowerOffWatch(
-      TaskTimer timer,
-      Supplier<CompletableFuture<Boolean>> isPoweredOff,
-      BooleanSupplier isNeeded,
-      Runnable onPoweredOff) {
-    this.timer = timer;
-    this.isPoweredOff = isPoweredOff;
-    this.isNeeded = isNeeded;
-    this.onPoweredOff = onPoweredOff;
-  }
 
   /** Starts a query after a delay. */
   void askAfter(Duration delay) {

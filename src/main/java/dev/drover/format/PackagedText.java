@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Reads the text files that are packaged with the program. */
 public final class PackagedText {
@@ -19,5 +21,13 @@ public final class PackagedText {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  /** Returns a table whose lines have a key, a tab and a value. */
+  public static Map<String, String> readPairs(Class<?> owner, String name) {
+    return read(owner, name)
+        .lines()
+        .map(line -> line.split("\t", 2))
+        .collect(Collectors.toUnmodifiableMap(row -> row[0], row -> row[1]));
   }
 }

@@ -13,24 +13,16 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the rules of the stage {@code 8-verify} on all facts of a decision. */
-final class CheckRunner implements ConfigurationChecks {
+/**
+ * Runs the rules of the stage {@code 8-verify} on all facts of a decision.
+ *
+ * @param allFacts decides again, and adds the facts of that decision to the reported ones
+ */
+record CheckRunner(RuleEngine rules, UnaryOperator<List<Object>> allFacts)
+    implements ConfigurationChecks {
   private static final Pattern REPORTED_FACT =
       Pattern.compile(
           "\\b(?:AdvisedTimeout|MigratedAgent|MissingAgent|MissingSecretFile|ParameterMistake|ReportedUnit|StartsAtBoot)\\s*\\(");
-
-  private final RuleEngine rules;
-  private final UnaryOperator<List<Object>> allFacts;
-
-  /**
-   * Creates a runner.
-   *
-   * @param allFacts decides again, and adds the facts of that decision to the reported ones
-   */
-  CheckRunner(RuleEngine rules, UnaryOperator<List<Object>> allFacts) {
-    this.rules = rules;
-    this.allFacts = allFacts;
-  }
 
   @Override
   public Result run(List<Object> reportedFacts) {

@@ -134,7 +134,9 @@ final class RulelessScheduler implements TransitionPlanner {
             state.status().quorate(),
             ClusterAssessment.ManagementMode.NORMAL,
             nodes,
-            resourceAssessments);
+            resourceAssessments,
+            List.of(),
+            List.of());
     return new Decision(
         before,
         resourcePlacements,

@@ -118,7 +118,7 @@ public final class NewClusterNodes {
     }
     List<Address> addresses =
         Stream.of(text.substring(equals + 1).split(",", -1))
-            .map(NewClusterNodes::parseAddress)
+            .map(link -> parseAddress(link, SiteConfiguration.DEFAULT_PORT, "10.0.0.1:7800"))
             .toList();
     if (addresses.size() > SiteConfiguration.MAX_LINKS) {
       throw new IllegalArgumentException(
@@ -147,20 +147,13 @@ public final class NewClusterNodes {
    * @throws IllegalArgumentException if the text is invalid
    */
   public void addNetworkCheck(String text) {
-    networkCheckAddresses.add(
-        Address.parse(text, DEFAULT_NETWORK_CHECK_PORT)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "found `" + text + "`, expected HOST or HOST:PORT, such as 10.0.0.1")));
+    networkCheckAddresses.add(parseAddress(text, DEFAULT_NETWORK_CHECK_PORT, "10.0.0.1"));
   }
 
-  private static Address parseAddress(String text) {
-    return Address.parse(text, SiteConfiguration.DEFAULT_PORT)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "found `" + text + "`, expected HOST or HOST:PORT, such as 10.0.0.1:7800"));
+  private static Address parseAddress(String text, int defaultPort, String example) {
+    String problem = "found `%s`, expected HOST or HOST:PORT, such as %s".formatted(text, example);
+    return Address.parse(text, defaultPort)
+        .orElseThrow(() -> new IllegalArgumentException(problem));
   }
 
   private void reserveAddress(Address address, String name) {

@@ -27,11 +27,7 @@ public sealed interface LogEntry {
       @StoredName("by") String author,
       @StoredName("at") long time,
       @Nullable List<ConfigurationOverride> removals)
-      implements LogEntry {
-    public ConfigurationChange(long expected, String name, String text, String author, long time) {
-      this(expected, name, text, author, time, null);
-    }
-  }
+      implements LogEntry {}
 
   /**
    * Adds, replaces or removes configuration overrides.

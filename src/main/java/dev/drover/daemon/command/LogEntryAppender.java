@@ -45,7 +45,7 @@ record LogEntryAppender(NodeContext context, OpenLog log, ReplicatedState state)
    */
   void appendBarrier(Runnable onCommitted, Consumer<CommandResponse> onFailure) {
     append(
-        new LogEntry.ConfigurationChange(Long.MAX_VALUE, "", "", "", 0),
+        new LogEntry.ConfigurationChange(Long.MAX_VALUE, "", "", "", 0, null),
         response -> {
           if (response.exitCode() == CommandResponse.UNAVAILABLE) {
             onFailure.accept(response);

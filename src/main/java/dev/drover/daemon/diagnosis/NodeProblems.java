@@ -42,11 +42,7 @@ final class NodeProblems extends ProblemSearch {
     }
     List<NodeAssessment> nodes = observation.decision().assessment().nodes();
     nodes.forEach(this::addFencingProblem);
-    addRuleWarnings(
-        nodes.stream()
-            .filter(node -> node.uncleanReason() != null)
-            .map(NodeAssessment::name)
-            .collect(Collectors.toUnmodifiableSet()));
+    addRuleWarnings(Set.copyOf(observation.decision().assessment().uncleanNodes()));
     for (NodeAssessment node : nodes) {
       if (node.leftRunningCondition() != RecoveryWaitCondition.NOTHING) {
         addLeftRunning(node);
@@ -154,8 +150,10 @@ final class NodeProblems extends ProblemSearch {
 
   private void addLeftRunning(NodeAssessment node) {
     String services =
-        observation.decision().assessment().resources().stream()
-            .flatMap(resource -> resource.primitives())
+        observation
+            .decision()
+            .assessment()
+            .primitives()
             .filter(primitive -> primitive.activeOn().contains(node.name()))
             .map(primitive -> primitive.displayName())
             .collect(Collectors.joining(", "));

@@ -4,15 +4,8 @@ import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.messaging.MessageHandlers;
 
 /** Passes messages for the leader on if this member leads. On the event loop only. */
-public final class LeaderMessageHandler {
-  private final LeadershipManager leadershipManager;
-  private final LeadershipTransfer leadershipTransfer;
-
-  public LeaderMessageHandler(
-      LeadershipManager leadershipManager, LeadershipTransfer leadershipTransfer) {
-    this.leadershipManager = leadershipManager;
-    this.leadershipTransfer = leadershipTransfer;
-  }
+public record LeaderMessageHandler(
+    LeadershipManager leadershipManager, LeadershipTransfer leadershipTransfer) {
 
   /** Registers a handler for each type of message that only a leader handles. */
   public void registerWith(MessageHandlers handlers) {

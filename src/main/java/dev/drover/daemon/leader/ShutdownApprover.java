@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeState;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.replica.RaftReplica;
 import java.time.Duration;
@@ -58,10 +59,8 @@ final class ShutdownApprover {
   }
 
   private Optional<String> presentDaemon(String node) {
-    return currentState.get().status().nodes().stream()
-        .filter(recorded -> recorded.name().equals(node))
-        .findFirst()
-        .map(recorded -> recorded.get(NodeFlag.DAEMON_START_ID));
+    Optional<NodeState> recorded = currentState.get().status().findNode(node);
+    return recorded.map(state -> state.get(NodeFlag.DAEMON_START_ID));
   }
 
   /** Whether another daemon has joined since the approval, which may run resources again. */

@@ -21,8 +21,8 @@ final class LeftRunningReport {
   static Map<String, Role> rolesOn(ClusterAssessment assessment, NodeAssessment node) {
     Map<String, Role> roles = new TreeMap<>();
     if (node.leftRunningCondition() != RecoveryWaitCondition.NOTHING) {
-      assessment.resources().stream()
-          .flatMap(resource -> resource.primitives())
+      assessment
+          .primitives()
           .filter(primitive -> primitive.roles().containsKey(node.name()))
           .forEach(
               primitive -> roles.put(primitive.displayName(), primitive.roles().get(node.name())));

@@ -38,7 +38,12 @@ public final class PacemakerStatusReport {
     AssessmentQueries queries =
         AssessmentQueries.of(
             new ClusterAssessment(
-                assessment.quorate(), assessment.management(), nodes, assessment.resources()),
+                assessment.quorate(),
+                assessment.management(),
+                nodes,
+                assessment.resources(),
+                List.of(),
+                List.of()),
             true);
     BulletList nodeList = new BulletList();
     NodeSection.write(queries, nodeList);

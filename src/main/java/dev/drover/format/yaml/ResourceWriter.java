@@ -6,6 +6,7 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.configuration.ResourceTemplates;
 import dev.drover.model.DurationParser;
+import dev.drover.model.Grouping;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.ResourceConfig;
@@ -18,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes resources and templates as {@link ResourceReader} reads them. */
@@ -46,11 +46,7 @@ final class ResourceWriter {
         resources.stream()
             .flatMap(ResourceConfig::selfAndDescendants)
             .filter(resource -> resource.template() != null)
-            .collect(
-                Collectors.groupingBy(
-                    resource -> String.valueOf(resource.template()),
-                    LinkedHashMap::new,
-                    Collectors.toList()));
+            .collect(Grouping.by(resource -> String.valueOf(resource.template())));
     for (ResourceConfig template : knownTemplates) {
       templates.put(
           template.id(), inheritedPart(template, users.getOrDefault(template.id(), List.of())));

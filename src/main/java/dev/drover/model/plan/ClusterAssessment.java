@@ -18,14 +18,6 @@ public record ClusterAssessment(
     List<ResourceAssessment> resources,
     List<NodeProblem> nodeProblems,
     List<NodeProblem> pacemakerConflicts) {
-  /** Creates an assessment without problems. */
-  public ClusterAssessment(
-      boolean quorate,
-      ManagementMode management,
-      List<NodeAssessment> nodes,
-      List<ResourceAssessment> resources) {
-    this(quorate, management, nodes, resources, List.of(), List.of());
-  }
 
   /** Returns this assessment with other problems of nodes. */
   public ClusterAssessment withNodeProblems(

@@ -1,7 +1,6 @@
 package dev.drover.rules.compiler;
 
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
-import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.RuleSourceText;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,6 @@ import org.drools.drl.ast.descr.ExistsDescr;
 import org.drools.drl.ast.descr.ForallDescr;
 import org.drools.drl.ast.descr.NotDescr;
 import org.drools.drl.ast.descr.OrDescr;
-import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.PatternDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 import org.jspecify.annotations.Nullable;
@@ -32,16 +30,11 @@ record AccumulateCheck(RuleDescr rule, ProblemLocator locator, List<RuleProblem>
   private static final Pattern OR = Pattern.compile("(?<![\\w$.])or\\b");
   private static final Pattern BINDING = Pattern.compile("([\\w$]+)\\s*:");
 
-  /** Checks the rules of a parsed file, and returns the problems. */
-  static List<RuleProblem> check(RuleFile file, PackageDescr parsed) {
-    ProblemLocator locator = new ProblemLocator(file);
-    List<RuleProblem> problems = new ArrayList<>();
-    for (RuleDescr rule : parsed.getRules()) {
-      AccumulateCheck check = new AccumulateCheck(rule, locator, problems);
-      check.checkForall();
-      findAll(rule.getLhs(), AccumulateDescr.class).forEach(check::checkAccumulate);
-    }
-    return problems;
+  /** Checks the conditions of a rule, and adds the problems. */
+  static void check(RuleDescr rule, ProblemLocator locator, List<RuleProblem> problems) {
+    AccumulateCheck check = new AccumulateCheck(rule, locator, problems);
+    check.checkForall();
+    findAll(rule.getLhs(), AccumulateDescr.class).forEach(check::checkAccumulate);
   }
 
   private void checkAccumulate(AccumulateDescr accumulate) {

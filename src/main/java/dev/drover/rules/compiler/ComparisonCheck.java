@@ -4,13 +4,10 @@ import com.github.javaparser.ast.expr.Expression;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.rules.compiler.ExpressionTypes.ValueKind;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
-import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 import org.drools.mvel.parser.printer.PrintUtil;
 import org.jspecify.annotations.Nullable;
@@ -22,20 +19,15 @@ import org.jspecify.annotations.Nullable;
 final class ComparisonCheck {
   private ComparisonCheck() {}
 
-  /** Checks the conditions of a parsed file, and returns the problems. */
-  static List<RuleProblem> check(RuleFile file, PackageDescr parsed, FactVocabulary vocabulary) {
-    ProblemLocator locator = new ProblemLocator(file);
-    List<RuleProblem> problems = new ArrayList<>();
-    for (RuleDescr rule : parsed.getRules()) {
-      RuleConditionWalker.visit(
-          rule,
-          vocabulary,
-          (condition, conditionText, start, types, fact) ->
-              new ConditionCheck(
-                      locator, problems, rule.getName(), types, fact, conditionText, start)
-                  .visit(condition));
-    }
-    return problems;
+  /** Checks the conditions of a rule, and adds the problems. */
+  static void check(
+      RuleDescr rule, FactVocabulary facts, ProblemLocator locator, List<RuleProblem> problems) {
+    RuleConditionWalker.visit(
+        rule,
+        facts,
+        (condition, conditionText, start, types, fact) ->
+            new ConditionCheck(locator, problems, rule.getName(), types, fact, conditionText, start)
+                .visit(condition));
   }
 
   /** Checks one condition on one fact. */

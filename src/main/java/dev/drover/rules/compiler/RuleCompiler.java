@@ -171,15 +171,16 @@ public final class RuleCompiler {
 
   /** Finds conditions that Drools accepts, but that are never true. */
   private static List<RuleProblem> checkConditions(
-      RuleFolder folder, List<DescrResource> files, FactVocabulary vocabulary) {
+      RuleFolder folder, List<DescrResource> files, FactVocabulary facts) {
     List<RuleProblem> problems = new ArrayList<>();
     forEachFile(
         folder,
         files,
         (file, parsed) -> {
-          problems.addAll(ComparisonCheck.check(file, parsed, vocabulary));
-          problems.addAll(AccumulateCheck.check(file, parsed));
-          problems.addAll(TimeZoneCheck.check(file, parsed, vocabulary));
+          ProblemLocator locator = new ProblemLocator(file);
+          parsed.getRules().forEach(rule -> ComparisonCheck.check(rule, facts, locator, problems));
+          parsed.getRules().forEach(rule -> AccumulateCheck.check(rule, locator, problems));
+          parsed.getRules().forEach(rule -> TimeZoneCheck.check(rule, facts, locator, problems));
         });
     return problems;
   }

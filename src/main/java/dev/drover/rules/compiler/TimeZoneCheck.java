@@ -2,12 +2,9 @@ package dev.drover.rules.compiler;
 
 import dev.drover.model.TimeZones;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
-import dev.drover.rules.source.RuleFolder.RuleFile;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 
 /** Finds time zones that do not exist, because of which each decision would fail. */
@@ -17,25 +14,21 @@ final class TimeZoneCheck {
 
   private TimeZoneCheck() {}
 
-  /** Checks the conditions of a parsed file, and returns the problems. */
-  static List<RuleProblem> check(RuleFile file, PackageDescr parsed, FactVocabulary vocabulary) {
-    ProblemLocator locator = new ProblemLocator(file);
-    List<RuleProblem> problems = new ArrayList<>();
-    for (RuleDescr rule : parsed.getRules()) {
-      RuleConditionWalker.visit(
-          rule,
-          vocabulary,
-          (condition, text, start, types, fact) -> {
-            for (MatchResult use : LOCAL_TIME.matcher(text).results().toList()) {
-              String zone = use.group(1);
-              if (!TimeZones.exists(zone)) {
-                int offset = locator.findText("\"" + zone + "\"", start);
-                problems.add(
-                    locator.create(offset, rule.getName(), zone, TimeZones.EXPECTATION, null));
-              }
+  /** Checks the conditions of a rule, and adds the problems. */
+  static void check(
+      RuleDescr rule, FactVocabulary facts, ProblemLocator locator, List<RuleProblem> problems) {
+    RuleConditionWalker.visit(
+        rule,
+        facts,
+        (condition, text, start, types, fact) -> {
+          for (MatchResult use : LOCAL_TIME.matcher(text).results().toList()) {
+            String zone = use.group(1);
+            if (!TimeZones.exists(zone)) {
+              int offset = locator.findText("\"" + zone + "\"", start);
+              problems.add(
+                  locator.create(offset, rule.getName(), zone, TimeZones.EXPECTATION, null));
             }
-          });
-    }
-    return problems;
+          }
+        });
   }
 }

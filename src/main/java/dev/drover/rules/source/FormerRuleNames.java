@@ -1,14 +1,16 @@
 package dev.drover.rules.source;
 
+import dev.drover.format.PackagedText;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Knows the names that built-in rules had in earlier releases. */
 public final class FormerRuleNames {
   /** Lists each renamed rule on a line: its former name, a tab, its current name. */
-  private static final String RESOURCE = "former-rule-names.tsv";
+  private static final String RESOURCE = "/dev/drover/rules/former-rule-names.tsv";
 
-  private static final Map<String, String> CURRENT_BY_FORMER = read();
+  private static final Map<String, String> CURRENT_BY_FORMER =
+      PackagedText.readPairs(FormerRuleNames.class, RESOURCE);
 
   private FormerRuleNames() {}
 
@@ -21,13 +23,5 @@ public final class FormerRuleNames {
   public static Map<String, String> formerByCurrent() {
     return CURRENT_BY_FORMER.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey));
-  }
-
-  private static Map<String, String> read() {
-    return RuleResources.read(RESOURCE)
-        .lines()
-        .map(line -> line.split("\t", -1))
-        .filter(columns -> columns.length == 2)
-        .collect(Collectors.toUnmodifiableMap(columns -> columns[0], columns -> columns[1]));
   }
 }

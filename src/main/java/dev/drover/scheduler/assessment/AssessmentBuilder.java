@@ -85,7 +85,9 @@ public final class AssessmentBuilder {
         quorate,
         managementMode(session),
         NodeAssessor.assess(decisionInput, onlineNodes, session),
-        resources);
+        resources,
+        List.of(),
+        List.of());
   }
 
   /** Returns each distinct problem, with the nodes that have it. */

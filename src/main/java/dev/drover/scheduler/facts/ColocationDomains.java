@@ -11,27 +11,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Names the location of a resource by the value of a node attribute, such as its rack. Two
  * resources with the same name for their locations are colocated.
+ *
+ * @param resourcesUsingHostAttributes the ids of resources that are located by the host if they run
+ *     on a guest node
+ * @param nodeOf returns the node that a container or virtual machine runs on, or null
  */
-public final class ColocationDomains {
-  private final DecisionInput decisionInput;
-  private final Set<String> resourcesUsingHostAttributes;
-  private final Function<ScheduledResource, @Nullable String> nodeOf;
-
-  /**
-   * Creates a lookup.
-   *
-   * @param resourcesUsingHostAttributes the ids of resources that are located by the host if they
-   *     run on a guest node
-   * @param nodeOf returns the node that a container or virtual machine runs on, or null
-   */
-  public ColocationDomains(
-      DecisionInput decisionInput,
-      Set<String> resourcesUsingHostAttributes,
-      Function<ScheduledResource, @Nullable String> nodeOf) {
-    this.decisionInput = decisionInput;
-    this.resourcesUsingHostAttributes = resourcesUsingHostAttributes;
-    this.nodeOf = nodeOf;
-  }
+public record ColocationDomains(
+    DecisionInput decisionInput,
+    Set<String> resourcesUsingHostAttributes,
+    Function<ScheduledResource, @Nullable String> nodeOf) {
 
   /**
    * Returns the name of a resource's location on a node. All nodes without the attribute share one

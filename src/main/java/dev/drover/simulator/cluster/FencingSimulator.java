@@ -174,8 +174,9 @@ final class FencingSimulator {
   }
 
   private static boolean runsOn(Decision decision, String container, String node) {
-    return decision.assessment().resources().stream()
-        .flatMap(resource -> resource.primitives())
+    return decision
+        .assessment()
+        .primitives()
         .anyMatch(view -> view.id().equals(container) && view.activeOn().contains(node));
   }
 

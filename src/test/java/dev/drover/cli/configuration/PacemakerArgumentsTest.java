@@ -11,7 +11,7 @@ import picocli.CommandLine;
 class PacemakerArgumentsTest {
   @Test
   void suggestedCommandsExist() {
-    for (String suggestion : PcsAlternatives.suggestions()) {
+    for (String suggestion : PcsAlternatives.TABLE.values()) {
       Arrays.stream(suggestion.split("`"))
           .filter(part -> part.startsWith("drover "))
           .forEach(

@@ -80,7 +80,12 @@ class RulesComparisonTest {
     Decision decision =
         new Decision(
             new ClusterAssessment(
-                true, ClusterAssessment.ManagementMode.NORMAL, List.of(), List.of()),
+                true,
+                ClusterAssessment.ManagementMode.NORMAL,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of()),
             Map.of(),
             new TransitionGraph(List.of(), List.of(), List.of()),
             policy,

@@ -309,7 +309,8 @@ class AssessmentReportTest {
   @Test
   void startsWithManagementMode() {
     ClusterAssessment paused =
-        new ClusterAssessment(true, ManagementMode.MAINTENANCE, List.of(), List.of());
+        new ClusterAssessment(
+            true, ManagementMode.MAINTENANCE, List.of(), List.of(), List.of(), List.of());
     assertTrue(
         AssessmentReport.currentStatus(paused)
             .startsWith(
@@ -318,7 +319,8 @@ class AssessmentReportTest {
                     + "  The cluster will not attempt to start, stop or recover services\n\n"
                     + "Current"));
     ClusterAssessment stopped =
-        new ClusterAssessment(true, ManagementMode.STOP_ALL, List.of(), List.of());
+        new ClusterAssessment(
+            true, ManagementMode.STOP_ALL, List.of(), List.of(), List.of(), List.of());
     assertTrue(
         AssessmentReport.currentStatus(stopped)
             .startsWith(
@@ -346,7 +348,9 @@ class AssessmentReportTest {
             true,
             ClusterAssessment.ManagementMode.NORMAL,
             assessments,
-            cluster.assessment().resources()));
+            cluster.assessment().resources(),
+            List.of(),
+            List.of()));
   }
 
   private void assertNode(String state, NodeAssessmentBuilder nodes) {
@@ -360,7 +364,9 @@ class AssessmentReportTest {
             true,
             ClusterAssessment.ManagementMode.NORMAL,
             cluster.assessment().nodes(),
-            List.of(resource.build()));
+            List.of(resource.build()),
+            List.of(),
+            List.of());
     String text = AssessmentReport.currentStatus(assessment);
     assertTrue(text.endsWith("    * p\t(ocf:acme:shop):\t " + state + "\n"), text);
   }

@@ -275,7 +275,12 @@ class ClusterStatusReportTest {
     ClusterAssessment assessment = cluster.assessment();
     ClusterAssessment inMaintenance =
         new ClusterAssessment(
-            false, ManagementMode.MAINTENANCE, assessment.nodes(), assessment.resources());
+            false,
+            ManagementMode.MAINTENANCE,
+            assessment.nodes(),
+            assessment.resources(),
+            List.of(),
+            List.of());
     assertEquals(
         """
         Nothing is wrong.

@@ -167,7 +167,8 @@ public final class DecisionBuilder {
   }
 
   public ClusterAssessment assessment() {
-    return new ClusterAssessment(true, ClusterAssessment.ManagementMode.NORMAL, nodes, resources);
+    return new ClusterAssessment(
+        true, ClusterAssessment.ManagementMode.NORMAL, nodes, resources, List.of(), List.of());
   }
 
   public Decision build() {

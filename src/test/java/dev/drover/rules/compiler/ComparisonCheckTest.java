@@ -106,6 +106,10 @@ class ComparisonCheckTest {
     List<RuleProblem> problems = new ArrayList<>();
     var parsed = RuleCompiler.read(file, problems);
     assertEquals(List.of(), problems);
-    return ComparisonCheck.check(file, (PackageDescr) parsed.getDescr(), VOCABULARY);
+    List<RuleProblem> found = new ArrayList<>();
+    for (var each : ((PackageDescr) parsed.getDescr()).getRules()) {
+      ComparisonCheck.check(each, VOCABULARY, new ProblemLocator(file), found);
+    }
+    return found;
   }
 }

@@ -27,8 +27,11 @@ import java.util.stream.Stream;
 /**
  * Rejects a cluster file that a member of an earlier release could not read, because that member
  * would keep the former configuration. All members can read the same settings in a CIB.
+ *
+ * @param members the names of all members, which must be able to read each file
  */
-public final class ClusterFileCompatibilityCheck {
+public record ClusterFileCompatibilityCheck(
+    Supplier<List<String>> members, NodeProtocolVersions protocolVersions) {
 
   /** The versions since which members read options from a cluster file. */
   private static final Map<String, Integer> NEW_OPTIONS =
@@ -45,20 +48,7 @@ public final class ClusterFileCompatibilityCheck {
 
   private static final int INFINITE_ATTEMPTS_PROTOCOL_VERSION = 3;
   private static final int SECRET_FILES_PROTOCOL_VERSION = 4;
-
-  private final Supplier<List<String>> members;
-  private final NodeProtocolVersions protocolVersions;
-
-  /**
-   * Creates a check.
-   *
-   * @param members the names of all members, which must be able to read each file
-   */
-  public ClusterFileCompatibilityCheck(
-      Supplier<List<String>> members, NodeProtocolVersions protocolVersions) {
-    this.members = members;
-    this.protocolVersions = protocolVersions;
-  }
+  private static final String UPGRADE = "start or upgrade every member first";
 
   /**
    * Checks a configuration file.
@@ -82,22 +72,15 @@ public final class ClusterFileCompatibilityCheck {
     checkSecretFiles(name, configuration, present);
     for (var since : NEW_OPTIONS.entrySet()) {
       String option = since.getKey();
-      List<String> formerMembers = membersBefore(since.getValue());
-      if (!formerMembers.isEmpty()
-          && isClusterFileWith(option, name, configuration)
+      if (isClusterFileWith(option, name, configuration)
           && !isClusterFileWith(option, presentName, present)) {
-        throw new IllegalArgumentException(
-            "%s: found the option `%s`, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: start or upgrade every member first"
-                .formatted(name, option, String.join(", ", formerMembers)));
+        String found = name + ": found the option `" + option + "`";
+        rejectOlder(membersBefore(since.getValue()), found, UPGRADE);
       }
     }
-    List<String> older = membersBefore(INFINITE_ATTEMPTS_PROTOCOL_VERSION);
-    if (!older.isEmpty()
-        && hasInfiniteAttempts(name, configuration)
-        && !hasInfiniteAttempts(presentName, present)) {
-      throw new IllegalArgumentException(
-          "%s: found an infinite `fencing-max-attempts`, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: use 1000000"
-              .formatted(name, String.join(", ", older)));
+    if (hasInfiniteAttempts(name, configuration) && !hasInfiniteAttempts(presentName, present)) {
+      String found = name + ": found an infinite `fencing-max-attempts`";
+      rejectOlder(membersBefore(INFINITE_ATTEMPTS_PROTOCOL_VERSION), found, "use 1000000");
     }
   }
 
@@ -114,9 +97,8 @@ public final class ClusterFileCompatibilityCheck {
     Optional<TextPosition> alias = findScalarAlias(name, text);
     if (alias.isPresent()
         && findScalarAlias(present.configurationName(), present.configurationText()).isEmpty()) {
-      throw new IllegalArgumentException(
-          "%s:%d: found an alias of a single value, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: repeat the value, or start or upgrade every member first"
-              .formatted(name, alias.get().line(), String.join(", ", formerMembers)));
+      String found = "%s:%d: found an alias of a single value".formatted(name, alias.get().line());
+      rejectOlder(formerMembers, found, "repeat the value, or " + UPGRADE);
     }
   }
 
@@ -216,5 +198,13 @@ public final class ClusterFileCompatibilityCheck {
 
   private List<String> membersBefore(int version) {
     return protocolVersions.nodesBefore(version, members.get());
+  }
+
+  private static void rejectOlder(List<String> older, String found, String hint) {
+    if (!older.isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: %s"
+              .formatted(found, String.join(", ", older), hint));
+    }
   }
 }
