@@ -55,7 +55,7 @@ import picocli.CommandLine.Spec;
       "Give the new cluster the configuration, attributes, promotion scores and tickets of a Pacemaker cluster that is in maintenance.",
       "Drover probes the services, but neither manages nor fences before `drover migrate finish`. Your edits of DIR/cluster.yaml are merged with the changes in the CIB. The command may be repeated."
     },
-    footer = "  drover migrate import cluster.xml shop")
+    footer = "  drover migrate import cluster.xml billing")
 final class ImportCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();
 

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
       "List what cannot be carried over from a Pacemaker cluster, and create the cluster file and a directory for each node.",
       "No machine is contacted. The exit code is 1 if a finding, such as SBD or DLM, blocks the takeover."
     },
-    footer = "  drover migrate prepare cluster.xml corosync.conf --output-dir shop")
+    footer = "  drover migrate prepare cluster.xml corosync.conf --output-dir billing")
 final class PrepareCommand implements Callable<Integer> {
   /** The cluster file, which the operator may edit. */
   static final String CLUSTER_FILE = "cluster.yaml";
