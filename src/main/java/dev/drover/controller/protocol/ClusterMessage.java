@@ -54,12 +54,7 @@ public sealed interface ClusterMessage {
       @StoredName("done") boolean succeeded,
       String reason,
       @StoredName("boot") @Nullable String targetStartId)
-      implements ClusterMessage {
-    /** Creates a result without the id of the daemon start that has ended. */
-    public FencingResultMessage(FencingAssignment assignment, boolean succeeded, String reason) {
-      this(assignment, succeeded, reason, null);
-    }
-  }
+      implements ClusterMessage {}
 
   /**
    * From the leader to a node, in short intervals: grants or denies a watchdog lease. A node that

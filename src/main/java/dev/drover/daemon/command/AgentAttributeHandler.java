@@ -279,8 +279,7 @@ record AgentAttributeHandler(
         findResource(state.configuration(), String.valueOf(attribute.resource())).id();
     boolean isLocal =
         state.status().findNode(attribute.node()).stream()
-            .map(NodeState::history)
-            .flatMap(List::stream)
+            .flatMap(node -> node.history().stream())
             .anyMatch(history -> history.primitive().equals(resource));
     if (!isLocal) {
       throw new IllegalArgumentException(

@@ -140,11 +140,8 @@ final class NodeChangeCheck {
             "`%1$s` is unreachable, and may still run services%nhint: wait until it is fenced; or power it off, and run `drover stonith confirm --it-is-off %1$s`"
                 .formatted(node));
       }
-      if (leader.state().status().nodes().stream()
-          .anyMatch(
-              status ->
-                  status.name().equals(node)
-                      && NameList.ALL.equals(status.get(NodeFlag.UNMANAGED_RESOURCES)))) {
+      if (leader.state().status().findNode(node).stream()
+          .anyMatch(status -> NameList.ALL.equals(status.get(NodeFlag.UNMANAGED_RESOURCES)))) {
         return Optional.of(
             "`%s` is in maintenance, so its services cannot be moved%nhint: end the maintenance first"
                 .formatted(node));

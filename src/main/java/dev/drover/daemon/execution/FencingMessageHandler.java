@@ -215,7 +215,7 @@ public final class FencingMessageHandler {
         send.accept(
             leader,
             new ClusterMessage.FencingResultMessage(
-                assignment, false, "the assignment is outdated"));
+                assignment, false, "the assignment is outdated", null));
       } else if (running.put(assignment, leader) == null) {
         String targetStartId =
             assignment.action().equals("on") ? null : latestStartId.apply(assignment.target());
@@ -236,7 +236,7 @@ public final class FencingMessageHandler {
       } else if (running.putIfAbsent(assignment, leader) == null) {
         fencingFinished(
             new ClusterMessage.FencingResultMessage(
-                assignment, false, "the leader no longer requests it"));
+                assignment, false, "the leader no longer requests it", null));
       }
     }
 

@@ -94,7 +94,9 @@ public final class RecordingFolder implements RecordingSource {
     }
     summaries = found;
     return new RecordingList(
-        found.values().stream().filter(summary -> !summary.time().isBefore(since)).toList(), gaps);
+        found.values().stream().filter(summary -> !summary.time().isBefore(since)).toList(),
+        gaps,
+        null);
   }
 
   @Override

@@ -51,13 +51,9 @@ public record RecordingList(
     recordings = recordings.stream().sorted(RecordingSummary.BY_TIME).toList();
   }
 
-  public RecordingList(List<RecordingSummary> recordings, List<Gap> gaps) {
-    this(recordings, gaps, null);
-  }
-
   /** Creates a list without recordings. */
   public static RecordingList ofGap(Gap.Kind kind, String node, String text) {
-    return new RecordingList(List.of(), List.of(new Gap(kind, node, text)));
+    return new RecordingList(List.of(), List.of(new Gap(kind, node, text)), null);
   }
 
   /** Adds a gap for each member whose numbers have holes that no damaged file explains. */

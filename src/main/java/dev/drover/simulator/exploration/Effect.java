@@ -20,10 +20,6 @@ public record Effect(
     Duration downtime,
     @Nullable String reason,
     @Nullable String risk) {
-  Effect(
-      String service, Kind kind, List<String> nodes, Duration downtime, @Nullable String reason) {
-    this(service, kind, nodes, downtime, reason, null);
-  }
 
   /** Returns the footnote of the effect in a table; null if it has none. */
   public @Nullable String note() {

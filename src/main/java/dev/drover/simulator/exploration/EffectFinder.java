@@ -68,7 +68,7 @@ final class EffectFinder {
       return effect(to.isEmpty() ? Kind.NOT_RUNNING : Kind.STARTS, to, Duration.ZERO);
     }
     if (to.isEmpty()) {
-      return new Effect(service.id(), Kind.STAYS_DOWN, to, Duration.ZERO, explainOutage());
+      return new Effect(service.id(), Kind.STAYS_DOWN, to, Duration.ZERO, explainOutage(), null);
     }
     Optional<ResourceAssessment> blocked =
         last.views().stream()
@@ -79,7 +79,7 @@ final class EffectFinder {
       String reason =
           blocked.get().baseName()
               + " has failed, and the cluster waits for an operator to stop it and clean up";
-      return new Effect(service.id(), Kind.BLOCKED, to, Duration.ZERO, reason);
+      return new Effect(service.id(), Kind.BLOCKED, to, Duration.ZERO, reason, null);
     }
     Optional<Duration> downtime = findDowntime(from);
     if (downtime.isPresent() || Collections.disjoint(from, to)) {
@@ -90,7 +90,7 @@ final class EffectFinder {
     Optional<UnnoticedDeath> death =
         kind == Kind.LOSES_INSTANCE ? findUnnoticedDeath() : Optional.empty();
     String reason = death.map(UnnoticedDeath::sentence).orElse(null);
-    return new Effect(service.id(), kind, to, Duration.ZERO, reason);
+    return new Effect(service.id(), kind, to, Duration.ZERO, reason, null);
   }
 
   /** Returns what has happened to the instances of a service that was available all the time. */
@@ -142,7 +142,7 @@ final class EffectFinder {
   }
 
   private Effect effect(Kind kind, List<String> nodes, Duration downtime) {
-    return new Effect(service.id(), kind, nodes, downtime, null);
+    return new Effect(service.id(), kind, nodes, downtime, null, null);
   }
 
   private boolean concernsService(Violation violation) {

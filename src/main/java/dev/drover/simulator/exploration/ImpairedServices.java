@@ -69,7 +69,8 @@ final class ImpairedServices {
                         Effect.Kind.IMPAIRED,
                         effect.nodes(),
                         Duration.ZERO,
-                        reason)
+                        reason,
+                        null)
                     : effect)
         .toList();
   }
