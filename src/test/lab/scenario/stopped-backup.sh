@@ -10,7 +10,7 @@ prepare() {
 }
 advises() { [[ $(drover_in "$backup" status 2>&1 | tr -s ' \n' ' ') == *"$1"* ]]; }
 event() {
-  local remedy="fence confirm --it-is-off --accept-data-loss $active"
+  local remedy="stonith confirm --it-is-off --accept-data-loss $active"
   power jam
   power off "$active"
   power on "$backup"

@@ -25,6 +25,11 @@ public interface ActionDispatcher {
     startOperation(assignment);
   }
 
+  /** Takes back an operation that still waits for its commit; false if it may have been sent. */
+  default boolean withdrawOperation(OperationAssignment assignment) {
+    return false;
+  }
+
   /** Has a node fenced by a member that can reach a fencing device. */
   void startFencing(FencingAssignment assignment);
 

@@ -1,7 +1,10 @@
 package dev.drover.controller;
 
+import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.transition.FencingEffects;
+import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
@@ -252,8 +255,11 @@ final class WorkerSessions {
     NodeState before = NodeStateUpdates.findNode(previous, name);
     // The report of a returning node has deleted its history, so it must be probed.
     boolean hasReturnedToServices = before != null && before.hasLeftWithRunningResources();
-    if (recorded == SessionState.LOST && isMachineChanging(name)) {
-      return;
+    if (recorded == SessionState.LOST) {
+      withdrawMachineStop(name, now);
+      if (isMachineChanging(name)) {
+        return;
+      }
     }
     // During a migration or maintenance no connection starts, but the node must be probed.
     boolean isAdopted =
@@ -284,6 +290,32 @@ final class WorkerSessions {
     String machine = remoteNodes.machines().get(name);
     return (machine == null || !records(machine).hosts().isEmpty())
         && current.state().status().nodes().stream().allMatch(node -> node.isUnmanaged(name));
+  }
+
+  /** Spares a guest node that has returned while a slow disk held up the stop of its machine. */
+  private void withdrawMachineStop(String guest, Instant now) {
+    String machine = remoteNodes.machines().get(guest);
+    List<OperationAssignment> pending =
+        operationTracker.assignments().stream()
+            .filter(assignment -> assignment.operation().instance().resource().equals(machine))
+            .toList();
+    if (pending.size() != 1
+        || pending.get(0).operation().entry().task() != Task.STOP
+        || !dispatcher.withdrawOperation(pending.get(0))) {
+      return;
+    }
+    operationTracker.remove(pending.get(0));
+    PlannedOperation stop = pending.get(0).operation();
+    String history = stop.entry().historyName();
+    current.addEvent(
+        EventLine.info(EventLine.subject(stop) + " withdrawn (" + guest + " is back)"));
+    current.edit(
+        status -> {
+          NodeDraft host = status.node(stop.node());
+          host.operations(history).stream()
+              .filter(record -> record.runningTask() == Task.STOP)
+              .forEach(record -> OperationHistoryWriter.revertStart(host, history, record, now));
+        });
   }
 
   /** An earlier leader may have begun the operation. */

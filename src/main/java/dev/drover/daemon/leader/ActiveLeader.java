@@ -115,8 +115,11 @@ public final class ActiveLeader
   /** The latest decision whose assignments were all sent. A later token makes nodes reject them. */
   private LeaderToken sentToken;
 
-  /** The numbers of the assignments that wait for their commit. */
-  private final Set<Long> unsentOperations = new HashSet<>();
+  /** The assignments that wait for their commit. */
+  private final Set<OperationAssignment> unsentOperations = new HashSet<>();
+
+  /** Those of the unsent operations that are no repetitions. */
+  private final Set<OperationAssignment> neverSentOperations = new HashSet<>();
 
   /** The fencings that wait for their commit, and are still wanted. */
   private final Set<FencingAssignment> unsentFencings = new HashSet<>();
@@ -417,18 +420,30 @@ public final class ActiveLeader
 
   @Override
   public void startOperation(OperationAssignment assignment) {
-    unsentOperations.add(assignment.number());
+    neverSentOperations.add(assignment);
+    sendAfterCommit(assignment);
+  }
+
+  private void sendAfterCommit(OperationAssignment assignment) {
+    unsentOperations.add(assignment);
     stateReplicator.sendAfterCommit(
         () -> {
-          unsentOperations.remove(assignment.number());
-          sendOperation(assignment);
+          neverSentOperations.remove(assignment);
+          if (unsentOperations.remove(assignment)) {
+            sendOperation(assignment);
+          }
         });
+  }
+
+  @Override
+  public boolean withdrawOperation(OperationAssignment assignment) {
+    return neverSentOperations.remove(assignment) && unsentOperations.remove(assignment);
   }
 
   /** Logs the repetition, which is not an event of the cluster. */
   @Override
   public void reassignOperation(OperationAssignment assignment) {
-    if (unsentOperations.contains(assignment.number())) {
+    if (unsentOperations.contains(assignment)) {
       return;
     }
     dependencies
@@ -437,7 +452,7 @@ public final class ActiveLeader
             "%s assigned again %s"
                 .formatted(
                     EventLine.subject(assignment.operation()), assignment.token().logText()));
-    startOperation(assignment);
+    sendAfterCommit(assignment);
   }
 
   /**
