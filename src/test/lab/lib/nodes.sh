@@ -15,6 +15,13 @@ in_node() {
 in_client() { nsenter -t "$(<"$LAB_RUN/client")" --net -- "$@"; }
 in_other_network() { [ "$(readlink "/proc/$1/ns/net")" != "$(readlink /proc/self/ns/net)" ]; }
 
+# is_healthy NODE HOST PORT: succeeds if the node gets the status 200 for `/health` there.
+is_healthy() {
+  # shellcheck disable=SC2016 # the node expands it
+  in_node "$1" bash -c 'exec 3<>"/dev/tcp/$0" && printf "GET /health HTTP/1.0\r\n\r\n" >&3 &&
+    read -r -t 5 _ status _ <&3 && [ "$status" = 200 ]' "$2/$3"
+}
+
 # within SECONDS COMMAND…: repeats it until it succeeds; fails after that time.
 within() {
   local end=$((SECONDS + $1))
@@ -38,6 +45,7 @@ all_off() { for machine in $(machine_names); do power off "$machine"; done; }
 
 # stack PROGRAM ARGUMENT…: runs a program of the current stack.
 stack() { "$LAB/stack/$LAB_STACK/$1" "${@:2}"; }
+stack_has() { [ -e "$LAB/stack/$LAB_STACK/$1" ]; }
 
 # Starts the stack in a node after `stack stop`, as at boot.
 start_stack() (
@@ -50,7 +58,7 @@ start_stack() (
 bring_up() {
   [ -z "$LAB_STACK" ] || stack prepare
   all_on
-  [ -z "$LAB_STACK" ] || stack configure
+  ! stack_has configure || stack configure
 }
 
 # Disconnects all machines from each other until `link join`. The client still reaches all of them.

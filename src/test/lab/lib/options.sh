@@ -9,6 +9,10 @@ take_options() {
   [[ $LAB_WATCHDOG =~ ^([1-9][0-9]{0,2})?$ ]] || reject "\`watchdog=$LAB_WATCHDOG\`; expected 1 to 999 seconds"
   [[ $fencing =~ ^(devices|watchdog|levels)$ ]] || reject "\`fencing=$fencing\`; expected \`devices\`, \`watchdog\` or \`levels\`"
   [[ ${STACK_RECORDINGS:-on} =~ ^(on|off)$ ]] || reject "\`recordings=$STACK_RECORDINGS\`; expected \`on\` or \`off\`"
+  [[ ${STACK_FENCING_DELAY-} =~ ^([1-9][0-9]?s)?$ ]] || reject "\`fencing_delay=$STACK_FENCING_DELAY\`; expected 1s to 99s"
+  [[ ${STACK_FLAP_WATCH-} =~ ^([1-9][0-9]?)?$ ]] || reject "\`flap_watch=$STACK_FLAP_WATCH\`; expected 1 to 99 seconds"
+  [[ ${STACK_STEPS:-all} =~ ^(all|timed)$ ]] || reject "\`steps=$STACK_STEPS\`; expected \`all\` or \`timed\`"
+  [ "$LAB_WORKLOAD" = plain ] || [ "$1" != keepalived ] || reject "the stack \`keepalived\` cannot run \`workload=full\`"
   case ${STACK_WITNESS:-no} in
     no) ;;
     yes) LAB_WITNESS=witness ;;
@@ -28,10 +32,12 @@ take_options() {
 # reason_against SCENARIO: prints why it cannot run with these options and this number of nodes, or nothing. A scenario
 # declares its requirements in lines of their own.
 reason_against() {
-  local voters=$nodes
+  local voters=$nodes supported=$LAB/stack/$stack/scenarios
   [ -z "$LAB_WITNESS" ] || voters=$((nodes + 1))
   needs() { grep -qx "$1" "$LAB/scenario/$2.sh"; }
-  if needs workload=full "$1" && [ "$LAB_WORKLOAD" != full ]; then
+  if [ -e "$supported" ] && [[ " $(<"$supported") " != *" $1 "* ]]; then
+    echo "does not apply to the stack \`$stack\`, which runs: $(grep . "$supported" || echo 'only --database')"
+  elif needs workload=full "$1" && [ "$LAB_WORKLOAD" != full ]; then
     echo "needs \`--option workload=full\`"
   elif needs from=older "$1" && [ -z "${STACK_FROM-}" ]; then
     echo "tests an upgrade; hint: use \`--option from=DIR\` with a built checkout, stack \`drover\`"

@@ -1,5 +1,5 @@
 # Both links of the active node fail three times, too briefly for the node to count as lost.
-expect=steady timeout=20
+expect=steady timeout=${STACK_FLAP_WATCH:-20}
 event() {
   local time
   for time in 1 2 3; do

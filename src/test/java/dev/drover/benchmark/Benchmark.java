@@ -55,6 +55,13 @@ final class Benchmark implements Callable<Integer> {
           "The sizes of the generated clusters (default: 100-on-16,1000-on-16,10000-on-16,1000-on-100,10000-on-100).")
   private List<ClusterSize> sizes = ClusterSize.ALL;
 
+  @Option(
+      names = "--situation",
+      paramLabel = "NAME",
+      split = ",",
+      description = "The situations to measure: ${COMPLETION-CANDIDATES} (default: all).")
+  private List<ClusterSituation> situations = List.of(ClusterSituation.values());
+
   @Option(names = "--only-inputs", description = "Measure no generated clusters.")
   private boolean onlyInputs;
 
@@ -180,7 +187,11 @@ final class Benchmark implements Callable<Integer> {
     try {
       for (ClusterSize size : sizes) {
         for (ClusterSituation situation : ClusterSituation.values()) {
+          // Each input is generated from the previous one, even if that is not measured.
           String failure = generatedInputs.prepare(size, situation, seed);
+          if (!situations.contains(situation)) {
+            continue;
+          }
           Measurement measured =
               failure.isEmpty()
                   ? comparison.compareGenerated(

@@ -47,6 +47,13 @@ class LabTest {
     assertRejected("`upgrade` tests an upgrade", "--scenario", "upgrade");
   }
 
+  @Test
+  void rejectsWhatAStackCannotRun() throws Exception {
+    assertRejected("which runs: kill off ", "--stack", "keepalived", "--scenario", "leader-kill");
+    assertRejected("which runs: only --database", "--stack", "patroni", "--scenario", "off");
+    assertRejected("`patroni` for `postgresql`", "--stack", "patroni", "--database", "redis");
+  }
+
   private static void assertRejected(String message, String... arguments) throws Exception {
     List<String> all = new ArrayList<>(List.of("--stack", "pacemaker"));
     all.addAll(List.of(arguments));

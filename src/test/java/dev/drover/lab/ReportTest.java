@@ -59,6 +59,28 @@ class ReportTest {
   }
 
   @Test
+  void comparesDroverWithPacemakerAmongOtherStacks() throws Exception {
+    String runs =
+        RUN_RESULT.formatted("off", "drover", 0, "1000", "ok", "[]")
+            + RUN_RESULT.formatted("off", "pacemaker", 0, "4000", "ok", "[]")
+            + RUN_RESULT
+                .formatted("off", "keepalived", 0, "500", "address on two nodes", "[]")
+                .replace("\"lost\"", "\"address_twice\": 1, \"lost\"");
+    Path file =
+        Files.writeString(
+            folder.resolve("runs"),
+            runs.replace("\"lost\"", "\"fencing_delay\": \"15s\", \"lost\""));
+    assertEquals(
+        """
+        | scenario | nodes | drover | keepalived | pacemaker | ratio |
+        |---|---|---|---|---|---|
+        | off | 2, fencing delay 15s | 1000 / **1000** / 1000 (1) | 500 / **500** / 500 (1), \
+        **not as expected** 1, **address on two nodes** 1 | 4000 / **4000** / 4000 (1) | 0.25 |
+        """,
+        LabProgram.run(Map.of(), "report", file.toString()).output());
+  }
+
+  @Test
   void comparesTheStepsOfDatabases() throws Exception {
     String step =
         """

@@ -1,0 +1,63 @@
+"""The sections of `release` that run in the lab. Each returns a Markdown table."""
+import json
+import subprocess
+import time
+
+from results import MeasurementError, run
+
+# Scenarios that restart daemons come last, so that the others do not measure a Java that has just started.
+SCENARIOS = ("flap", "kill", "standby", "off", "cut", "split", "cold")
+# All three wait 3 s for a lost node, because Patroni's loop and retries do not fit into less.
+DATABASE_TIMEOUTS = {"drover": "node_timeout=3s", "pacemaker": "token=3000", "patroni": "ttl=3"}
+
+
+def lab(results, stack, options, *arguments):
+    """Yields the results of a lab as they arrive. Its exit code says nothing here, because a bad verdict is a result."""
+    command = ["src/test/lab/run", "--stack", stack, *map(str, arguments), *["--keep"] * results.keeps_labs]
+    for option in options:
+        command += ["--option", option]
+    with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as process:
+        for line in process.stdout:
+            if line.startswith("skipped:"):
+                raise MeasurementError(line.strip())
+            if line.startswith("{"):
+                yield json.loads(line)
+
+
+def report(rows):
+    table = run("src/test/lab/report", "/dev/stdin", input="\n".join(map(json.dumps, rows)))
+    problems = (f"\n- {row['stack']}, {row.get('scenario') or row['step']}: {row['verdict']}"
+                for row in rows if row["verdict"] != "ok")
+    return table + "".join(dict.fromkeys(problems))
+
+
+def failover(nodes, results):
+    """Takes one cluster of each stack through all missing runs. A pair has the fencing delay of the quick start."""
+    options = ["flap_watch=8"] + ["fencing_delay=15s"] * (nodes == 2)
+    scenarios = [scenario for scenario in SCENARIOS if scenario != "split" or nodes > 2]
+    rows = []
+    for stack in ("drover", "pacemaker", "keepalived"):
+        wanted = {f"{stack}-{scenario}-{number + 1}": scenario for scenario in scenarios for number in range(results.runs)}
+        # A lab ends after a run from which its cluster does not recover.
+        while missing := [name for name in wanted if not results.file(name).exists()]:
+            begin, names = time.monotonic(), iter(missing)
+            for row in lab(results, stack, options, "--nodes", nodes, "--runs", 1, "--scenario", ",".join(map(wanted.get, missing))):
+                results.save(next(names), row, begin)
+                begin = time.monotonic()
+            if not results.file(missing[0]).exists():
+                raise MeasurementError(f"the lab ended before `{missing[0]}`")
+        rows += map(results.read, wanted)
+    return report(rows)
+
+
+def database(name, results):
+    """Lets the stacks take turns. Each run needs a new cluster, because the first start is measured."""
+    def measure(stack):
+        steps = list(lab(results, stack, ["steps=timed", DATABASE_TIMEOUTS[stack]], "--database", name, "--runs", 1))
+        if not steps or steps[-1]["step"] != "off" and steps[-1]["verdict"] == "ok":
+            raise MeasurementError(f"the lab of `{stack}` ended before its last step")
+        return steps
+
+    stacks = [stack for stack in DATABASE_TIMEOUTS if stack != "patroni" or name == "postgresql"]
+    return report([step for number in range(results.runs) for stack in stacks
+                   for step in results.take(f"{stack}-{number + 1}", lambda: measure(stack))])
