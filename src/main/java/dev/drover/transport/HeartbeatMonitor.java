@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,6 +144,14 @@ public final class HeartbeatMonitor {
     // forgets nodes that may never return
     timesByNode.values().removeIf(times -> state(times, now) == State.DOWN);
     return changes;
+  }
+
+  /** Returns when the first node will be down, unless a message from it arrives before. */
+  Optional<Instant> nextExpiry() {
+    return timesByNode.values().stream()
+        .flatMap(times -> Stream.ofNullable(times.lastMessageAt))
+        .min(Instant::compareTo)
+        .map(last -> last.plus(timeout));
   }
 
   private void addIfChanged(

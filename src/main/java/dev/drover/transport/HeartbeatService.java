@@ -106,6 +106,17 @@ public final class HeartbeatService implements ConnectionListener, AutoCloseable
       scheduleNext();
       connections.values().forEach(connection -> connection.send(Frame.heartbeat()));
       reportChanges();
+      monitor
+          .nextExpiry()
+          .map(expiry -> Duration.between(lastCheck, expiry))
+          .filter(wait -> wait.compareTo(interval) < 0)
+          .ifPresent(wait -> scheduler.schedule(this::check, wait.toNanos(), TimeUnit.NANOSECONDS));
+    }
+  }
+
+  private synchronized void check() {
+    if (!isClosed) {
+      reportChanges();
     }
   }
 

@@ -10,6 +10,7 @@ import dev.drover.transport.peer.PeerIdentity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatMonitorTest {
@@ -27,6 +28,17 @@ class HeartbeatMonitorTest {
     assertEquals(DOWN, monitor.linkState("a", at(3000)));
     monitor.recordMessage("a", at(3500));
     assertEquals(UP, monitor.linkState("a", at(6499)));
+  }
+
+  @Test
+  void nodeExpiresWithItsLastLink() {
+    monitor.addLink("a", BOB);
+    monitor.addLink("b", BOB);
+    monitor.recordMessage("a", at(0));
+    monitor.recordMessage("b", at(700));
+    assertEquals(Optional.of(at(3700)), monitor.nextExpiry());
+    monitor.takeChanges(at(3700));
+    assertEquals(Optional.empty(), monitor.nextExpiry());
   }
 
   @Test
