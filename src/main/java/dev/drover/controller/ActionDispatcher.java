@@ -25,9 +25,16 @@ public interface ActionDispatcher {
     startOperation(assignment);
   }
 
-  /** Takes back an operation that still waits for its commit; false if it may have been sent. */
-  default boolean withdrawOperation(OperationAssignment assignment) {
+  /** Whether an operation still waits for its commit. It is sent only if it is pending then. */
+  default boolean wasNeverSent(OperationAssignment assignment) {
     return false;
+  }
+
+  /** Returns the number of members that take turns at a fencing that keeps failing. */
+  default long fencingMemberCount(ClusterState state) {
+    return state.status().nodes().stream()
+        .filter(node -> !node.remote() && node.belongsToCluster())
+        .count();
   }
 
   /** Has a node fenced by a member that can reach a fencing device. */

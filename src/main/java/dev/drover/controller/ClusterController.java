@@ -506,6 +506,10 @@ public final class ClusterController {
           FencingResultRecorder.record(
               state(), pending, fencing, succeeded, latestTransition, current::addEvent, now));
       operationTracker.countFencingResult(pending, fencing, succeeded);
+      if (!succeeded) {
+        FencingResultRecorder.endFailedRequest(
+            current, fencing, dispatcher.fencingMemberCount(state()));
+      }
     }
     needsPlan |= !succeeded || pending.action == null;
     if (pending.action != null && activeTransition != null) {

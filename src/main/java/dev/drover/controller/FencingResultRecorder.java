@@ -37,15 +37,7 @@ final class FencingResultRecorder {
       fencingRetry
           .givenUpEvent()
           .ifPresent(text -> events.accept(new EventLine(text, true, assignment.token())));
-      ClusterState failed = fencingRetry.recordFailures(state);
-      if (!RequestedFencing.hasFailed(failed, fencingRetry)) {
-        return failed;
-      }
-      StatusDraft status = new StatusDraft(failed);
-      RequestedFencing.withdraw(status.node(assignment.target()));
-      String text = ": the request to fence it is withdrawn, because fencing has failed";
-      events.accept(new EventLine(assignment.target() + text, true, assignment.token()));
-      return status.toState();
+      return fencingRetry.recordFailures(state);
     }
     Action action = pending.originalAction;
     if (!succeeded || !hasEffect(pending, assignment) || action == null) {
@@ -54,6 +46,20 @@ final class FencingResultRecorder {
     StatusDraft status = new StatusDraft(state);
     recordFenced(status, action, pending.targetStartId, latestTransition.recorder.names(), now);
     return status.toState();
+  }
+
+  /**
+   * Ends an operator's request that each member has failed to carry out. It would block the
+   * recovery of services, and fence the node when nobody expects it any more.
+   */
+  static void endFailedRequest(WorkingState current, FencingAssignment failed, long members) {
+    String node = failed.target();
+    if (RequestedFencing.operator(current.state(), node).isPresent()
+        && FencingRetry.failures(current.state(), node, "off") >= members) {
+      current.edit(status -> RequestedFencing.withdraw(status.node(node)));
+      String text = ": the request to fence it is withdrawn, because fencing has failed";
+      current.addEvent(new EventLine(node + text, true, failed.token()));
+    }
   }
 
   /** Returns when to retry after this attempt has failed, too. */

@@ -301,7 +301,7 @@ final class WorkerSessions {
             .toList();
     if (pending.size() != 1
         || pending.get(0).operation().entry().task() != Task.STOP
-        || !dispatcher.withdrawOperation(pending.get(0))) {
+        || !dispatcher.wasNeverSent(pending.get(0))) {
       return;
     }
     operationTracker.remove(pending.get(0));

@@ -23,17 +23,6 @@ public final class RequestedFencing {
     node.attributes().remove(ATTRIBUTE);
   }
 
-  /**
-   * Returns whether a request is pending although each node has had its turn to carry it out. It
-   * would block the recovery of services, and fence the node when nobody expects it any more.
-   */
-  public static boolean hasFailed(ClusterState state, FencingRetry retry) {
-    long nodes = state.status().nodes().stream().filter(node -> !node.remote()).count();
-    return operator(state, retry.node()).isPresent()
-        && FencingRetry.failures(state, retry.node(), "off")
-            >= Math.min(nodes, retry.maxAttempts());
-  }
-
   /** Returns the operator whose request to fence a node is pending. */
   public static Optional<String> operator(ClusterState state, String node) {
     return state.status().findNode(node).map(found -> found.attributes().get(ATTRIBUTE));

@@ -115,8 +115,8 @@ public final class ActiveLeader
   /** The latest decision whose assignments were all sent. A later token makes nodes reject them. */
   private LeaderToken sentToken;
 
-  /** The assignments that wait for their commit. */
-  private final Set<OperationAssignment> unsentOperations = new HashSet<>();
+  /** The numbers of the assignments that wait for their commit. */
+  private final Set<Long> unsentOperations = new HashSet<>();
 
   /** Those of the unsent operations that are no repetitions. */
   private final Set<OperationAssignment> neverSentOperations = new HashSet<>();
@@ -425,25 +425,33 @@ public final class ActiveLeader
   }
 
   private void sendAfterCommit(OperationAssignment assignment) {
-    unsentOperations.add(assignment);
+    unsentOperations.add(assignment.number());
     stateReplicator.sendAfterCommit(
         () -> {
           neverSentOperations.remove(assignment);
-          if (unsentOperations.remove(assignment)) {
+          unsentOperations.remove(assignment.number());
+          // It may have been withdrawn, or its node lost, while a slow disk held up the commit.
+          if (clusterController.pendingOperations().stream()
+              .anyMatch(assignment::isSameAssignment)) {
             sendOperation(assignment);
           }
         });
   }
 
   @Override
-  public boolean withdrawOperation(OperationAssignment assignment) {
-    return neverSentOperations.remove(assignment) && unsentOperations.remove(assignment);
+  public boolean wasNeverSent(OperationAssignment assignment) {
+    return neverSentOperations.stream().anyMatch(assignment::isSameAssignment);
+  }
+
+  @Override
+  public long fencingMemberCount(ClusterState state) {
+    return dependencies.fencingMembers().get().size();
   }
 
   /** Logs the repetition, which is not an event of the cluster. */
   @Override
   public void reassignOperation(OperationAssignment assignment) {
-    if (unsentOperations.contains(assignment)) {
+    if (unsentOperations.contains(assignment.number())) {
       return;
     }
     dependencies
@@ -522,6 +530,7 @@ public final class ActiveLeader
   private void fencingTimedOut(FencingAssignment assignment, Duration timeout) {
     String member = fencingDispatcher.assignedMember(assignment);
     if (member != null && !isClosed) {
+      fencingDispatcher.cancel(assignment);
       fencingEnded(
           assignment,
           false,

@@ -1,5 +1,7 @@
 package dev.drover.daemon.simulation;
 
+import dev.drover.controller.transition.RequestedFencing;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.virtual.VirtualTime;
@@ -169,7 +171,21 @@ final class FencingCheck {
   }
 
   private boolean isRequested(SimulatedMachine machine) {
-    return requests.contains(new Request(machine.name, machine.bootMillis));
+    return requests.contains(new Request(machine.name, machine.bootMillis))
+        && !isRequestWithdrawn(machine.name);
+  }
+
+  private boolean isRequestWithdrawn(String name) {
+    return cluster.activeLeader().isPresent()
+        && cluster.machines().stream()
+            .flatMap(machine -> machine.member().stream())
+            .flatMap(
+                member ->
+                    member.replicatedState().current().state().status().findNode(name).stream())
+            .allMatch(
+                node ->
+                    node.has(NodeFlag.FENCING_REQUESTED)
+                        && !node.attributes().containsKey(RequestedFencing.ATTRIBUTE));
   }
 
   boolean hasFailureThatFences(SimulatedMachine machine) {

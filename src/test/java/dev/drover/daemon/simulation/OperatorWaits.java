@@ -22,8 +22,11 @@ final class OperatorWaits {
     CONFIRMATION,
     /** The same if {@code status} prints one, or else a repair. */
     CONFIRMATION_OR_REPAIR,
-    /** The same, or a repair if {@code status} advises to test the network, which has a fault. */
-    CONFIRMATION_OR_NETWORK_TEST,
+    /** A confirmation, or the end of the block if {@code status} advises to test replication. */
+    CONFIRMATION_OR_UNBLOCKING,
+
+    /** A confirmation, or a repair if {@code status} advises to ping the address that is silent. */
+    CONFIRMATION_OR_RECONNECTION,
 
     /** All faults end, and all machines run again. */
     REPAIR,
@@ -107,13 +110,13 @@ final class OperatorWaits {
         && cluster.history.mayHaveGivenUpVote(withLog.get(0).name)) {
       return wait("one of a pair has given up its vote", Remedy.CONFIRMATION, withLog);
     } else if (isAlone && (cannotFence || isAllInMaintenance(withLog.get(0)))) {
-      boolean hasNetworkFault =
-          faults.has(Kind.BLOCK_REPLICATION)
-              || (setup.has(Feature.NETWORK_CHECK) && !partitions.reachesPowerSwitch(withLog));
-      return wait(
-          "one of a pair does not fence the other",
-          hasNetworkFault ? Remedy.CONFIRMATION_OR_NETWORK_TEST : Remedy.CONFIRMATION,
-          withLog);
+      Remedy remedy = Remedy.CONFIRMATION;
+      if (isPartnerImpaired && faults.has(Kind.BLOCK_REPLICATION)) {
+        remedy = Remedy.CONFIRMATION_OR_UNBLOCKING;
+      } else if (setup.has(Feature.NETWORK_CHECK) && !partitions.reachesPowerSwitch(withLog)) {
+        remedy = Remedy.CONFIRMATION_OR_RECONNECTION;
+      }
+      return wait("one of a pair does not fence the other", remedy, withLog);
     } else if (!isLed && hasBootedWithoutFormerPartner(members)) {
       return wait("a pair grows or shrinks", Remedy.CONFIRMATION_OR_REPAIR, members);
     } else if (isLed && isInMaintenance) {

@@ -3,6 +3,8 @@ package dev.drover.daemon.simulation;
 import dev.drover.daemon.simulation.Violation.Guarantee;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,9 +29,6 @@ final class ProgressCheck {
 
   /** While partitions overlap, {@code web} may be down for so long. */
   private static final long OVERLAP_OUTAGE_MILLIS = 120_000;
-
-  /** The delays of a pair and the timeout of the device. */
-  private static final Duration FENCING_ATTEMPT_TIME = Duration.ofSeconds(90);
 
   private final SimulatedCluster cluster;
   private final VirtualTime time;
@@ -100,23 +99,27 @@ final class ProgressCheck {
 
   /** Ends the present wait for an operator, unless a daemon has only just started. */
   void followStatus() {
-    followStatus(time.millis() + FENCING_ATTEMPT_TIME.toMillis());
+    followStatus(new HashMap<>());
   }
 
-  private void followStatus(long deadlineMillis) {
+  private void followStatus(Map<Duration, Long> firstMillis) {
     boolean isStarting =
         cluster.machines().stream()
             .map(SimulatedMachine::process)
             .anyMatch(process -> process != null && process.isYoung());
     if (!isStarting && findProblem().isPresent()) {
-      waits.find().ifPresent(wait -> remedies.end(wait, () -> lookAgain(deadlineMillis)));
+      waits
+          .find()
+          .ifPresent(wait -> remedies.end(wait, patience -> lookAgain(firstMillis, patience)));
     }
   }
 
-  private boolean lookAgain(long deadlineMillis) {
-    boolean hasTime = time.millis() < deadlineMillis;
+  /** Each patience counts from the first status that called for it. */
+  private boolean lookAgain(Map<Duration, Long> firstMillis, Duration patience) {
+    long since = firstMillis.computeIfAbsent(patience, first -> time.millis());
+    boolean hasTime = time.millis() < since + patience.toMillis();
     if (hasTime) {
-      time.after(Duration.ofSeconds(5), () -> followStatus(deadlineMillis));
+      time.after(Duration.ofSeconds(5), () -> followStatus(firstMillis));
     }
     return hasTime;
   }

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,7 +27,7 @@ final class Remedies {
   private static final Pattern COMMAND = Pattern.compile("\"command\" : \"([^\"]+)\"");
   private static final Pattern CONFIRMATION =
       Pattern.compile("drover fence confirm --it-is-off (--accept-data-loss )?(\\w+)");
-  private static final Pattern NETWORK_TEST = Pattern.compile("(nc -zv|ping) .+");
+  private static final Pattern REPLICATION_TEST = Pattern.compile("nc -zv [0-9.]+ 7801");
   private static final Pattern CLEANUP = Pattern.compile("drover resource cleanup ([a-z][\\w-]*)");
   private static final Pattern END_OF_MAINTENANCE =
       Pattern.compile("drover (?:node maintenance --off (\\w+)|config apply FILE)");
@@ -37,6 +37,11 @@ final class Remedies {
 
   private static final Duration RESPONSE_TIME = Duration.ofSeconds(8);
 
+  /** The delays of a pair and the timeout of the device. */
+  private static final Duration FENCING_ATTEMPT_TIME = Duration.ofSeconds(90);
+
+  private static final Duration ELECTION_TIME = Duration.ofSeconds(10);
+
   private final SimulatedCluster cluster;
 
   Remedies(SimulatedCluster cluster) {
@@ -45,16 +50,16 @@ final class Remedies {
 
   /** Ends a wait. Machines that are confirmed to be off stay so until a repair. */
   void end(OperatorWaits.Wait wait) {
-    end(wait, () -> false);
+    end(wait, patience -> false);
   }
 
   /**
    * Ends a wait, but does not interfere with a first attempt to fence or an election, which may yet
    * succeed.
    *
-   * @param postpone arranges another look at the status; false if the attempt has taken too long
+   * @param postpone arranges another look at the status; false if the first look is that long ago
    */
-  void end(OperatorWaits.Wait wait, BooleanSupplier postpone) {
+  void end(OperatorWaits.Wait wait, Predicate<Duration> postpone) {
     cluster.log("operator", "the cluster waits: " + wait.reason());
     if (wait.remedy() == OperatorWaits.Remedy.REPAIR) {
       repair();
@@ -72,12 +77,17 @@ final class Remedies {
           if (wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_REPAIR
               || wait.remedy() == OperatorWaits.Remedy.END_OF_MAINTENANCE
               || !matches(CONFIRMATION, commands).isEmpty()
-              || !(status.contains(" is being fenced, because ")
-                  || status.contains("If this persists"))
-              || !postpone.getAsBoolean()) {
+              || !postpone.test(patienceFor(status))) {
             follow(wait, member, commands);
           }
         });
+  }
+
+  private static Duration patienceFor(String status) {
+    if (status.contains(" is being fenced, because ")) {
+      return FENCING_ATTEMPT_TIME;
+    }
+    return status.contains("If this persists") ? ELECTION_TIME : Duration.ZERO;
   }
 
   private void follow(OperatorWaits.Wait wait, String member, List<String> commands) {
@@ -85,10 +95,14 @@ final class Remedies {
     List<Matcher> advised = matches(isMaintenance ? END_OF_MAINTENANCE : CONFIRMATION, commands);
     boolean isRepairable =
         wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_REPAIR
-            || (wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_NETWORK_TEST
-                && !matches(NETWORK_TEST, commands).isEmpty());
+            || (wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_RECONNECTION
+                && commands.contains("ping " + Setup.POWER_SWITCH.host()));
     if (advised.isEmpty() && isRepairable) {
       repair();
+    } else if (advised.isEmpty()
+        && wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_UNBLOCKING
+        && !matches(REPLICATION_TEST, commands).isEmpty()) {
+      cluster.faults.ongoing.endAll(Kind.BLOCK_REPLICATION::equals);
     } else if (advised.isEmpty()) {
       cluster.violate(
           Guarantee.STATUS_TRUTHFUL,

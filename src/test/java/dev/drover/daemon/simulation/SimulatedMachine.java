@@ -37,6 +37,9 @@ final class SimulatedMachine implements Closeable {
   /** As in {@code drover.service}. */
   private static final Duration RESTART_PAUSE = Duration.ofSeconds(1);
 
+  /** A minute between two starts, and the life of a young daemon. */
+  private static final long MAX_CRASH_INTERVAL_MILLIS = 67_000;
+
   private static final Duration SYSTEMD_WATCHDOG = Duration.ofSeconds(30);
 
   private static final com.google.common.jimfs.Configuration DISK =
@@ -81,6 +84,7 @@ final class SimulatedMachine implements Closeable {
   private final FileSystem disk;
   private boolean isOn;
   private int crashesInARow;
+  private long lastCrashMillis;
 
   /** Whether systemd is to run the daemon. */
   private boolean isUnitActive;
@@ -124,6 +128,10 @@ final class SimulatedMachine implements Closeable {
 
   private void countCrash() {
     if (process != null) {
+      if (time.millis() - lastCrashMillis > MAX_CRASH_INTERVAL_MILLIS) {
+        crashesInARow = Math.min(crashesInARow, 1);
+      }
+      lastCrashMillis = time.millis();
       crashesInARow = process.isEnding ? 0 : process.isYoung() ? crashesInARow + 1 : 1;
     }
   }
