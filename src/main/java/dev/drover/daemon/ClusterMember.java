@@ -2,6 +2,7 @@ package dev.drover.daemon;
 
 import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
@@ -19,6 +20,7 @@ import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeaderMessageHandler;
 import dev.drover.daemon.leader.OperationDeadlines;
+import dev.drover.daemon.membership.FaultyNodes;
 import dev.drover.daemon.messaging.MessageAuthorization;
 import dev.drover.daemon.messaging.MessageHandlers;
 import dev.drover.daemon.messaging.NodeConnections;
@@ -314,6 +316,15 @@ public final class ClusterMember
     }
     if (message instanceof ClusterMessage.ShutdownRequest && from.role() == PeerRole.WORKER) {
       parts.faultyNodes.exitPlanned(from);
+    } else if (message instanceof ClusterMessage.CommandRequest command
+        && command.command().equals(FaultyNodes.EXIT_VERB)
+        && from.role() == PeerRole.WORKER) {
+      parts.faultyNodes.exitPlanned(from);
+      parts
+          .messaging
+          .sender()
+          .send(from.name(), new CommandResponse(command.requestId(), CommandResponse.OK, ""));
+      return;
     }
     String rejectionReason = MessageAuthorization.rejectionReason(from, message);
     if (rejectionReason == null && from.role() == PeerRole.WORKER) {

@@ -13,6 +13,7 @@ import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.LatestLeaderFile;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.execution.OperationLog;
+import dev.drover.daemon.membership.FaultyNodes;
 import dev.drover.daemon.membership.LastContactFile;
 import dev.drover.daemon.messaging.MessageHandlers;
 import dev.drover.daemon.messaging.MessageSender;
@@ -87,14 +88,17 @@ public final class WorkerDaemon implements Daemon {
   private long changeCount;
 
   private void sendToolRequest(Map<String, String> arguments, Consumer<CommandResponse> respond) {
+    askLeader(AgentToolHandler.VERB, arguments, respond);
+  }
+
+  private void askLeader(
+      String verb, Map<String, String> arguments, Consumer<CommandResponse> respond) {
     String leader = nodeWorker.leader();
     if (leader == null) {
       respond.accept(CommandResponse.unavailable("the cluster has no leader"));
     } else {
       pendingRequests.send(
-          leader,
-          new ClusterMessage.CommandRequest(0, node, AgentToolHandler.VERB, arguments),
-          respond);
+          leader, new ClusterMessage.CommandRequest(0, node, verb, arguments), respond);
     }
   }
 
@@ -340,7 +344,22 @@ public final class WorkerDaemon implements Daemon {
 
   @Override
   public CompletableFuture<Void> prepareRestart() {
+    return awaitIdle()
+        .thenComposeAsync(idle -> announceExit(), context.loop())
+        .thenCompose(announced -> awaitIdle());
+  }
+
+  private CompletableFuture<Void> awaitIdle() {
     return context.loop().waitUntil(() -> !nodeWorker.isChangingResources());
+  }
+
+  /**
+   * Tells the leader that the next exit is no crash. An older one counts none, and rejects this.
+   */
+  private CompletableFuture<Void> announceExit() {
+    CompletableFuture<Void> answered = new CompletableFuture<>();
+    askLeader(FaultyNodes.EXIT_VERB, Map.of(), response -> answered.complete(null));
+    return answered;
   }
 
   @Override

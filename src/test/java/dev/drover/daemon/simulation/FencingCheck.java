@@ -81,6 +81,12 @@ final class FencingCheck {
       if (!cluster.nodes.isListed(machine)) {
         continue;
       }
+      // The cluster learns of a reboot only from the next daemon.
+      if (machine.isRunning()) {
+        requests.removeIf(
+            request ->
+                request.node.equals(machine.name) && request.bootMillis != machine.bootMillis);
+      }
       boolean isUrgent = hasUrgentCause(machine);
       if (isUrgent) {
         lastUrgentCauses.put(machine.name, time.millis());
@@ -171,7 +177,7 @@ final class FencingCheck {
   }
 
   private boolean isRequested(SimulatedMachine machine) {
-    return requests.contains(new Request(machine.name, machine.bootMillis))
+    return requests.stream().anyMatch(request -> request.node.equals(machine.name))
         && !isRequestWithdrawn(machine.name);
   }
 
