@@ -6,7 +6,7 @@
 
   <groupId>dev.drover</groupId>
   <artifactId>drover</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <packaging>jar</packaging>
   <name>Drover</name>
   <description>A cluster resource manager whose decisions are rules</description>
@@ -24,7 +24,7 @@
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <drools.version>10.2.0</drools.version>
-    <jackson.version>2.22.1</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- The tests use the quick compiler, as the daemon does. Its default code cache of 48 MB fills up
          within minutes, and all later tests would then be interpreted. Decisions are quicker with the parallel
@@ -32,8 +32,8 @@
          begin large, and System.gc() does nothing. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=512m -XX:+UseParallelGC -XX:InitialRAMPercentage=25
       -XX:MetaspaceSize=2g -XX:+DisableExplicitGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
-    <slf4j.version>2.0.18</slf4j.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <netty.version>4.2.22.Final</netty.version>
     <micrometer.version>1.18.1</micrometer.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <ratis.version>3.3.0</ratis.version>
@@ -115,7 +115,7 @@
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
-      <version>9.10.1</version>
+      <version>9.11.1</version>
     </dependency>
 
     <!-- the daemons' log; slf4j-simple costs least at start -->
@@ -138,12 +138,12 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <version>2.5</version>
+      <version>2.7</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.woodstox</groupId>
       <artifactId>woodstox-core</artifactId>
-      <version>7.2.0</version>
+      <version>7.3.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
