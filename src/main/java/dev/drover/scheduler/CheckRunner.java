@@ -41,7 +41,7 @@ record CheckRunner(RuleEngine rules, UnaryOperator<List<Object>> allFacts)
     Set<String> checksOfReports = new TreeSet<>();
     findings.forEach(finding -> checks.add(finding.check()));
     for (RuleDescription rule : engine.catalogue().rules()) {
-      if (REPORTED_FACT.matcher(rule.text()).find()) {
+      if (!rule.checkIds().isEmpty() && REPORTED_FACT.matcher(rule.text()).find()) {
         checksOfReports.addAll(rule.checkIds());
       }
     }

@@ -182,7 +182,7 @@ class FactContractTest {
     }
     assertThat(RuleEngine.load(policy).renamingNotices()).isEmpty();
     assertThat(
-            new SuspiciousRuleFinder(RuleFolder.read(ShippedRules.RULES))
+            SuspiciousRuleFinder.of(RuleFolder.read(ShippedRules.RULES))
                 .find(RuleFolder.read(policy)))
         .isEmpty();
   }

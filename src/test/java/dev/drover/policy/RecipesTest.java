@@ -44,6 +44,6 @@ class RecipesTest {
     assertTrue(files.size() > shipped.files().size(), "the page has no rules");
     assertEquals(
         List.of(),
-        new SuspiciousRuleFinder(shipped).find(new RuleFolder(ShippedRules.RULES, files)));
+        SuspiciousRuleFinder.of(shipped).find(new RuleFolder(ShippedRules.RULES, files)));
   }
 }

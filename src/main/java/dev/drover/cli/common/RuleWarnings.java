@@ -44,7 +44,7 @@ public final class RuleWarnings {
     RuleFolder builtIn = BuiltInRules.read();
     RuleFolder rules = RuleFolder.readAccepted(folder);
     List<String> warnings = new ArrayList<>();
-    new SuspiciousRuleFinder(builtIn)
+    SuspiciousRuleFinder.of(builtIn)
         .find(rules)
         .forEach(problem -> warnings.add(problem.toString()));
     Optional<Policy> policy = Policy.read(folder);

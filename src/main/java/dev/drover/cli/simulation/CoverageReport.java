@@ -59,7 +59,7 @@ record CoverageReport(String text, int percent) {
         text.append("    its directory is not a stage\n");
       }
     }
-    List<RuleProblem> unread = new SuspiciousRuleFinder(shippedRules).findUnreadFacts(rules);
+    List<RuleProblem> unread = SuspiciousRuleFinder.of(shippedRules).findUnreadFacts(rules);
     text.append(unread.isEmpty() ? "Every fact is read\n" : "These facts are never read:\n");
     for (RuleProblem conclusion : unread) {
       text.append(

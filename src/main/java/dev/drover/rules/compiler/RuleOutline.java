@@ -107,8 +107,8 @@ record RuleOutline(
   }
 
   /** Returns the outline of the same rule in a copy of its file. */
-  RuleOutline inFile(RuleFile copy) {
-    return new RuleOutline(name, copy, conditions, conclusions, new ProblemLocator(copy));
+  RuleOutline inFile(RuleFile copy, ProblemLocator inCopy) {
+    return new RuleOutline(name, copy, conditions, conclusions, inCopy);
   }
 
   String stage() {

@@ -10,48 +10,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what is probably wrong in rules that compile. It reads only the text, so a rule that it
  * reports may still be right.
  */
 public final class SuspiciousRuleFinder {
+  private static @Nullable SuspiciousRuleFinder latest;
+
   private final FactVocabulary model = FactVocabulary.ofModel();
   private final List<RuleOutline> shippedRules;
-  private final Map<String, String> shippedTexts = new TreeMap<>();
+  private final Map<String, String> shippedTexts;
 
   /**
-   * Creates a finder.
+   * Returns a finder. The latest one is reused, because parsing the built-in rules takes seconds.
    *
    * @param shippedFolder the built-in rules, to which others are compared
    */
-  public SuspiciousRuleFinder(RuleFolder shippedFolder) {
+  public static synchronized SuspiciousRuleFinder of(RuleFolder shippedFolder) {
+    if (latest == null || !latest.shippedTexts.equals(shippedFolder.textsByName())) {
+      latest = new SuspiciousRuleFinder(shippedFolder);
+    }
+    return latest;
+  }
+
+  private SuspiciousRuleFinder(RuleFolder shippedFolder) {
     shippedRules = readOutlines(shippedFolder, model, new ArrayList<>());
-    shippedFolder.files().forEach(file -> shippedTexts.put(file.name(), file.text()));
+    shippedTexts = shippedFolder.textsByName();
   }
 
   /** Returns the problems in a directory of rules, sorted by their position. */
   public List<RuleProblem> find(RuleFolder folder) {
-    List<RuleFile> changedFiles =
-        folder.files().stream()
-            .filter(file -> !file.text().equals(shippedTexts.get(file.name())))
-            .toList();
     List<RuleProblem> problems = new ArrayList<>();
     Map<String, byte[]> declaredFacts = declaredFacts(folder);
-    FactVocabulary vocabulary = model.with(declaredFacts);
-    List<RuleOutline> rules =
-        new ArrayList<>(
-            readOutlines(new RuleFolder(folder.path(), changedFiles), vocabulary, problems));
-    for (RuleFile file : folder.files()) {
-      if (!changedFiles.contains(file)) {
-        shippedRules.stream()
-            .filter(rule -> rule.file().name().equals(file.name()))
-            .forEach(rule -> rules.add(rule.inFile(file)));
-      }
-    }
+    List<RuleOutline> rules = outlinesOf(folder, model.with(declaredFacts), problems);
     rules.removeIf(rule -> !StageNames.WITH_CHECKS.contains(rule.stage()));
     FactFlowCheck factFlow = new FactFlowCheck(rules, shippedRules, simpleNames(declaredFacts));
     problems.addAll(factFlow.findMisplacedRules());
@@ -77,9 +72,29 @@ public final class SuspiciousRuleFinder {
   /** Returns each conclusion of the rules that nobody reads, sorted by their position. */
   public List<RuleProblem> findUnreadFacts(RuleFolder folder) {
     Map<String, byte[]> declaredFacts = declaredFacts(folder);
-    List<RuleOutline> rules = readOutlines(folder, model.with(declaredFacts), new ArrayList<>());
+    List<RuleOutline> rules = outlinesOf(folder, model.with(declaredFacts), new ArrayList<>());
     return new FactFlowCheck(rules, shippedRules, simpleNames(declaredFacts))
         .findUnreadFacts().stream().sorted(RuleProblem.BY_POSITION).toList();
+  }
+
+  /** Like {@link #readOutlines}, but parses only the files that differ from the built-in ones. */
+  private List<RuleOutline> outlinesOf(
+      RuleFolder folder, FactVocabulary vocabulary, List<RuleProblem> problems) {
+    List<RuleFile> changedFiles =
+        folder.files().stream()
+            .filter(file -> !file.text().equals(shippedTexts.get(file.name())))
+            .toList();
+    List<RuleOutline> rules =
+        readOutlines(new RuleFolder(folder.path(), changedFiles), vocabulary, problems);
+    for (RuleFile file : folder.files()) {
+      if (!changedFiles.contains(file)) {
+        ProblemLocator locator = new ProblemLocator(file);
+        shippedRules.stream()
+            .filter(rule -> rule.file().name().equals(file.name()))
+            .forEach(rule -> rules.add(rule.inFile(file, locator)));
+      }
+    }
+    return rules;
   }
 
   private static Map<String, byte[]> declaredFacts(RuleFolder folder) {

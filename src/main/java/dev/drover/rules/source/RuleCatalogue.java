@@ -3,12 +3,14 @@ package dev.drover.rules.source;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -29,6 +31,10 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
       Pattern.compile("\\s+(?:\"([^\"\\n]*)\"|'([^'\\n]*)'|([\\w-]+))");
   private static final Pattern HEADER =
       Pattern.compile("\\A\\s*(?:/\\*(.*?)\\*/|((?:[ \\t]*//[^\\n]*\\n)+))", Pattern.DOTALL);
+
+  /** Commands that load or check a policy list the same files many times. */
+  private static final Map<RuleFile, Map<Integer, RuleDescription>> RULES_BY_FILE =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   /**
    * Lists the rules of a directory, even if they do not compile.
@@ -68,6 +74,10 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
   }
 
   private static Map<Integer, RuleDescription> rulesByOffset(RuleFile file) {
+    return RULES_BY_FILE.computeIfAbsent(file, RuleCatalogue::findRules);
+  }
+
+  private static Map<Integer, RuleDescription> findRules(RuleFile file) {
     Map<Integer, RuleDescription> rules = new LinkedHashMap<>();
     RuleSourceText source = new RuleSourceText(file.text());
     String header = readHeader(file.text());

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SuspiciousRuleFinderTest {
   private static final RuleFolder SHIPPED = RuleFolder.read(Path.of("rules"));
-  private static final SuspiciousRuleFinder FINDER = new SuspiciousRuleFinder(SHIPPED);
+  private static final SuspiciousRuleFinder FINDER = SuspiciousRuleFinder.of(SHIPPED);
 
   @Test
   void shippedRulesAreNotSuspicious() {
