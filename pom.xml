@@ -29,9 +29,10 @@
     <!-- The tests use the quick compiler, as the daemon does. Its default code cache of 48 MB fills up
          within minutes, and all later tests would then be interpreted. Decisions are quicker with the parallel
          collector and huge pages. A full collection would cost the daemons of tests their leader, so the spaces
-         begin large, and System.gc() does nothing. -->
+         begin large, and System.gc() does nothing. Survivors are copied only twice, which shortens the other pauses. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=512m -XX:+UseParallelGC -XX:InitialRAMPercentage=25
-      -XX:MetaspaceSize=2g -XX:+DisableExplicitGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+      -XX:MetaspaceSize=2g -XX:+DisableExplicitGC -XX:InitialTenuringThreshold=1 -XX:MaxTenuringThreshold=1
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
     <slf4j.version>2.0.20</slf4j.version>
     <netty.version>4.2.22.Final</netty.version>
     <micrometer.version>1.18.1</micrometer.version>
@@ -39,7 +40,10 @@
     <ratis.version>3.3.0</ratis.version>
     <dbus.version>5.2.2</dbus.version>
     <junit.version>6.1.3</junit.version>
+    <!-- The parsers of Cucumber 8 have other signatures: built with them, Drover would fail in projects with Cucumber 7. -->
     <cucumber.version>7.34.3</cucumber.version>
+    <!-- Warnings fail no build, but their checks take time. `-Derrorprone.warnings=` shows them. -->
+    <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
     <!-- the last releases that run on Java 17 -->
     <errorprone.version>2.42.0</errorprone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
@@ -1139,7 +1143,7 @@ and fence agents.</description>
                   <compilerArgs combine.children="append">
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.drover -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.warnings} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.drover -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

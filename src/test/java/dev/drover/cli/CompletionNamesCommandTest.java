@@ -8,6 +8,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class CompletionNamesCommandTest {
+  private static final CommandLine DROVER = new CommandLine(new Drover());
+
   @ParameterizedTest
   @CsvSource({
     "node standby, NODE",
@@ -27,7 +29,6 @@ class CompletionNamesCommandTest {
   void findsWhatComesNext(String words, String label) {
     assertEquals(
         label,
-        CompletionNamesCommand.nextLabel(
-            new CommandLine(new Drover()).getCommandSpec(), List.of(words.split(" "))));
+        CompletionNamesCommand.nextLabel(DROVER.getCommandSpec(), List.of(words.split(" "))));
   }
 }

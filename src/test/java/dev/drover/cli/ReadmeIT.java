@@ -9,6 +9,7 @@ import dev.drover.docs.ManualPage;
 import dev.drover.docs.ManualPage.CodeBlock;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.executor.process.TimeLimitedProgram.Result;
+import dev.drover.policy.Sweeps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +78,15 @@ final class ReadmeIT {
   @ParameterizedTest
   @MethodSource("inlineCommands")
   void commandInTheTextSucceeds(String command) throws Exception {
-    Result result = runInCopy(command);
+    // `ScenariosTest` has run all scenarios, so `./drover test` repeats only a part of them.
+    try (Stream<Path> files = Files.walk(Path.of("scenarios"))) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".yaml")).toList()) {
+        if (!Sweeps.includes(file) && !file.endsWith("cluster.yaml")) {
+          Files.delete(folder.resolve(file));
+        }
+      }
+    }
+    Result result = runInCopy("DROVER_JAVA_OPTIONS=-Ddrover.home=. " + command);
     assertEquals(0, result.exitCode(), result.output());
     assertFalse(result.output().isEmpty());
   }

@@ -7,10 +7,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.pollinterval.PollInterval;
 
 /** A test cluster that keeps the log lines of all nodes. */
 class LoggedCluster extends ServiceFiles {
-  private static final Duration POLL = Duration.ofMillis(20);
+  /** Grows from 20 to 200 ms, because many conditions cost a TLS handshake and a status report. */
+  private static final PollInterval POLL =
+      (count, previous) -> Duration.ofMillis(20L * Math.min(count, 10));
 
   public final StringWriter logWriter = new StringWriter();
   Duration timeout = Duration.ofSeconds(90);
@@ -58,7 +61,11 @@ class LoggedCluster extends ServiceFiles {
 
   public void waitUntil(String description, Condition condition) {
     try {
-      await().atMost(timeout).pollInterval(POLL).until(condition::holds);
+      await()
+          .atMost(timeout)
+          .pollDelay(Duration.ofMillis(20))
+          .pollInterval(POLL)
+          .until(condition::holds);
     } catch (ConditionTimeoutException e) {
       throw new AssertionError("waited " + timeout + " for: " + description + "\n" + logWriter, e);
     }

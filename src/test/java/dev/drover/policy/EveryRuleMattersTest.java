@@ -63,14 +63,19 @@ class EveryRuleMattersTest {
 
   private static boolean matters(
       RuleDescription rule, RuleEngine rules, Map<RecordedDecision, Set<String>> decisions) {
-    List<RecordedDecision> smallestFirst =
+    var smallestFirst =
         decisions.entrySet().stream()
             .filter(recorded -> recorded.getValue().contains(rule.name()))
-            .map(Map.Entry::getKey)
-            .sorted(Comparator.comparingInt(each -> each.decision().derivations().size()))
+            .sorted(Comparator.comparingInt(each -> each.getKey().decision().derivations().size()))
             .toList();
     Scheduler without = ShippedRules.scheduler(TestRuleEngines.withoutRule(rules, rule.name()));
-    return smallestFirst.stream().anyMatch(recorded -> isDifferent(without, recorded));
+    // Most decisions are alike. Those in which further rules fire show a difference sooner.
+    Set<String> seen = new HashSet<>();
+    var byNovelty =
+        smallestFirst.stream()
+            .collect(Collectors.partitioningBy(each -> seen.addAll(each.getValue())));
+    return Stream.concat(byNovelty.get(true).stream(), byNovelty.get(false).stream())
+        .anyMatch(recorded -> isDifferent(without, recorded.getKey()));
   }
 
   private static boolean isDifferent(Scheduler without, RecordedDecision recorded) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * docs/reference/pacemaker-compatibility.md}.
  */
 class GeneratedScenariosTest {
-  private static final int SCENARIOS = Integer.getInteger("drover.scenarios", 20);
+  private static final int SCENARIOS = Integer.getInteger("drover.scenarios", Sweeps.seedCount(20));
   private static final Scheduler SCHEDULER = ShippedRules.scheduler(ShippedRules.rules());
 
   @Test

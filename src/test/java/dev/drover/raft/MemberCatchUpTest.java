@@ -50,7 +50,8 @@ class MemberCatchUpTest {
   void memberFarBehindReceivesSnapshot() throws Exception {
     TestCluster cluster = new TestCluster(root, 90);
     for (int i = 0; i < 3; i++) {
-      cluster.add(false);
+      // The leader must outlast pauses of the collector while it appends 10 MB.
+      cluster.add(false).electionTimeout = Duration.ofMillis(1500);
     }
     try (cluster) {
       cluster.createCluster();

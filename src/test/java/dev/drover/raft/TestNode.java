@@ -31,6 +31,7 @@ public final class TestNode {
   private final TestCluster cluster;
   public RecordingStateMachine stateMachine;
   public RecordingLeadershipListener leadershipListener;
+  Duration electionTimeout = Duration.ofMillis(300);
   Duration electionPauseAfterStepDown = Duration.ofSeconds(1);
 
   private @Nullable RaftReplica replica;
@@ -58,8 +59,8 @@ public final class TestNode {
     RaftSettings settings =
         new RaftSettings(
             folder,
-            Duration.ofMillis(300),
-            Duration.ofMillis(600),
+            electionTimeout,
+            electionTimeout.multipliedBy(2),
             electionPauseAfterStepDown,
             entriesPerSnapshot,
             1 << 20,

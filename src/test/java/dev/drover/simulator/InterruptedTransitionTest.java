@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.TestCibFiles;
+import dev.drover.policy.Sweeps;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.TestScenarioFiles;
 import dev.drover.simulator.scenario.Scenario;
@@ -24,9 +25,9 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Tests that transitions keep their guarantees whatever happens while an action is running.
  *
- * <p>By default this interrupts the shipped scenarios. {@code -Ddrover.inputs=PATH,…} takes other
- * scenarios or CIBs, such as Pacemaker's scheduler tests. {@code -Ddrover.seed=N} draws other
- * events, and {@code -Ddrover.interruptions=N} more of them.
+ * <p>By default this interrupts the shipped scenarios that {@link Sweeps} includes. {@code
+ * -Ddrover.inputs=PATH,…} takes other scenarios or CIBs, such as Pacemaker's scheduler tests.
+ * {@code -Ddrover.seed=N} draws other events, and {@code -Ddrover.interruptions=N} more of them.
  */
 class InterruptedTransitionTest {
   private static final long SEED = Long.getLong("drover.seed", 1);
@@ -46,6 +47,7 @@ class InterruptedTransitionTest {
         found
             .filter(file -> file.toString().matches(".*\\.(yaml|xml)"))
             .filter(file -> !file.endsWith("cluster.yaml"))
+            .filter(file -> System.getProperty("drover.inputs") != null || Sweeps.includes(file))
             .sorted()
             .forEach(files::add);
       }

@@ -15,10 +15,13 @@ import org.junit.jupiter.api.Test;
 class TidyTest {
   private record Ban(String where, String pattern, String instead) {
     List<String> find(Path file, List<String> lines) {
+      if (!file.toString().matches(where)) {
+        return List.of();
+      }
       List<String> found = new ArrayList<>();
       Pattern banned = Pattern.compile(pattern);
       for (int i = 0; i < lines.size(); i++) {
-        if (file.toString().matches(where) && banned.matcher(lines.get(i)).find()) {
+        if (banned.matcher(lines.get(i)).find()) {
           found.add(file + ":" + (i + 1) + ": `" + lines.get(i).strip() + "`: " + instead);
         }
       }

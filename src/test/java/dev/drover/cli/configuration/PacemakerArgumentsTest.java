@@ -11,12 +11,13 @@ import picocli.CommandLine;
 class PacemakerArgumentsTest {
   @Test
   void suggestedCommandsExist() {
+    CommandLine drover = new CommandLine(new Drover());
     for (String suggestion : PcsAlternatives.TABLE.values()) {
       Arrays.stream(suggestion.split("`"))
           .filter(part -> part.startsWith("drover "))
           .forEach(
               command -> {
-                CommandLine current = new CommandLine(new Drover());
+                CommandLine current = drover;
                 for (String word : command.split(" ")) {
                   if (current.getSubcommands().containsKey(word)) {
                     current = current.getSubcommands().get(word);

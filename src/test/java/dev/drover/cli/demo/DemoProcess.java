@@ -25,19 +25,10 @@ final class DemoProcess implements AutoCloseable {
    * @param temporary the folder for temporary files
    */
   DemoProcess(Path temporary) throws IOException {
-    process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Djava.io.tmpdir=" + temporary,
-                "-Ddrover.home=" + Path.of("").toAbsolutePath(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                "dev.drover.cli.Drover",
-                "demo")
-            .redirectErrorStream(true)
-            .start();
+    // The launcher's class archive shortens the start of all four processes.
+    ProcessBuilder builder = new ProcessBuilder("./drover", "demo").redirectErrorStream(true);
+    builder.environment().put("DROVER_JAVA_OPTIONS", "-Djava.io.tmpdir=" + temporary);
+    process = builder.start();
     input = new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8);
     Thread reader =
         new Thread(

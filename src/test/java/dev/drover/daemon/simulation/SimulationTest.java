@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.executor.process.TimeLimitedProgram;
+import dev.drover.policy.Sweeps;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -38,7 +39,7 @@ class SimulationTest {
   }
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, SEED_COUNT);
+    return LongStream.rangeClosed(1, Sweeps.seedCount(SEED_COUNT));
   }
 
   @ParameterizedTest
@@ -85,7 +86,7 @@ class SimulationTest {
 
   @Test
   void storyIsReadAsItIsWritten() {
-    seeds()
+    LongStream.rangeClosed(1, SEED_COUNT)
         .mapToObj(StoryGenerator::generate)
         .forEach(story -> assertEquals(story, Story.parse(story.toString())));
   }

@@ -12,6 +12,7 @@ import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.plan.SubjectExplanation.Cause;
 import dev.drover.model.status.ClusterState;
 import dev.drover.policy.ScenarioRun;
+import dev.drover.policy.Sweeps;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests in all scenarios that explanations are true: without a part of the cluster state that an
+ * Tests in the scenarios that explanations are true: without a part of the cluster state that an
  * explanation cites, the decision is another one.
  */
 class CitedFactsTest {
@@ -38,7 +39,11 @@ class CitedFactsTest {
 
   @Test
   void everyCitedFactMatters() {
-    List<Ending> endings = ScenarioRun.all().stream().flatMap(CitedFactsTest::endings).toList();
+    List<Ending> endings =
+        ScenarioRun.all().stream()
+            .filter(run -> Sweeps.includes(Path.of(run.name())))
+            .flatMap(CitedFactsTest::endings)
+            .toList();
     List<String> citations = new ArrayList<>();
     List<String> superfluous =
         endings.parallelStream().flatMap(ending -> findSuperfluous(ending, citations)).toList();
