@@ -136,7 +136,9 @@ public final class HealthExchange implements AutoCloseable {
     }
     hasReportedProblem = problem != null;
     boolean hasFailed = problem != null && problem.hasLasted();
-    boolean isBlocked = hasFailed && (!isLoopResponsive || isVoteStuck || hasOverdueOperation);
+    // A disk that rejects writes holds up no operation; a slow fencing device may.
+    boolean holdsOperation = hasOverdueOperation && problem != null && problem.error() == null;
+    boolean isBlocked = hasFailed && (!isLoopResponsive || isVoteStuck || holdsOperation);
     MemberHealth health = new MemberHealth(daemonId, isExitPlanned, problem, isBlocked);
     messaging.connections().sendFromAnyThread(view.recipients(), health);
     if (hasFailed) {
