@@ -61,6 +61,8 @@ public final class DiskMonitor {
       fastProbes = 0;
     }
     if (++checks % PROBE_INTERVAL_SECONDS == 0) {
+      // A disk that rejected writes may hang by now.
+      error = isProbing ? null : error;
       startProbe();
     }
   }

@@ -88,7 +88,16 @@ final class MemberHistory {
     boolean hasLeader =
         machine.isRunning()
             && hasLog
-            && machine.member().map(ClusterMember::replica).map(RaftReplica::leader).isPresent();
+            && machine
+                .member()
+                .map(ClusterMember::replica)
+                .map(RaftReplica::leader)
+                // An elected member leads only after its first commit.
+                .filter(
+                    leader ->
+                        !leader.equals(machine.name)
+                            || machine.member().map(ClusterMember::activeLeader).isPresent())
+                .isPresent();
     int seconds = hasLeader ? secondsWithLeader.getOrDefault(machine.name, 0) + 1 : 0;
     secondsWithLeader.put(machine.name, seconds);
     if (seconds >= 3 && !machine.process().isEnding) {
