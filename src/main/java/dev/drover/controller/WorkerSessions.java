@@ -93,10 +93,18 @@ final class WorkerSessions {
   /** Whether resources may be active on a guest node, because its machine has not stopped. */
   boolean isGuestRunning(String guest) {
     String machine = remoteNodes.machines().get(guest);
-    return dispatcher.hasWorkerSessions()
-        && machine != null
-        && isInUse(guest)
-        && records(machine).hosts().stream().anyMatch(host -> !host.wasLost());
+    NodeState node = NodeStateUpdates.findNode(current.state(), guest);
+    if (!dispatcher.hasWorkerSessions() || machine == null || node == null || !isInUse(guest)) {
+      return false;
+    }
+    List<NodeState> hosts = records(machine).hosts();
+    if (!hosts.isEmpty()) {
+      return hosts.stream().anyMatch(host -> !host.wasLost());
+    }
+    // After an accepted loss of changes, only probes tell where the machine runs.
+    return node.belongsToCluster()
+        || operationTracker.runningProbes(Set.of()).stream()
+            .anyMatch(probe -> probe.resource().equals(machine));
   }
 
   /** Records that the machine of a guest node has stopped. */
