@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -389,9 +390,11 @@ public final class RaftReplica implements AutoCloseable {
    * the second. Ratis would let it elect itself beside the real leader.
    */
   private boolean endsInFormerSoleVote(GroupView openGroup) {
-    List<RaftMember> self = List.of(replicaDependencies.self());
+    // Ratis knows voters by name; this member may have had another address then.
+    List<String> self = List.of(replicaDependencies.self().name());
     // A leader clears the flag before it changes the voters, so the flag is read last.
-    return (openGroup.voters().equals(self) || openGroup.previousVoters().equals(self))
+    return Stream.of(openGroup.voters(), openGroup.previousVoters())
+            .anyMatch(voters -> voters.stream().map(RaftMember::name).toList().equals(self))
         && isCatchingUp;
   }
 
