@@ -77,7 +77,7 @@ class PowerCheckFailoverTest {
   @ParameterizedTest
   @ValueSource(strings = {"device-fails", "device-hangs"})
   void waitsTheFullDelayAndNoLongerWithoutAnAnswer(String fault) {
-    Outcome outcome = play(", power-check", POWER_LOSS, "60s " + fault + " n1 for 15.9s");
+    Outcome outcome = play(", power-check", POWER_LOSS, "60s " + fault + " n1 for 15.7s");
     assertEquals(List.of("n2"), outcome.fencedNodes());
     assertTrue(
         outcome.failoverMillis() > DELAY_MILLIS && outcome.failoverMillis() < 22_000,
