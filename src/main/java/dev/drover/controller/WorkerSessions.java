@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.transition.FencingEffects;
@@ -103,8 +104,7 @@ final class WorkerSessions {
     }
     // After an accepted loss of changes, only probes tell where the machine runs.
     return node.belongsToCluster()
-        || operationTracker.runningProbes(Set.of()).stream()
-            .anyMatch(probe -> probe.resource().equals(machine));
+        || (node.has(NodeFlag.LOSSES) && LostChanges.mayRunAnywhere(machine, current.state()));
   }
 
   /** Records that the machine of a guest node has stopped. */
@@ -112,6 +112,9 @@ final class WorkerSessions {
     NodeState node = NodeStateUpdates.findNode(current.state(), guest);
     if (node != null) {
       current.edit(status -> status.node(guest).releaseClaims());
+      if (LostChanges.isUnaccounted(node)) {
+        current.edit(status -> status.node(guest).clear());
+      }
     }
     if (node == null
         || node.session() == null
@@ -151,7 +154,11 @@ final class WorkerSessions {
     List<NodeState> unproven = hosts.stream().filter(host -> !hasEndedOn(host, machine)).toList();
     boolean hasEnded = remaining.isEmpty() && !hosts.isEmpty() && unproven.isEmpty();
     if (hasEnded && isInUse(guest)) {
-      unproven = findUncheckedHost(machine, hosts).stream().toList();
+      unproven =
+          findUncheckedHost(machine, hosts)
+              .or(() -> findUnattendedHost(guest, machine, hosts))
+              .stream()
+              .toList();
     }
     if (hasEnded && unproven.isEmpty()) {
       guestFenced(guest, now);
@@ -183,6 +190,23 @@ final class WorkerSessions {
             node ->
                 node.findClaim(machine) != null
                     || (node.belongsToCluster() && awaitsProbe(node, machine)))
+        .findFirst();
+  }
+
+  /** Finds a node to which people may have migrated a guest that has outlived its former host. */
+  private Optional<NodeState> findUnattendedHost(
+      String guest, String machine, List<NodeState> formerHosts) {
+    Set<String> former = formerHosts.stream().map(NodeState::name).collect(Collectors.toSet());
+    List<NodeState> online =
+        current.state().status().nodes().stream().filter(NodeState::belongsToCluster).toList();
+    boolean hasOutlived =
+        formerHosts.stream().allMatch(host -> host.isUnmanaged(machine))
+            && online.stream().anyMatch(node -> node.name().equals(guest))
+            && online.stream()
+                .noneMatch(
+                    node -> former.contains(node.name()) && node.findHistory(machine).isPresent());
+    return online.stream()
+        .filter(node -> hasOutlived && node.session() == null && !former.contains(node.name()))
         .findFirst();
   }
 

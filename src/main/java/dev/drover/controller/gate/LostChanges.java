@@ -62,6 +62,21 @@ public final class LostChanges {
         || NameList.NONE.equals(node.get(NodeFlag.CONFIGURED_AT_SHUTDOWN));
   }
 
+  /** Whether a node has neither reported nor been fenced since an accepted loss. */
+  public static boolean isUnaccounted(NodeState node) {
+    return node.has(NodeFlag.LOSSES)
+        && node.has(NodeFlag.PROBES_REQUESTED)
+        && !node.has(NodeFlag.DAEMON_START_ID);
+  }
+
+  /** Whether the machine of a guest node is claimed, or may run on a node that is unaccounted. */
+  public static boolean mayRunAnywhere(String machine, ClusterState state) {
+    return state.status().nodes().stream()
+        .anyMatch(
+            node ->
+                node.findClaim(machine) != null || (node.session() == null && isUnaccounted(node)));
+  }
+
   /** Whether an operator has ever accepted a loss of changes. */
   public static boolean hasAny(ClusterState state) {
     return state.status().nodes().stream().anyMatch(node -> node.get(NodeFlag.LOSSES, 0L) > 0);

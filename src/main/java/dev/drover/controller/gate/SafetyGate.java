@@ -63,7 +63,10 @@ public final class SafetyGate {
     for (NodeState node : state.status().nodes()) {
       boolean isInvolved = node.name().equals(target) || node.name().equals(operation.node());
       boolean isUnknown =
-          (isOutdated && node.wasLost()) || (isUnmanaged && node.isUnmanaged(wanted.primitive()));
+          (isOutdated && node.wasLost())
+              || (isUnmanaged && node.isUnmanaged(wanted.primitive()))
+              || (!operation.entry().task().isMigration()
+                  && isSilentGuest(node, wanted, state, assessment));
       for (Holder holder :
           holdersOn(node, wanted, operation.entry().task().isMigration(), isUnknown, limits)) {
         Claim claim = holder.claim();
@@ -82,6 +85,18 @@ public final class SafetyGate {
                 || holders.size() >= limits.maximum(wanted.primitive(), wanted.isPromoted(), now))
         ? holders
         : List.of();
+  }
+
+  /** Whether lost changes may have started a service in a guest node, which nothing has fenced. */
+  private static boolean isSilentGuest(
+      NodeState node, Claim wanted, ClusterState state, ClusterAssessment assessment) {
+    return LostChanges.isUnaccounted(node)
+        && assessment.nodes().stream().noneMatch(any -> wanted.resource().equals(any.container()))
+        && assessment
+            .findNode(node.name())
+            .map(NodeAssessment::container)
+            .filter(machine -> LostChanges.mayRunAnywhere(machine, state))
+            .isPresent();
   }
 
   private static List<Holder> holdersOn(

@@ -96,13 +96,14 @@ public final class FaultyNodes {
       boolean isRepeated = isShortLived(node) && node.startedAt.isAfter(now.minus(MAX_LOOP_PERIOD));
       node.exitsInARow = !hasCrashed ? 0 : isRepeated ? node.exitsInARow + 1 : 1;
       node.daemonId = daemonId;
+      node.isExitPlanned = false;
       node.startedAt = now;
       if (hasCrashed && node.restarts.add(node.startedAt) && node.restarts.size() > MAX_RESTARTS) {
         node.restarts.remove();
       }
     }
     node.disconnectedAt = null;
-    node.isExitPlanned = isExitPlanned;
+    node.isExitPlanned |= isExitPlanned;
   }
 
   /** Handles that the daemon of a worker node is about to exit on purpose. */
