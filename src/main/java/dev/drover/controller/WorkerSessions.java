@@ -298,7 +298,8 @@ final class WorkerSessions {
         recorded != SessionState.SHUT_DOWN
             && !node.attributes().containsKey("shutdown")
             && (MigrationPhase.of(current.state().configuration()) == MigrationPhase.STARTED
-                || isConnectionUnmanaged(name));
+                || isConnectionUnmanaged(name)
+                || hasServicesOfLostChanges(node));
     if (hasReturnedToServices || isAdopted || (recorded != null && recorded.isInUse())) {
       if (recorded == SessionState.LOST) {
         current.edit(status -> records(name).forgetFailures(status));
@@ -322,6 +323,19 @@ final class WorkerSessions {
     String machine = remoteNodes.machines().get(name);
     return (machine == null || !records(machine).hosts().isEmpty())
         && current.state().status().nodes().stream().allMatch(node -> node.isUnmanaged(name));
+  }
+
+  /**
+   * Whether a guest reports with services that a lost leader has started. It need not be fenced.
+   */
+  private boolean hasServicesOfLostChanges(NodeState node) {
+    String machine = remoteNodes.machines().get(node.name());
+    return machine != null
+        && node.session() == SessionState.ABSENT
+        && node.has(NodeFlag.LOSSES)
+        && !node.claims(any -> true).isEmpty()
+        && !records(machine).hosts().isEmpty()
+        && !isMachineChanging(node.name());
   }
 
   /** Spares a guest node that has returned while a slow disk held up the stop of its machine. */
