@@ -450,6 +450,40 @@ class RaftContractTest {
   }
 
   @Test
+  void memberThatCatchesUpElectsOnlyLogsThatReachItsTarget() throws Exception {
+    TestNode first = start(2);
+    TestNode joined = cluster.followers().get(0);
+    LogFolder folder = new LogFolder(joined.folder);
+    result(first.replica().removeOther(joined.name()));
+    long index = first.appendAndWait("one").index();
+    LogPosition target = new LogPosition(term(first).term(), index);
+    joined.rejoinEmpty(first.replica().logIdentity());
+    result(first.replica().addMember(joined.member));
+    assertEquals(target, folder.readCatchUpTarget());
+    cluster.forEachInParallel(TestNode::stop);
+
+    // Both logs are now only the beginning of a longer one.
+    folder.writeCatchUpTarget(new LogPosition(target.term(), index + 100));
+    cluster.forEachInParallel(TestNode::open);
+    assertNever("a member leads", () -> first.leads() || joined.leads());
+
+    joined.stop();
+    folder.writeCatchUpTarget(target);
+    joined.open();
+    cluster.leader().appendAndWait("two");
+    joined.awaitEntries(List.of("one", "two"));
+    assertTrue(folder.isCatchingUp());
+
+    // The marker of an earlier release is empty.
+    cluster.forEachInParallel(TestNode::stop);
+    Files.write(joined.folder.resolve("catching-up"), new byte[0]);
+    cluster.forEachInParallel(TestNode::open);
+    cluster.leader().appendAndWait("three");
+    joined.awaitEntries(List.of("one", "two", "three"));
+    assertTrue(joined.replica().recordCompletion());
+  }
+
+  @Test
   void survivorContinuesAloneAndOtherMemberRejoinsEmpty() throws Exception {
     TestNode survivor = start(2);
     TestNode fenced = cluster.followers().get(0);

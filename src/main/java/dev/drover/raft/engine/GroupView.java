@@ -1,6 +1,7 @@
 package dev.drover.raft.engine;
 
 import dev.drover.raft.EpochAndTerm;
+import dev.drover.raft.LogPosition;
 import dev.drover.raft.LogProgress;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.log.LogIdentity;
@@ -54,6 +55,9 @@ public interface GroupView {
    * request that does not fit this member's log tells it nothing.
    */
   boolean knowsCommitOfLeader();
+
+  /** Returns the position of the last entry that this member has applied. */
+  LogPosition applied();
 
   /** Returns the previous voters during a membership change, and otherwise none. */
   List<RaftMember> previousVoters();

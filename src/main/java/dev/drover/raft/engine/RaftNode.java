@@ -1,11 +1,13 @@
 package dev.drover.raft.engine;
 
 import dev.drover.raft.AppendResult;
+import dev.drover.raft.LogPosition;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.log.LogFolder.LogOrigin;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,12 @@ public interface RaftNode extends Closeable {
 
     /** Reports that the log or the state machine has failed. The group closes. */
     void failed(Throwable cause);
+
+    /** Reports a leader's term and commit index. If this fails, its request must be dropped. */
+    void beforeAppend(UUID group, LogPosition committed) throws IOException;
+
+    /** Checks whether a vote may be granted or requested for a log that ends at a position. */
+    boolean mayElect(LogPosition last);
   }
 
   /**

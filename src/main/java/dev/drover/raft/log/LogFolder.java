@@ -1,9 +1,11 @@
 package dev.drover.raft.log;
 
 import dev.drover.format.DurableFiles;
+import dev.drover.raft.LogPosition;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.log.LogFolder.PeerContactSinceBoot;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -170,10 +172,25 @@ public record LogFolder(Path folder) {
   public void setCatchingUp(boolean isCatchingUp) throws IOException {
     if (isCatchingUp) {
       Files.createDirectories(folder);
-      DurableFiles.write(catchingUpMarker(), new byte[0]);
+      writeCatchUpTarget(LogPosition.UNKNOWN);
     } else {
       DurableFiles.delete(catchingUpMarker());
     }
+  }
+
+  /** Stores how far the leader had committed when the transfer of the log began. */
+  public void writeCatchUpTarget(LogPosition target) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(2 * Long.BYTES);
+    DurableFiles.write(
+        catchingUpMarker(), bytes.putLong(target.term()).putLong(target.index()).array());
+  }
+
+  /** Reads that position. An earlier release left the marker empty, which demands nothing. */
+  public LogPosition readCatchUpTarget() throws IOException {
+    ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(catchingUpMarker()));
+    return bytes.remaining() < 2 * Long.BYTES
+        ? new LogPosition(0, 0)
+        : new LogPosition(bytes.getLong(), bytes.getLong());
   }
 
   public boolean isCatchingUp() {

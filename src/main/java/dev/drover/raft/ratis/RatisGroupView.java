@@ -1,6 +1,7 @@
 package dev.drover.raft.ratis;
 
 import dev.drover.raft.EpochAndTerm;
+import dev.drover.raft.LogPosition;
 import dev.drover.raft.LogProgress;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.engine.GroupView;
@@ -148,6 +149,12 @@ public record RatisGroupView(LogIdentity logIdentity, RaftServer.Division divisi
     } catch (IllegalStateException closedMeanwhile) {
       return null;
     }
+  }
+
+  @Override
+  public LogPosition applied() {
+    var last = stateMachine().getLastAppliedTermIndex();
+    return new LogPosition(last.getTerm(), last.getIndex());
   }
 
   @Override

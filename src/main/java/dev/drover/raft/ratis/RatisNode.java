@@ -61,6 +61,7 @@ final class RatisNode implements RaftNode {
             credentials,
             folder,
             origin,
+            listener,
             () -> new RatisStateMachine(stateMachine, listener, pendingAppends::markInLog));
     this.group = server.group(origin.logIdentity());
     this.linkFailover = new ReplicationLinkFailover(dependencies, server, this::group);

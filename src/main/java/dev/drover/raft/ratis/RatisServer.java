@@ -3,6 +3,7 @@ package dev.drover.raft.ratis;
 import dev.drover.format.DurableFiles;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.ReplicaDependencies;
+import dev.drover.raft.engine.RaftNode;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.ratis.ReconnectingLoadBalancer.ReconnectingProvider;
@@ -34,7 +35,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.ExitUtils;
@@ -66,6 +66,7 @@ public final class RatisServer implements Closeable {
       TlsCredentials credentials,
       LogFolder logFolder,
       LogFolder.LogOrigin origin,
+      RaftNode.Listener listener,
       Supplier<RatisStateMachine> stateMachineFactory)
       throws IOException {
     ListenAddresses listenAddresses = ListenAddresses.of(replicaDependencies);
@@ -76,13 +77,15 @@ public final class RatisServer implements Closeable {
     addressUpdater = new PeerAddressUpdater(replicaDependencies);
     addressUpdater.registerLinks();
     properties = RatisProperties.of(replicaDependencies, logFolder, listenAddresses);
+    Parameters parameters = RatisTls.of(credentials, replicaDependencies.isListed());
+    parameters.put(ElectionGuard.LISTENER_KEY, listener, RaftNode.Listener.class);
     server =
         RaftServer.newBuilder()
             .setServerId(RatisConversions.toPeerId(replicaDependencies.self()))
             .setProperties(properties)
             .setParameters(
                 listenAddresses.configure(
-                    RatisTls.of(credentials, replicaDependencies.isListed()),
+                    parameters,
                     new VoteSyncInterceptor(logFolder.groupsFolder(), DurableFiles::syncFolder)))
             .setStateMachineRegistry(group -> stateMachineFactory.get())
             .setGroup(RatisConversions.toGroup(origin.logIdentity().id(), origin.initialMembers()))
@@ -140,7 +143,7 @@ public final class RatisServer implements Closeable {
 
   /** Uses the present addresses of all members. */
   void updateAddresses() {
-    addressUpdater.update((RaftServerRpcWithProxy<?, ?>) server.getServerRpc(), this::reconnect);
+    addressUpdater.update(ElectionGuard.unwrap(server.getServerRpc()), this::reconnect);
   }
 
   public RatisGroupView group(LogIdentity logIdentity) throws IOException {

@@ -1,8 +1,11 @@
 package dev.drover.raft.ratis;
 
+import dev.drover.raft.engine.RaftNode;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -35,6 +38,11 @@ final class ResendingLogAppender extends GrpcLogAppender {
   private ResendingLogAppender(
       RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
     super(leader, state, follower);
+  }
+
+  @Override
+  public GrpcServicesImpl getServerRpc() {
+    return ElectionGuard.unwrap(getServer().getRaftServer().getServerRpc());
   }
 
   /** Ratis calls this before each request, while it holds its lock. */
@@ -71,7 +79,7 @@ final class ResendingLogAppender extends GrpcLogAppender {
         && getFollower().getLastRespondedAppendEntriesSendTime().compareTo(lastSentAt) > 0;
   }
 
-  /** Makes Ratis use this log appender. Ratis creates the type from its class name. */
+  /** Makes Ratis use this appender and the guard. Ratis creates the type from its class name. */
   static final class ResendingRpcType implements RpcType {
     @Override
     public String name() {
@@ -81,6 +89,13 @@ final class ResendingLogAppender extends GrpcLogAppender {
     @Override
     public RpcFactory newFactory(Parameters parameters) {
       return new GrpcFactory(parameters) {
+        @Override
+        public GrpcServices newRaftServerRpc(RaftServer server) {
+          var listener = parameters.getNonNull(ElectionGuard.LISTENER_KEY, RaftNode.Listener.class);
+          RaftServer guarded = ElectionGuard.wrap(RaftServer.class, server, listener);
+          return ElectionGuard.wrap(GrpcServices.class, super.newRaftServerRpc(guarded), listener);
+        }
+
         @Override
         public LogAppender newLogAppender(
             RaftServer.Division leader, LeaderState state, FollowerInfo follower) {

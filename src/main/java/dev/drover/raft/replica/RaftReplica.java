@@ -4,6 +4,7 @@ import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendException.UncertainAppendException;
 import dev.drover.raft.AppendResult;
 import dev.drover.raft.EpochAndTerm;
+import dev.drover.raft.LogPosition;
 import dev.drover.raft.LogProgress;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.RaftSettings;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,6 +64,9 @@ public final class RaftReplica implements AutoCloseable {
   /** Whether this member has joined, and its disk may hold only the beginning of the log. */
   private volatile boolean isCatchingUp;
 
+  /** A log that reaches this has every entry that was committed before this member joined. */
+  private volatile LogPosition catchUpTarget;
+
   private record RecordedContact(LogIdentity log, PeerContactSinceBoot contact) {}
 
   private @Nullable RecordedContact recordedContact;
@@ -75,6 +80,7 @@ public final class RaftReplica implements AutoCloseable {
     this.obstacle = store.obstacle();
     this.logIdentity = origin.logIdentity();
     this.isCatchingUp = origin.initialMembers().isEmpty() && logFolder.isCatchingUp();
+    this.catchUpTarget = isCatchingUp ? logFolder.readCatchUpTarget() : LogPosition.UNKNOWN;
     this.leadershipNotifier =
         new LeadershipNotifier(
             store.engine().newThread("raft-watch-" + replicaDependencies.self().name()),
@@ -371,7 +377,10 @@ public final class RaftReplica implements AutoCloseable {
 
   /** Stores that a joined log is complete on disk. Returns whether this log is complete. */
   public boolean recordCompletion() throws IOException {
-    LogProgress progress = isCatchingUp && isComplete() ? progress() : null;
+    GroupView openGroup = group();
+    boolean hasReachedTarget =
+        isCatchingUp && openGroup != null && openGroup.applied().reaches(catchUpTarget);
+    LogProgress progress = hasReachedTarget && isComplete() ? progress() : null;
     if (progress != null && progress.synced() >= progress.last()) {
       endCatchingUp();
     }
@@ -559,6 +568,21 @@ public final class RaftReplica implements AutoCloseable {
   }
 
   private final class GroupListener implements RaftNode.Listener {
+    @Override
+    public synchronized void beforeAppend(UUID group, LogPosition committed) throws IOException {
+      if (isCatchingUp
+          && catchUpTarget.equals(LogPosition.UNKNOWN)
+          && group.equals(logIdentity.id())) {
+        logFolder.writeCatchUpTarget(committed);
+        catchUpTarget = committed;
+      }
+    }
+
+    @Override
+    public boolean mayElect(LogPosition last) {
+      return !isCatchingUp || last.reaches(catchUpTarget);
+    }
+
     @Override
     public void leaderChanged() {
       leadershipNotifier.checkNow();

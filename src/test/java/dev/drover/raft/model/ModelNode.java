@@ -3,6 +3,7 @@ package dev.drover.raft.model;
 import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendResult;
 import dev.drover.raft.EpochAndTerm;
+import dev.drover.raft.LogPosition;
 import dev.drover.raft.LogProgress;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.RaftSettings;
@@ -150,7 +151,7 @@ final class ModelNode implements RaftNode, GroupView {
         .all()
         .map(RaftMember::name)
         .distinct()
-        .filter(voter -> !voter.equals(name))
+        .filter(voter -> !voter.equals(name) && mayElect(request))
         .forEach(
             voter ->
                 raft.send(
@@ -186,6 +187,10 @@ final class ModelNode implements RaftNode, GroupView {
     }
   }
 
+  private boolean mayElect(VoteRequest request) {
+    return listener.mayElect(new LogPosition(request.lastTerm(), request.lastIndex()));
+  }
+
   private boolean vote(VoteRequest request) {
     boolean hasLeader =
         leadership != null
@@ -193,6 +198,7 @@ final class ModelNode implements RaftNode, GroupView {
                 && time.millis() - lastLeaderMillis < settings.minElectionTimeout().toMillis());
     // A member that joined has no voters until it gets entries, so it does not vote.
     if (!log.voters().contains(request.candidate().name())
+        || !mayElect(request)
         || request.term() < log.term
         || (hasLeader && request.ballot() != Ballot.TRANSFER)) {
       return false;
@@ -249,6 +255,12 @@ final class ModelNode implements RaftNode, GroupView {
   }
 
   void appendEntries(AppendRequest request) {
+    try {
+      listener.beforeAppend(
+          log.identity.id(), new LogPosition(request.term(), request.commitIndex()));
+    } catch (IOException e) {
+      return;
+    }
     if (request.term() < log.term) {
       respond(request, false, 0);
       return;
@@ -505,6 +517,11 @@ final class ModelNode implements RaftNode, GroupView {
   @Override
   public List<RaftMember> previousVoters() {
     return log.voters().previous();
+  }
+
+  @Override
+  public LogPosition applied() {
+    return new LogPosition(log.get(appliedIndex).term(), appliedIndex);
   }
 
   @Override
