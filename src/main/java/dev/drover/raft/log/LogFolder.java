@@ -185,7 +185,7 @@ public record LogFolder(Path folder) {
         catchingUpMarker(), bytes.putLong(target.term()).putLong(target.index()).array());
   }
 
-  /** Reads that position. An earlier release left the marker empty, which demands nothing. */
+  /** Reads that position. An empty marker demands nothing. */
   public LogPosition readCatchUpTarget() throws IOException {
     ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(catchingUpMarker()));
     return bytes.remaining() < 2 * Long.BYTES
