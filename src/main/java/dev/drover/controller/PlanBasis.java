@@ -88,7 +88,11 @@ final class PlanBasis {
     return steps(planned).equals(steps(other))
         && dependencies(planned.decision()).equals(dependencies(other.decision()))
         && limits(planned.decision()).equals(limits(other.decision()))
-        && uncleanNodes(planned.decision()).equals(uncleanNodes(other.decision()));
+        && planned
+            .decision()
+            .assessment()
+            .uncleanNodes()
+            .equals(other.decision().assessment().uncleanNodes());
   }
 
   private static ExecutionPolicy limits(Decision decision) {
@@ -131,9 +135,5 @@ final class PlanBasis {
     return decision.transition().dependencies().stream()
         .filter(ActionDependency::isInGraph)
         .toList();
-  }
-
-  private static List<String> uncleanNodes(Decision decision) {
-    return decision.assessment().uncleanNodes();
   }
 }

@@ -113,15 +113,7 @@ class ClusterCreationTest {
   void memberRemovedFromSiteFilesLosesItsVote() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a", "b", "c")) {
       cluster.start("a", "b", "c").awaitLeader();
-      for (String name : List.of("a", "b")) {
-        // A member that was late for the creation receives the log afterwards.
-        cluster.waitUntil(
-            name + " has the log",
-            () -> {
-              var replica = cluster.daemon(name).member().replica();
-              return replica != null && replica.isComplete() && replica.progress().synced() > 0;
-            });
-      }
+      cluster.waitUntil("all members vote", cluster::allMembersVote);
       for (String name : List.of("a", "b", "c")) {
         cluster.powerOff(name);
       }

@@ -439,7 +439,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   }
 
   /** Whether each running member has the log. A majority elects a leader before that. */
-  private boolean allMembersVote() {
+  boolean allMembersVote() {
     return daemons.values().stream()
         .filter(MemberDaemon.class::isInstance)
         .map(daemon -> ((MemberDaemon) daemon).member())

@@ -127,7 +127,12 @@ public final class NodeListUpdater {
     boolean hasArrived =
         isConnected(node)
             && (isWitness
-                || statusOf(leader.state(), node).filter(NodeState::belongsToCluster).isPresent());
+                || leader
+                    .state()
+                    .status()
+                    .findNode(node)
+                    .filter(NodeState::belongsToCluster)
+                    .isPresent());
     boolean isVoter = list.member(node).isPresent();
     boolean hasVote = replica.hasVote(node) && !replica.isChangingVoters();
     if (hasVote || (hasArrived && !isVoter)) {
@@ -151,7 +156,7 @@ public final class NodeListUpdater {
   }
 
   private Step nextDrainStep(ActiveLeader leader, String node) {
-    Optional<NodeState> status = statusOf(leader.state(), node);
+    Optional<NodeState> status = leader.state().status().findNode(node);
     String confirm = "drover stonith confirm --it-is-off " + ShellCommand.quote(node);
     if (status.filter(NodeState::wentOffline).isPresent() && !runsNothing(leader.state(), node)) {
       return Step.waitFor(
@@ -294,7 +299,7 @@ public final class NodeListUpdater {
 
   /** Returns whether a node was shut down, fenced or confirmed off, or was never used. */
   public static boolean runsNothing(ClusterState state, String node) {
-    Optional<NodeState> status = statusOf(state, node);
+    Optional<NodeState> status = state.status().findNode(node);
     return status
             .filter(
                 known ->
@@ -311,10 +316,6 @@ public final class NodeListUpdater {
   /** Such a node is not fenced, and will never be. */
   private static boolean wasLostAfterItsStops(NodeState node) {
     return node.wasLost() && node.attributes().containsKey("shutdown");
-  }
-
-  private static Optional<NodeState> statusOf(ClusterState state, String node) {
-    return state.status().findNode(node);
   }
 
   private void deleteStatusOfRemovedNodes(ActiveLeader leader, NodeList list) {
@@ -350,7 +351,7 @@ public final class NodeListUpdater {
     if (change != null
         && change.phase() == Phase.AWAITED
         && next.roleOf(change.node()) != PeerRole.WITNESS
-        && statusOf(leader.state(), change.node()).isEmpty()) {
+        && leader.state().status().findNode(change.node()).isEmpty()) {
       // The rules fence a node that they know nothing about.
       leader
           .clusterController()
