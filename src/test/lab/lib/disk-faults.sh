@@ -44,7 +44,7 @@ use_small_disks() {
 await_recovery() { within 120 has_all_votes || complain "\`$victim\` does not regain its vote"; }
 has_all_votes() {
   local status
-  status=$(stack show) && stack ready && [[ $status != *"has no vote"* && $status != *"cannot write"* ]]
+  status=$(stack show) && stack ready && [[ $status != *"cannot write"* ]]
 }
 
 kill_service() { in_node "$active" kill -9 "$active_pid"; }

@@ -397,7 +397,7 @@ public final class StartupLogSelection implements OpenLog {
       throws IOException {
     if (ownLog.isPresent()) {
       daemonLogger.warn(
-          "`%s` has a later log, of epoch `%d`: this member drops its own"
+          "`%s` has a later log, of epoch `%d`: this member sets its own aside"
               .formatted(highestStatus.node(), highestStatus.epoch()));
       markLogDropped();
       keepDroppedLog();
@@ -456,7 +456,12 @@ public final class StartupLogSelection implements OpenLog {
 
   /** Counts the voters that the cluster should have now. */
   public int intendedVoters() {
-    return site.get().nodeList().intendedVoters(name -> replica != null && replica.hasVote(name));
+    return site.get().nodeList().intendedVoters(this::hasVote);
+  }
+
+  /** Returns whether a member has a vote according to the open log. */
+  public boolean hasVote(String member) {
+    return replica != null && replica.hasVote(member);
   }
 
   private List<String> names() {

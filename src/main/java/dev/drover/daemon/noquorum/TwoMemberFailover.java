@@ -49,6 +49,9 @@ public final class TwoMemberFailover {
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
+  private static final String LOST_WITHOUT_VOTE =
+      "`%s` is lost, and this member cannot continue alone: it has no vote; see `drover status`";
+
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
@@ -137,8 +140,7 @@ public final class TwoMemberFailover {
    * Returns whether a node is the other member of a pair, and not a third one that comes or goes.
    */
   public boolean isPartner(String node) {
-    RaftReplica replica = logSelection.replica();
-    return replica != null && isTwoMemberCluster() && replica.hasVote(node);
+    return isTwoMemberCluster() && logSelection.hasVote(node);
   }
 
   /**
@@ -151,6 +153,8 @@ public final class TwoMemberFailover {
     boolean isPartner = isPartner(peer);
     if (isPartner) {
       giveUp(new PairState.Loss(peer, PairState.Cause.UNREACHABLE));
+    } else if (logSelection.intendedVoters() == 2 && !logSelection.hasVote(context.node())) {
+      context.logger().warn(LOST_WITHOUT_VOTE.formatted(peer));
     }
     return isPartner;
   }

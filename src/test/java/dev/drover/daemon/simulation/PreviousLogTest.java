@@ -65,6 +65,22 @@ class PreviousLogTest {
   }
 
   @Test
+  void memberThatIsStillJoiningLogsWhyItDoesNotTakeOver() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      cluster.begin(Step.Kind.BLOCK_REPLICATION, "n2");
+      cluster.boot("n2");
+      cluster.runFor(Duration.ofSeconds(10));
+      assertEquals(0, cluster.countLogLines("cannot continue alone"), cluster::log);
+
+      cluster.cutPower("n1");
+
+      cluster.awaitLog("`n1` is lost, and this member cannot continue alone: it has no vote");
+      cluster.awaitStatus(REMEDY);
+    }
+  }
+
+  @Test
   void lastCopyIsNotReplacedByANewCluster() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       cluster.shutDown("n2");
