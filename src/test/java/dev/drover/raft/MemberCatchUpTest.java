@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -146,6 +148,79 @@ class MemberCatchUpTest {
       // needs the vote of the member that has joined again
       cluster.leader().appendAndWait("three");
       stopped.awaitEntries(List.of("one", "two", "three"));
+    }
+  }
+
+  /** Ratis lets a voter that is adding the second one win unless that one rejects it. */
+  @Test
+  void logThatEndsInAFormerAdditionOverwritesNothing() throws Exception {
+    try (TestCluster cluster = TestCluster.of(root, 2)) {
+      cluster.createCluster();
+      TestNode joined = cluster.leader();
+      TestNode other = cluster.followers().get(0);
+      long addition = rejoin(joined, other, "one") + 1;
+      joined.replica().transferLeadership(Set.of(other.name())).get(15, SECONDS);
+      cluster.changeSignal.await("the other one leads", other::leads);
+      rejoin(other, joined, "two");
+      cluster.forEachInParallel(TestNode::stop);
+      loseEntriesAfter(joined, addition);
+
+      other.electionTimeout = Duration.ofMinutes(1);
+      other.open();
+      joined.open();
+
+      cluster.changeSignal.assertNever(
+          "it is elected", Duration.ofSeconds(2), () -> other.replica().leader() != null);
+      assertEquals(List.of("two"), other.entriesAfter(addition));
+    }
+  }
+
+  @Test
+  void contactDoesNotCountIfTheReceivedEntriesWereNotStored() throws Exception {
+    try (TestCluster cluster = TestCluster.of(root, 2)) {
+      cluster.createCluster();
+      TestNode leader = cluster.leader();
+      TestNode joined = cluster.followers().get(0);
+      long together = leader.appendAndWait("one").index();
+      rejoin(leader, joined, "two");
+      joined.replica().recordContact(false);
+      cluster.forEachInParallel(TestNode::stop);
+      joined.open();
+      assertEquals(Optional.empty(), joined.replica().continueAloneProblem());
+
+      joined.stop();
+      loseEntriesAfter(joined, together);
+      joined.open();
+
+      assertTrue(joined.replica().isTwoMemberCluster());
+      assertTrue(joined.replica().continueAloneProblem().isPresent());
+    }
+  }
+
+  /** Commits an entry without the other member, adds that again, and returns the entry's index. */
+  private static long rejoin(TestNode leader, TestNode other, String entry) throws Exception {
+    leader.replica().removeOther(other.name()).get(15, SECONDS);
+    long index = leader.appendAndWait(entry).index();
+    other.rejoinEmpty(leader.replica().logIdentity());
+    addMember(leader, other.member);
+    return index;
+  }
+
+  /** Leaves the log of a stopped member as if the later entries had not reached its disk. */
+  private static void loseEntriesAfter(TestNode node, long index) throws Exception {
+    Path folder = ratisLogFiles(node).currentFolder();
+    Files.deleteIfExists(folder.resolve("raft-meta.conf"));
+    for (String name : folder.toFile().list((parent, file) -> file.startsWith("log_"))) {
+      Path segment = folder.resolve(name);
+      long first = Long.parseLong(name.split("\\D+", -1)[1]);
+      long kept = Math.max(0, index - first + 1);
+      LogSegmentReader.Result part = new LogSegmentReader(segment).read(kept);
+      if (kept == 0) {
+        Files.delete(segment);
+      } else if (part.entryCount() == kept) {
+        Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), part.endPosition()));
+        Files.move(segment, folder.resolve("log_inprogress_" + first));
+      }
     }
   }
 

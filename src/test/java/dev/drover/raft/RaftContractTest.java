@@ -12,6 +12,8 @@ import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendException.UncertainAppendException;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
+import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.PeerRole;
 import dev.drover.virtual.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -447,6 +449,23 @@ class RaftContractTest {
     cluster.changeSignal.await(
         "it gives up", () -> joined.leadershipListener.failure().isPresent());
     assertTrue(folder.isDropped());
+
+    // The same holds for a witness that has taken the name of this member.
+    joined.stop();
+    folder.unmarkDropped();
+    RaftMember self =
+        new RaftMember(joined.name(), joined.member.host(), joined.member.port(), true);
+    TestNode witness =
+        new TestNode(
+            self,
+            joined.folder,
+            cluster.issueFiles(
+                new PeerIdentity(TestCluster.CLUSTER_NAME, PeerRole.WITNESS, self.name())),
+            RARE_SNAPSHOTS,
+            cluster);
+    cluster.nodes.add(witness);
+    witness.open();
+    cluster.changeSignal.await("the witness gives up", folder::isDropped);
   }
 
   @Test

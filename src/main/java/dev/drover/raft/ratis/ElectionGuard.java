@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.util.ProtoUtils;
@@ -45,6 +46,12 @@ record ElectionGuard(Object target, RaftNode.Listener listener) implements Invoc
     } else if (request instanceof RequestVoteRequestProto vote) {
       var last = vote.getCandidateLastEntry();
       if (!listener.mayElect(new LogPosition(last.getTerm(), last.getIndex()))) {
+        if (target instanceof RaftServerRpc) {
+          // A sole voter that was adding the second wins unless that one rejects it.
+          var rejection = RequestVoteReplyProto.newBuilder();
+          rejection.getServerReplyBuilder().setReplyId(vote.getServerRequest().getReplyId());
+          return rejection.build();
+        }
         throw new IOException("the candidate may lack committed entries");
       }
     }

@@ -424,6 +424,11 @@ public final class RaftReplica implements AutoCloseable {
   }
 
   private boolean hadContact(GroupView openGroup) throws IOException {
+    // An earlier process may have stored the contact, and died before it stored the entries.
+    LogProgress progress = openGroup.progress();
+    if (isCatchingUp && (progress == null || progress.last() < catchUpTarget.index())) {
+      return false;
+    }
     return hasContact(openGroup)
         || logFolder.readContact(openGroup.logIdentity().id(), replicaDependencies.bootId())
             != PeerContactSinceBoot.NONE;
@@ -541,20 +546,16 @@ public final class RaftReplica implements AutoCloseable {
       leadershipNotifier.failed("the log was closed; the disk may be full or failing");
       return LeadershipStatus.NO_LEADER;
     }
-    if (!replicaDependencies.self().isWitness()) {
-      Optional<EpochAndTerm> epochAndTerm = openGroup.ownTerm();
-      boolean isElected =
-          epochAndTerm.isPresent() || replicaDependencies.self().name().equals(openGroup.leader());
-      if (isElected && endsInFormerSoleVote(openGroup)) {
-        dropUnfinishedLog();
-      } else if (epochAndTerm.isPresent()) {
-        return new LeadershipStatus(epochAndTerm.get(), null);
-      }
-    }
+    Optional<EpochAndTerm> epochAndTerm = openGroup.ownTerm();
     String leader = openGroup.leader();
-    return replicaDependencies.self().name().equals(leader)
-        ? LeadershipStatus.NO_LEADER
-        : new LeadershipStatus(null, leader);
+    boolean isElected =
+        epochAndTerm.isPresent() || replicaDependencies.self().name().equals(leader);
+    if (isElected && endsInFormerSoleVote(openGroup)) {
+      dropUnfinishedLog();
+    } else if (epochAndTerm.isPresent() && !replicaDependencies.self().isWitness()) {
+      return new LeadershipStatus(epochAndTerm.get(), null);
+    }
+    return isElected ? LeadershipStatus.NO_LEADER : new LeadershipStatus(null, leader);
   }
 
   /**
