@@ -6,6 +6,7 @@ import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.MigrationInCycle;
 import dev.drover.model.fact.NeedsPrimary;
 import dev.drover.model.fact.Part;
+import dev.drover.model.fact.RunsInside;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.TransitionGraph;
@@ -20,6 +21,7 @@ import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -156,8 +158,11 @@ public final class ActionPlanner {
     StepGraph.Resolved resolved = steps.graph.resolve();
     List<Step> migrations = new ArrayList<>();
     primitives.forEach(primitive -> migrations.addAll(steps.of(primitive, Task.MIGRATE_TO)));
-    // The resource that was placed last gives way.
+    // The resource that was placed last gives way, but a guest's connection follows its machine.
     Collections.reverse(migrations);
+    Set<String> inner = session.values(RunsInside.class, RunsInside::resource);
+    migrations.sort(
+        Comparator.comparing(step -> inner.contains(Objects.requireNonNull(step.resource()).id())));
     if (report(
         resolved.findInCycles(migrations).stream()
             .map(step -> new MigrationInCycle(Objects.requireNonNull(step.resource()).id()))

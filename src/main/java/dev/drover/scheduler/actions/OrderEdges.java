@@ -96,7 +96,7 @@ final class OrderEdges {
     }
     List<Step> ends =
         firstTask == Task.MONITOR ? steps.within(first, firstTask) : steps.endOf(first, firstTask);
-    steps.graph.order(ends, steps.of(next, nextTask), order.mandatory());
+    steps.graph.order(ends, withoutRemains(next, nextTask), order.mandatory());
     if (firstTask.isStopOrDemote()) {
       if (order.mandatory() && nextTask.isStartOrPromote()) {
         findObstructions(steps.within(first, firstTask), steps.within(next, nextTask));
@@ -118,6 +118,14 @@ final class OrderEdges {
           migrations,
           order.mandatory());
     }
+  }
+
+  /** Omits the stops that clear up after one live migration before the next one begins. */
+  private List<Step> withoutRemains(ScheduledResource resource, TaskName task) {
+    List<Step> departures = task == Task.STOP ? steps.of(resource, Task.MIGRATE_TO) : List.of();
+    return departures.isEmpty()
+        ? steps.of(resource, task)
+        : steps.executedOn(resource, Objects.requireNonNull(departures.get(0).node()), task);
   }
 
   /**

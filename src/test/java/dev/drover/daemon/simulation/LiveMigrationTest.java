@@ -93,6 +93,21 @@ class LiveMigrationTest {
     assertGuestArrivesUndisturbed();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void guestMigratesAgainBeforeItsFormerHostHasClearedUp(boolean returns) {
+    beginToMigrateMachine();
+    cluster.machine(source).services.callTimes.put("stop vm", MIGRATION_TIME);
+    cluster.awaitRunning("vm", target);
+    cluster.runFor(Duration.ofSeconds(2));
+
+    target = returns ? source : cluster.awaitLeader();
+    moveAndWait(target);
+
+    assertGuestArrivesUndisturbed();
+    assertThat(cluster.countCalls("stop web")).as(cluster::log).isZero();
+  }
+
   @Test
   void probeOfThePausedCopyDoesNotEndTheMigration() {
     isTargetListedFirst = true;
