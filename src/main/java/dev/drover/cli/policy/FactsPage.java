@@ -29,7 +29,7 @@ final class FactsPage {
 
       %s
 
-      %s.%s
+      %s.
 
       %s
 
@@ -59,13 +59,18 @@ final class FactsPage {
         facts.facts().stream()
             .filter(fact -> examples.stream().noneMatch(each -> each.fact().equals(fact.name())))
             .sorted(Comparator.comparing(FactsPage::stageAndKind));
+    List<ValueList> used =
+        facts.facts().stream()
+            .filter(fact -> fact.contract().kind() != FactContract.Kind.INTERNAL)
+            .flatMap(fact -> facts.valuesOf(fact).stream())
+            .toList();
     return PAGE.formatted(
         lines(group(examples.stream(), FactExample::topic).map(FactsPage::topicRow)),
         FactExample.IMPORTS,
         lines(group(examples.stream(), FactExample::topic).map(each -> page.topic(facts, each))),
         bullets(page.common.values().stream().map(Member::describe)),
         lines(group(others, FactsPage::stageAndKind).map(page::otherFacts)),
-        lines(facts.valueLists().stream().map(FactsPage::values)));
+        lines(facts.valueLists().stream().filter(used::contains).map(FactsPage::values)));
   }
 
   /** Names the kind of a fact, and for a conclusion its last stage. */
@@ -104,8 +109,7 @@ final class FactsPage {
         fact.name(),
         escape(fact.meaning()),
         stageAndKind(fact),
-        fact.former().isEmpty() ? "" : " Formerly `" + fact.former() + "`.",
-        bullets(describeMembers(fact)),
+        bullets(members(fact).map(member -> describe(member, true))),
         example.stage(),
         example.rule());
   }
@@ -115,24 +119,25 @@ final class FactsPage {
   }
 
   private static String values(ValueList list) {
-    Stream<Member> values =
-        list.values().stream().map(v -> new Member(named(v.name(), v.former()), v.meaning()));
+    var values = list.values().stream().map(v -> new Member("`" + v.name() + "`", v.meaning()));
     return LIST.formatted(list.type(), bullets(group(values, Member::meaning).map(Member::merge)));
   }
 
   private String otherFacts(List<FactDescription> facts) {
-    return LIST.formatted(stageAndKind(facts.get(0)), bullets(facts.stream().map(this::item)));
+    boolean isInternal = facts.get(0).contract().kind() == FactContract.Kind.INTERNAL;
+    String names = facts.stream().map(FactDescription::name).collect(joining("`, `", "`", "`"));
+    String items = isInternal ? names : bullets(facts.stream().map(this::item));
+    return LIST.formatted(stageAndKind(facts.get(0)), items);
   }
 
   private String item(FactDescription fact) {
-    String head = "**" + named(fact.name(), fact.former()) + "**: " + escape(fact.meaning());
-    return Stream.concat(Stream.of(head), describeMembers(fact)).collect(joining("<br>"));
+    String head = "**`" + fact.name() + "`**: " + escape(fact.meaning());
+    boolean isInput = fact.contract().kind() == FactContract.Kind.INPUT;
+    return members(fact).map(m -> "<br>" + describe(m, isInput)).collect(joining("", head, ""));
   }
 
-  private Stream<String> describeMembers(FactDescription fact) {
-    boolean isInternal = fact.contract().kind() == FactContract.Kind.INTERNAL;
-    return members(fact)
-        .map(m -> isInternal || common.containsValue(m) ? escape(m.declaration()) : m.describe());
+  private String describe(Member m, boolean withMeaning) {
+    return withMeaning && !common.containsValue(m) ? m.describe() : escape(m.declaration());
   }
 
   /** Describes the fields, then the methods, then the factories. */
@@ -140,7 +145,7 @@ final class FactsPage {
     Stream.Builder<Member> members = Stream.builder();
     for (FactDescription.Field field : fact.fields()) {
       String type = field.type().equals("String") ? "" : " " + field.type();
-      members.add(new Member(named(field.name(), field.former()) + type, field.meaning()));
+      members.add(new Member("`" + field.name() + "`" + type, field.meaning()));
     }
     for (FactDescription.Method method : fact.methods()) {
       String call = "`%s(%s)` %s".formatted(method.name(), method.parameters(), method.type());
@@ -162,10 +167,6 @@ final class FactsPage {
     String describe() {
       return escape(meaning.isEmpty() ? declaration : declaration + ": " + meaning);
     }
-  }
-
-  private static String named(String name, String former) {
-    return "`" + name + "`" + (former.isEmpty() ? "" : " (`" + former + "`)");
   }
 
   private static String escape(String text) {

@@ -4,9 +4,9 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The agent of a primitive advises a timeout for an operation. Only checks know this.
+ * The agent of a primitive advises a timeout for an operation.
  *
- * @param resource the primitive's name without instance number
+ * @param resource the primitive's base name
  * @param operation the operation's name
  * @param millis the timeout in milliseconds; the shortest if there are several
  */

@@ -75,22 +75,22 @@ public record Colocation(
     return new Colocation(id, dependent, null, primary, null, nodeAttribute, score, true);
   }
 
-  /** Returns this colocation with or without influence. */
+  /** Returns a changed copy. */
   public Colocation withInfluence(boolean influence) {
     return copy(influence, pull, primaryMakesWay, dependentNeedsPrimary);
   }
 
-  /** Returns this colocation with another pull. */
+  /** Returns a changed copy. */
   public Colocation withPull(Score pull) {
     return copy(influence, pull, primaryMakesWay, dependentNeedsPrimary);
   }
 
-  /** Returns this colocation with a primary that makes way or not. */
+  /** Returns a changed copy. */
   public Colocation withPrimaryMakingWay(boolean primaryMakesWay) {
     return copy(influence, pull, primaryMakesWay, dependentNeedsPrimary);
   }
 
-  /** Returns this colocation with a dependent that needs the primary to start or not. */
+  /** Returns a changed copy. */
   public Colocation withPrimaryNeeded(boolean dependentNeedsPrimary) {
     return copy(influence, pull, primaryMakesWay, dependentNeedsPrimary);
   }

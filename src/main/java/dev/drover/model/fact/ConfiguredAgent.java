@@ -9,7 +9,7 @@ import java.util.Map;
  * Names the agent of a configured primitive, for checks. Parameters that differ between nodes give
  * several facts.
  *
- * @param resource the primitive's name without instance number
+ * @param resource the primitive's base name
  * @param name the full name, such as {@code ocf:heartbeat:IPaddr2}
  * @param type the last part of the name
  * @param parameters the parameters in force by name

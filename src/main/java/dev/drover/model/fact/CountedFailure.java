@@ -7,11 +7,11 @@ import dev.drover.model.contract.Stage;
  * States when an operation failed. The last 20 failures of each operation are known until the fail
  * count of the resource is reset.
  *
- * @param resource the name that the fail counts of the resource go by
+ * @param resource the name in the resource's fail counts
  * @param baseName the resource's name without instance number
  * @param node the node's id
  * @param operation the operation's name
- * @param time the time of the failure in seconds since 1970
+ * @param time in seconds since 1970
  */
 @InputFact(from = Stage.ASSESS)
 public record CountedFailure(

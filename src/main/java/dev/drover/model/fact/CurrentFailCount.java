@@ -7,7 +7,7 @@ import dev.drover.model.contract.Stage;
 /**
  * States how many failures of a primitive on a node still count.
  *
- * @param resource the name that its fail counts go by
+ * @param resource the name in its fail counts
  * @param node the node's id
  * @param count the number of failures
  */

@@ -10,7 +10,7 @@ import java.time.ZonedDateTime;
 /**
  * The time for which the decision is made.
  *
- * @param seconds the time in seconds since 1970
+ * @param seconds seconds since 1970
  */
 @FormerName("Clock")
 @InputFact(from = Stage.ASSESS)

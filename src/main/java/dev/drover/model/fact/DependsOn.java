@@ -9,9 +9,9 @@ import dev.drover.model.contract.Stage;
  * A resource cannot take a role unless another one has its role. This sets no order: see {@link
  * Precedes}.
  *
- * @param dependent the primitive, group, clone or bundle that depends on the other
+ * @param dependent the dependent resource, of any kind
  * @param dependentRole {@code STARTED}, or {@code PROMOTED} if only its promotion does
- * @param provider the primitive, group, clone or bundle that it depends on
+ * @param provider the resource that it depends on
  * @param providerRole {@code STARTED} or {@code PROMOTED}
  * @param onSameNode whether each instance depends only on the instance on its own node
  * @param toKeepRole whether it also gives up its role without the provider

@@ -4,7 +4,7 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A fencing device is tried when a node is fenced. Only checks know this.
+ * A fencing device is tried when a node is fenced.
  *
  * @param node the node's id
  * @param device the device's name

@@ -5,7 +5,7 @@ import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The configuration keeps a {@link Service} from a node for good. Only checks know this.
+ * The configuration keeps a {@link Service} from a node for good.
  *
  * @param resource the service's name
  * @param node the node's id

@@ -6,7 +6,7 @@ import dev.drover.model.contract.Stage;
 /**
  * States after how many seconds a primitive's failures on a node expire.
  *
- * @param resource the resource's name without instance number
+ * @param resource the resource's base name
  * @param node the node's id
  * @param seconds the timeout in seconds
  */

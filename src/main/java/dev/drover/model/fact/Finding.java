@@ -17,7 +17,7 @@ import java.util.List;
  * @param consequence what happens because of it; may be empty
  * @param remedy what to do about it; may be empty
  * @param command the words of a command that fixes it; empty if there is none
- * @param part the kind of the part of the configuration that causes it
+ * @param part which kind of setting causes it
  * @param partName the name of that part
  * @param severity how bad it is, and what it prevents
  */
@@ -98,22 +98,22 @@ public record Finding(
     RESOURCE
   }
 
-  /** The finding is about the whole cluster. */
+  /** Concerns the whole cluster. */
   public static Finding ofCluster(String check, String problem, String consequence) {
     return of(check, SubjectKind.CLUSTER, "", problem, consequence);
   }
 
-  /** The finding is about a node, given by its name. */
+  /** Concerns a node. */
   public static Finding ofNode(String check, String name, String problem, String consequence) {
     return of(check, SubjectKind.NODE, name, problem, consequence);
   }
 
-  /** The finding is about a resource, given by its name without instance number. */
+  /** Concerns a resource, given by its base name. */
   public static Finding ofResource(String check, String name, String problem, String consequence) {
     return of(check, SubjectKind.RESOURCE, name, problem, consequence);
   }
 
-  /** The finding is about a subject of any kind. */
+  /** Concerns any subject. */
   public static Finding of(
       String check, SubjectKind kind, String subject, String problem, String consequence) {
     return new Finding(check, kind, subject, problem, consequence, "", List.of(), Part.SUBJECT, "");
@@ -166,29 +166,27 @@ public record Finding(
         severity);
   }
 
-  /**
-   * Returns this finding with the position of an option of its subject, or of a node's attribute.
-   */
+  /** Points to an option of its subject, or to a node's attribute. */
   public Finding atOption(String name) {
     return at(Part.OPTION, name);
   }
 
-  /** Returns this finding with the position of a parameter of its resource. */
+  /** Points to a parameter of its resource. */
   public Finding atParameter(String name) {
     return at(Part.PARAMETER, name);
   }
 
-  /** Returns this finding with the position of an operation of its resource. */
+  /** Points to an operation of its resource. */
   public Finding atOperation(String name) {
     return at(Part.OPERATION, name);
   }
 
-  /** Returns this finding with the position of a constraint. */
+  /** Points to a constraint. */
   public Finding atConstraint(String id) {
     return at(Part.CONSTRAINT, id);
   }
 
-  /** Returns this finding with the position of another resource. */
+  /** Points to another resource. */
   public Finding atResource(String name) {
     return at(Part.RESOURCE, name);
   }

@@ -20,7 +20,6 @@ import dev.drover.model.contract.Stage;
  *     about another node has the position before it.
  * @param starting whether a start is in progress there
  * @param allAsExpected whether every result was expected and none belongs to a live migration.
- *     Rules about failures can skip such a history.
  * @param removed whether the resource is no longer configured
  * @param hasIncidents whether the resource has a failure, an unexpected result or a live migration
  *     on any node

@@ -7,7 +7,7 @@ import dev.drover.model.contract.Stage;
 /**
  * The history of an anonymous clone on a node uses up none of its instance numbers.
  *
- * @param resource the primitive's name without instance number
+ * @param resource the primitive's base name
  * @param node the node's id
  */
 @FormerName("SurplusOn")

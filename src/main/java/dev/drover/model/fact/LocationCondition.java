@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A location constraint depends on a node attribute, whether or not a node meets the condition now.
- * Only checks know this.
  *
  * @param id the rule, as in {@link LocationPreference}
  * @param resource the resource's id, as configured

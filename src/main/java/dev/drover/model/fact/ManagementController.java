@@ -4,7 +4,7 @@ import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A fencing device gets its power from the machine that it fences. Only checks know this.
+ * A fencing device gets its power from the machine that it fences.
  *
  * @param device the device's name
  */

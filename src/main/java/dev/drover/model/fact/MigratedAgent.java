@@ -8,7 +8,7 @@ import java.util.List;
  * A primitive is about to be taken over from Pacemaker. Only the checks of {@code drover migrate}
  * know this.
  *
- * @param resource the primitive's name without instance number
+ * @param resource the primitive's base name
  * @param pacemakerCalls the tools of Pacemaker that its agent calls, and that Drover does not
  *     provide
  * @param corosyncCalls the tools of Corosync that its agent calls

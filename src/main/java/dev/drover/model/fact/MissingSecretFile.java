@@ -4,9 +4,9 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A node cannot read a password from the file that a parameter names. Only checks know this.
+ * A node cannot read a password from the file that a parameter names.
  *
- * @param resource the resource's name without instance number
+ * @param resource the resource's base name
  * @param nodeName the node's name
  * @param parameter the parameter's name
  */

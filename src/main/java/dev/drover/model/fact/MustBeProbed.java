@@ -6,7 +6,7 @@ import dev.drover.model.contract.Stage;
 /**
  * A resource whose state on a node is unknown is probed there, even if probes are turned off.
  *
- * @param resource the primitive's name, without an instance number
+ * @param resource the primitive's base name
  * @param node the node's id
  */
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)

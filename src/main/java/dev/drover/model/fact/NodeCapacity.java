@@ -11,7 +11,7 @@ import dev.drover.model.contract.Stage;
  * @param node the node's id
  * @param name what is limited, such as {@code licences}; {@code services} for the number of
  *     primitives
- * @param amount the amount that the node has
+ * @param amount what the node has
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record NodeCapacity(String node, String name, int amount) {

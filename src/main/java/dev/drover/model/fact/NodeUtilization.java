@@ -8,7 +8,7 @@ import dev.drover.model.contract.Stage;
  *
  * @param node the node's id
  * @param name what is measured, such as {@code memory}
- * @param amount the amount that the node has
+ * @param amount what the node has
  */
 @InputFact(from = Stage.SCORE)
 public record NodeUtilization(String node, String name, int amount) {}

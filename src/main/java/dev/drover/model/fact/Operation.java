@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Describes an operation of a primitive, with defaults applied.
  *
  * @param id the configured id; empty if only defaults apply
- * @param resource the primitive's name without instance number
+ * @param resource the primitive's base name
  * @param name the operation's name; {@code probe} for a monitor that does not recur
  * @param intervalMs the interval in milliseconds; 0 if it does not recur
  * @param configured false if only defaults apply

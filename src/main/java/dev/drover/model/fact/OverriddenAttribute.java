@@ -4,8 +4,7 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A command such as {@code node standby} has set an attribute of a node, not the cluster file. Only
- * checks know this.
+ * A command such as {@code node standby} has set an attribute of a node, not the cluster file.
  *
  * @param nodeName the node's name
  * @param name the attribute's name

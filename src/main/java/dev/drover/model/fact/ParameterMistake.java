@@ -4,10 +4,9 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive sets a parameter that its agent does not have, or lacks a required one. Only checks
- * know this.
+ * A primitive sets a parameter that its agent does not have, or lacks a required one.
  *
- * @param resource the primitive's name without instance number
+ * @param resource the primitive's base name
  * @param parameter the parameter's name
  * @param missing whether it is required and not set
  * @param suggestion a question that suggests a similar name; empty if there is none

@@ -5,8 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * States that a primitive started, or was promoted, on another node than before. The last 10 moves
- * of each primitive are known.
+ * A primitive started, or was promoted, on another node than before. The last 10 moves of each
+ * primitive are known.
  *
  * @param resource the primitive's name, as in {@link LastLocation}
  * @param role {@link Role#STARTED} or {@link Role#PROMOTED}

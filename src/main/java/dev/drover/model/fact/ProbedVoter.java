@@ -4,7 +4,7 @@ import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A service is probed on a member that runs no service. Only checks know this.
+ * A service is probed on a member that runs no service.
  *
  * @param node the node's id
  * @param resource the service's id

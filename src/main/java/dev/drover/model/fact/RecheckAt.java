@@ -6,7 +6,7 @@ import dev.drover.model.contract.Stage;
 /**
  * The cluster decides again at a time, even without an event. A time in the past has no effect.
  *
- * @param time the time in seconds since 1970
+ * @param time seconds since 1970
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.EXECUTE)
 public record RecheckAt(long time) {}

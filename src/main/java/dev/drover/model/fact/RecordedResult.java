@@ -13,8 +13,8 @@ import dev.drover.model.task.Task;
  *
  * @param number the position among all results, from 0
  * @param historyId the id of the history, such as {@code web@node1}
- * @param resource the primitive's name without instance number
- * @param failCountName the name that the fail counts of the resource go by
+ * @param resource the primitive's base name
+ * @param failCountName the name in the resource's fail counts
  * @param node the node's id
  * @param order the position in the history by time, from 0
  * @param operation the operation's name; {@code probe} for a monitor that does not recur
@@ -72,22 +72,22 @@ public record RecordedResult(
     return hasExitCode(operation, status);
   }
 
-  /** Whether the operation is a monitor that does not recur. */
+  /** Whether it is a monitor that does not recur. */
   public boolean isProbe() {
     return Task.PROBE.matches(operation);
   }
 
-  /** Whether the operation is a probe that found out the state of the resource. */
+  /** Whether it is a probe that found out the state of the resource. */
   public boolean isPlainProbe() {
     return isProbe() && (rc == 0 || rc == 7 || rc == 8);
   }
 
-  /** Whether the operation is a probe or a recurring monitor. */
+  /** Whether it is a probe or a recurring monitor. */
   public boolean isMonitor() {
     return isProbe() || Task.MONITOR.matches(operation);
   }
 
-  /** Whether the operation is a probe outside of a bundle that could not run. */
+  /** Whether it is a probe outside of a bundle that could not run. */
   @FormerName("isMasked")
   public boolean isUnrunnableProbe() {
     return isProbe() && !inBundle && (rc == 2 || rc == 5 || status == 7);

@@ -4,9 +4,9 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * Describes the systemd unit of a primitive on a node. Only checks know this.
+ * Describes the systemd unit of a primitive on a node.
  *
- * @param resource the primitive's name without instance number
+ * @param resource the primitive's base name
  * @param nodeName the node's name
  * @param type the unit's {@code Type}, such as {@code oneshot}
  * @param remainsAfterExit its {@code RemainAfterExit}

@@ -9,7 +9,7 @@ import dev.drover.model.contract.Stage;
  *
  * @param resource the primitive's id
  * @param name what is used, such as {@code licences}
- * @param amount the amount that the primitive uses
+ * @param amount what the primitive uses
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record RequiredCapacity(String resource, String name, int amount) {}

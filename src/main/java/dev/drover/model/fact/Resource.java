@@ -14,7 +14,7 @@ import java.util.Map;
  * @param baseName the resource's name without instance number
  * @param kind the kind of the resource
  * @param instance the instance number, from 0; −1 if it is not an instance
- * @param failCountName the name that its fail counts go by
+ * @param failCountName the name in its fail counts
  * @param parent the group, clone or bundle directly around it; empty if none
  * @param outermost the outermost group or clone around it, or the resource itself
  * @param standard the agent standard, such as {@code ocf} or {@code stonith}; empty for a group,

@@ -8,7 +8,7 @@ import dev.drover.model.contract.Stage;
  *
  * @param resource the primitive's id
  * @param name what is measured, such as {@code memory}
- * @param amount the amount that the primitive uses
+ * @param amount what the primitive uses
  */
 @InputFact(from = Stage.SCORE)
 public record ResourceUtilization(String resource, String name, int amount) {}

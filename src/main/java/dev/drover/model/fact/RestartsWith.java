@@ -8,9 +8,9 @@ import dev.drover.model.contract.Stage;
 /**
  * A resource gives up its role and takes it again when another one takes its role.
  *
- * @param dependent the primitive, group, clone or bundle that depends on the other
+ * @param dependent the dependent resource, of any kind
  * @param dependentRole {@code STARTED}, or {@code PROMOTED} if only its promotion does
- * @param provider the primitive, group, clone or bundle that it depends on
+ * @param provider the resource that it depends on
  * @param providerRole {@code STARTED} or {@code PROMOTED}
  * @param onSameNode whether each instance depends only on the instance on its own node
  */

@@ -5,7 +5,6 @@ import dev.drover.model.contract.Stage;
 
 /**
  * An outermost resource does the cluster's work: it is no fencing device, connection or bundle.
- * Only checks know this.
  *
  * @param name the resource's id
  * @param stickiness the sum over its primitives; for a clone, that of one instance

@@ -7,7 +7,7 @@ import dev.drover.model.contract.Stage;
  * A resource and its members are not started or promoted before a time, at which the cluster
  * decides again. What is running is not stopped for that. A time in the past has no effect.
  *
- * @param resource the resource's id, or its name without instance number
+ * @param resource the resource's id or base name
  * @param time the end of the wait, in seconds since 1970
  * @param reason the reason as reports and explanations show it
  */

@@ -4,9 +4,9 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A machine starts the unit or Compose project of a primitive at boot. Only checks know this.
+ * A machine starts the unit or Compose project of a primitive at boot.
  *
- * @param resource the primitive's name without instance number
+ * @param resource the primitive's base name
  * @param nodeName the node's name
  * @param command the shell command that prevents this
  */

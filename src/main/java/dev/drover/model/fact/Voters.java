@@ -5,7 +5,7 @@ import dev.drover.model.contract.Stage;
 import java.util.List;
 
 /**
- * Names the machines that vote. Only checks know this.
+ * Names the machines that vote.
  *
  * @param members the members that can run resources
  * @param witnesses the witnesses

@@ -4,7 +4,7 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A fencing level of a node names its watchdog. Only checks know this.
+ * A fencing level of a node names its watchdog.
  *
  * @param node the node's id
  * @param last whether the last level is the watchdog alone

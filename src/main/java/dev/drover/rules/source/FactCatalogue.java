@@ -40,7 +40,7 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
   /** The named values that the fields of a fact can have. */
   public List<ValueList> valuesOf(FactDescription fact) {
     return valueLists.stream()
-        .filter(values -> fact.fields().stream().anyMatch(field -> field.has(values.type())))
+        .filter(values -> fact.fields().stream().anyMatch(field -> field.has(values.type(), fact)))
         .toList();
   }
 
@@ -154,9 +154,9 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
      * @param meaning empty if the name says all
      */
     public record Field(String name, String type, String former, String meaning) {
-      private boolean has(String valueType) {
-        String name = valueType.substring(valueType.indexOf('.') + 1);
-        return List.of(type.split("\\W+")).contains(name);
+      private boolean has(String valueType, FactDescription owner) {
+        String name = valueType.replace(owner.name() + ".", "");
+        return List.of(type.split("[^\\w.]+")).contains(name);
       }
     }
   }

@@ -205,6 +205,14 @@ class RulesCommandTest {
         text);
   }
 
+  @Test
+  void listsNoValuesOfAnotherFactsTypeWithTheSameName() {
+    assertEquals(0, run("rules", "facts", "OrderPair"));
+    assertEquals(
+        "[values of OrderPair.Kind:, values of OrderPair.Symmetry:]",
+        out.toString().lines().filter(line -> line.startsWith("values of")).toList().toString());
+  }
+
   private int run(String... args) {
     return Drover.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
   }
