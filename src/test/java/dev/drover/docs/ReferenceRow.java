@@ -31,6 +31,9 @@ record ReferenceRow(
     String defaultValue,
     TreeSet<String> rules,
     TreeSet<String> classes) {
+  /** The section that only lists the names of options. */
+  static final String IGNORED_SECTION = "Without effect";
+
   private static final Path FOLDER = Path.of("docs/reference");
   private static final String SEPARATOR = " ?\\| ?";
   private static final Pattern WORD = Pattern.compile("`([^`]+)`");
@@ -57,6 +60,9 @@ record ReferenceRow(
           for (String each : forEachAction(line)) {
             rows.add(parse(page.getFileName().toString(), section, each.split(SEPARATOR, -1)));
           }
+        } else if (section.equals(IGNORED_SECTION)) {
+          String file = page.getFileName().toString();
+          quotedWords(line).forEach(name -> rows.add(ignored(file, name)));
         }
       }
     } catch (IOException e) {
@@ -82,6 +88,12 @@ record ReferenceRow(
     String name = quotedWords(cells[1]).findFirst().orElseThrow();
     return new ReferenceRow(
         page, section, optionKind(page, section), name, cells[3], cells[4], rules, classes);
+  }
+
+  private static ReferenceRow ignored(String page, String name) {
+    String kind = optionKind(page, IGNORED_SECTION);
+    return new ReferenceRow(
+        page, IGNORED_SECTION, kind, name, "", "", new TreeSet<>(), new TreeSet<>());
   }
 
   private static Stream<String> quotedWords(String cell) {

@@ -145,6 +145,9 @@ class ReferenceTest {
       if (row == null) {
         throw new AssertionError("no page describes the option " + name);
       }
+      if (row.section().equals(ReferenceRow.IGNORED_SECTION)) {
+        continue;
+      }
       assertEquals(values(option), row.values(), "values of " + row);
       String expected = option.defaultValue() == null ? "–" : "`" + option.defaultValue() + "`";
       assertEquals(expected, row.defaultValue(), "default of " + row);
