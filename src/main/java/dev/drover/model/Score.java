@@ -46,6 +46,9 @@ public record Score(int value) implements Comparable<Score> {
         return Optional.of(ZERO);
       default:
     }
+    if (word.isEmpty() || Character.isLetter(word.charAt(0))) {
+      return Optional.empty(); // common, and an exception would be slow
+    }
     int point = word.indexOf('.');
     try {
       return Optional.of(of(Long.parseLong(point > 0 ? word.substring(0, point) : word)));

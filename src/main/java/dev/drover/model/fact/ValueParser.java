@@ -34,8 +34,8 @@ public final class ValueParser {
   /** Reads a whole number; returns the fallback for any other text. */
   @FormerName("number")
   public static long parseLong(String value, long fallback) {
-    if (value.isEmpty()) {
-      // most values are empty, and throwing an exception for each would be slow
+    if (value.isEmpty() || Character.isLetter(value.charAt(0))) {
+      // most values are no numbers, and throwing an exception for each would be slow
       return fallback;
     }
     try {
