@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -377,6 +378,7 @@ public final class ClusterController {
                 status, recorded, report, isNewStart, claims::isRemoved, now));
     claims.nodeReported(report, recorded == null || LostChanges.awaitsFirstReport(recorded), now);
     stateChangedSince(before);
+    boolean hasActedAlone = revealsActionsWithoutLeader(report);
     ClusterState beforeResults = state();
     for (OperationReport operationReport : report.unconfirmedResults()) {
       recordResult(operationReport, now);
@@ -389,6 +391,8 @@ public final class ClusterController {
         operationTracker.reconcile(
             report,
             token,
+            hasActedAlone,
+            dispatcher::wasNeverSent,
             assignment -> {
               current.messageQueued();
               dispatcher.reassignOperation(assignment);
@@ -400,10 +404,22 @@ public final class ClusterController {
             state(), report.node(), isNewStart, operationTracker.unfinishedOperations(), now));
     needsPlan |=
         isNewStart
+            || hasActedAlone
             || !state().equals(beforeReverts)
             || operationTracker.isFencing(report.node())
             || !Set.copyOf(expected).equals(Set.copyOf(unfinishedOperations()));
     planAndDispatch(now);
+  }
+
+  /** An operation that a node has begun without a leader has a later token than the leader. */
+  private boolean revealsActionsWithoutLeader(NodeReport report) {
+    Stream<OperationAssignment> ended =
+        report.unconfirmedResults().stream()
+            .filter(this::isNewResult)
+            .map(OperationReport::assignment);
+    return Stream.concat(ended, report.runningOperations().stream())
+        .filter(assignment -> assignment.token().compareTo(token) > 0)
+        .anyMatch(assignment -> !pendingOperations().contains(assignment));
   }
 
   /** Handles the loss of a node that no longer answers. */

@@ -384,10 +384,17 @@ final class OperationTracker {
    * Compares a node's report with the operations that were assigned to the node. Operations that
    * another leader has assigned are awaited from now on.
    *
+   * @param hasActedAlone whether the report reveals operations that the node began without a
+   *     leader. They may have stopped what the assigned operations depend on
    * @param resend receives the assignments that may still be on their way, or may be lost
    * @return whether any operation was lost, and will never run
    */
-  boolean reconcile(NodeReport report, LeaderToken token, Consumer<OperationAssignment> resend) {
+  boolean reconcile(
+      NodeReport report,
+      LeaderToken token,
+      boolean hasActedAlone,
+      Predicate<OperationAssignment> wasNeverSent,
+      Consumer<OperationAssignment> resend) {
     if (isFencing(report.node())) {
       removeOperationsOf(report.node());
     }
@@ -404,12 +411,14 @@ final class OperationTracker {
       }
       LeaderToken accepted = report.latestToken();
       // A node of an earlier release does not report its latest token.
-      if (accepted == null
-          ? entry.isSuperseded || !own.token().isSameTerm(token)
-          : own.token().compareTo(accepted) < 0 || wasStartedAlone(own, accepted, token)) {
+      boolean isLost =
+          accepted == null
+              ? entry.isSuperseded || !own.token().isSameTerm(token)
+              : own.token().compareTo(accepted) < 0 || wasStartedAlone(own, accepted, token);
+      if (isLost || (hasActedAlone && wasNeverSent.test(own))) {
         entries.remove();
         isAnyLost = true;
-      } else if (accepted == null || own.token().equals(token)) {
+      } else if (accepted == null || (own.token().equals(token) && !hasActedAlone)) {
         // An operation of an earlier plan may be obsolete. The next report shows that it is lost.
         resend.accept(own.withToken(token));
       }

@@ -74,6 +74,19 @@ class LostOperationTest {
   }
 
   @Test
+  void startIsNotSentAgainAfterTheNodeHasActedWithoutALeader() {
+    OperationAssignment alone =
+        fixture.lastAssignment("monitor power a").withToken(new LeaderToken(1, 2, 1));
+
+    fixture.controller.nodeReported(
+        new NodeReport(
+            "a", "a-1", List.of(alone), List.of(), "boot", start.token(), null, null, null),
+        ControllerFixture.NOW);
+
+    assertThat(fixture.pendingOperationNames()).doesNotContain("start web a");
+  }
+
+  @Test
   void supersededStartIsNeverSentAgain() {
     moveToOtherNode();
 
