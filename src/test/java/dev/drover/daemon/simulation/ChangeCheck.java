@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Follows the committed entries, and checks that none is lost unless an operator has accepted that,
  * and that the leader's state has their content.
  */
-final class ChangeCheck {
+public final class ChangeCheck {
   private static final Pattern MARK = Pattern.compile("op\\d+x");
 
   /** A new leader applies its log, and a former one steps down, within so many seconds. */
@@ -78,7 +78,7 @@ final class ChangeCheck {
     return cluster.time.millis() - fileChangeMillis;
   }
 
-  void fileSent(String mark, ClusterFile file) {
+  public void fileSent(String mark, ClusterFile file) {
     sentFiles.put(mark, file);
   }
 
@@ -87,7 +87,7 @@ final class ChangeCheck {
     isLossAccepted = true;
   }
 
-  void committed(byte[] entry) {
+  public void committed(byte[] entry) {
     if (!commits.isEmpty() && commits.get(0).entry() == entry) {
       position = 0;
     }
@@ -140,7 +140,7 @@ final class ChangeCheck {
   }
 
   /** Notes an acknowledged attribute of n1, which had been removed so often when it was sent. */
-  void attributeSet(String name, int removals) {
+  public void attributeSet(String name, int removals) {
     attributes.add(new Attribute(name, commits.size() - 1, removals));
   }
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Changes nodes as an operator does, and knows the latest committed list of them. */
-final class ChangingNodes {
+public final class ChangingNodes {
   private static final int MAX_ATTEMPTS = 5;
   private static final int LIST_ENTRY =
       MessageCodec.encode(new LogEntry.NodeListChange(0, null, "", 0))[0];
@@ -32,7 +32,7 @@ final class ChangingNodes {
     this.list = setup.site("n1", Path.of("/")).nodeList();
   }
 
-  NodeList list() {
+  public NodeList list() {
     return list;
   }
 
@@ -118,7 +118,7 @@ final class ChangingNodes {
   }
 
   /** Begins {@code add}, {@code remove}, {@code replace}, {@code readdress} or {@code cancel}. */
-  void change(String verb, String node) {
+  public void change(String verb, String node) {
     String spare =
         Setup.SPARES.stream().filter(name -> list.roleOf(name) == null).findFirst().orElse(node);
     OperatorRequest request =

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cluster file of a {@link Setup}, and the edits that an operator makes to it. */
-final class ClusterFile {
+public final class ClusterFile {
   /** A resource with this suffix is another name for the same service. */
   private static final String RENAMED = "-b";
 
@@ -42,7 +42,7 @@ final class ClusterFile {
 
   private String edits = "base";
 
-  ClusterFile(Setup setup) {
+  public ClusterFile(Setup setup) {
     this.setup = setup;
     preferredNode = setup.nodeNames().get(setup.nodeNames().size() - 1);
     hasGroup = setup.has(Feature.GROUP);
@@ -75,7 +75,7 @@ final class ClusterFile {
   }
 
   /** Applies edits such as {@code validator+prefer=n1}. An unknown name is a cluster option. */
-  ClusterFile edit(String edits) {
+  public ClusterFile edit(String edits) {
     this.edits += "+" + edits;
     text = "";
     for (String edit : edits.split("\\+", -1)) {
@@ -192,7 +192,7 @@ final class ClusterFile {
     return setup.has(Feature.VALIDATOR) ? "peer" : web;
   }
 
-  String text() {
+  public String text() {
     if (text.isEmpty()) {
       text = write() + (setup.has(Feature.WATCHDOG_LEVEL) ? levels() : "");
     }

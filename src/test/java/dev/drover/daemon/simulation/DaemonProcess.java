@@ -43,25 +43,25 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** One process of a daemon, and the environment in which it runs. */
-final class DaemonProcess implements DaemonEnvironment {
-  static final String EVENT_LOOP = "drover";
+public final class DaemonProcess implements DaemonEnvironment {
+  public static final String EVENT_LOOP = "drover";
   static final String AGENTS = "agents";
   private static final Instant START = Instant.parse("2026-01-05T08:00:00Z");
 
   final SimulatedMachine machine;
-  final VirtualProcess threads;
-  final VirtualThread networkThread;
-  final Set<SimulatedConnection> connections = new LinkedHashSet<>();
+  public final VirtualProcess threads;
+  public final VirtualThread networkThread;
+  public final Set<SimulatedConnection> connections = new LinkedHashSet<>();
   final Instant certificateTime;
   Admission admission = peer -> null;
   boolean isPortOpen;
   long startMillis = Long.MAX_VALUE;
   @Nullable Consumer<PacemakerState> pacemakerListener;
   @Nullable ConnectionListener acceptor;
-  ToolRequestFolder.@Nullable RequestHandler toolHandler;
+  public ToolRequestFolder.@Nullable RequestHandler toolHandler;
 
   /** Null while the process starts. */
-  @Nullable Daemon daemon;
+  public @Nullable Daemon daemon;
 
   /** Whether the daemon was asked to stop or restart. */
   boolean isEnding;

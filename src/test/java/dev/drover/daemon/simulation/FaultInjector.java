@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Carries out the steps of a story at their times, or when their triggers occur. */
-final class FaultInjector {
+public final class FaultInjector {
   private static final int ASSIGNMENT =
       MessageCodec.kindOf(new ClusterMessage.OperationAssignmentMessage(null));
   private static final Set<String> CHANGING_TASKS = Set.of("start", "stop", "promote", "demote");
@@ -151,7 +151,7 @@ final class FaultInjector {
   }
 
   /** Begins a step, and returns what ends it. */
-  Runnable begin(Step step, SimulatedMachine machine) {
+  public Runnable begin(Step step, SimulatedMachine machine) {
     cluster.decisions.stepBegins(step, machine.name);
     Runnable undo = carryOut(step, machine);
     return undo == NOTHING

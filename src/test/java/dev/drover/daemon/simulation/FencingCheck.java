@@ -17,7 +17,7 @@ import java.util.Set;
  * Checks that a node had a cause to be fenced when the device was asked: it was off, cut off from a
  * member, without a daemon or a log, or it had failed to stop a service.
  */
-final class FencingCheck {
+public final class FencingCheck {
   static final Duration INTERVAL = Duration.ofMillis(250);
 
   /** The time in which a node that is well again connects and reports. */
@@ -300,7 +300,7 @@ final class FencingCheck {
     lastRequests.put(List.of(member, target), time.millis());
   }
 
-  void deviceAsked(String member, String target) {
+  public void deviceAsked(String member, String target) {
     Long lastRequest = lastRequests.put(List.of(member, target), time.millis());
     // A request continues once a device was asked, and tries it again after a second.
     boolean isRetry = lastRequest != null && time.millis() - lastRequest < 3_000;

@@ -3,7 +3,7 @@ package dev.drover.daemon.simulation;
 import java.util.Optional;
 
 /** Gives the guest's machine power exactly while the service {@code vm} runs on some host. */
-final class Hypervisor {
+public final class Hypervisor {
   private final SimulatedCluster cluster;
   private boolean isVmRunning;
   private String lastHost = "n1";
@@ -18,7 +18,7 @@ final class Hypervisor {
   }
 
   /** Returns the node on which {@code vm} ran last. */
-  String lastHost() {
+  public String lastHost() {
     return lastHost;
   }
 

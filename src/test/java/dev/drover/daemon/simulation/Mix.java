@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * An optional part of generated stories. Mixes can be combined. Each draws from random numbers of
  * its own, so that a story without it stays the same.
  */
-enum Mix {
+public enum Mix {
   /** Remote and guest nodes: see {@link RemoteMix}. */
   REMOTE(RemoteMix.FEATURES),
   /** Changes of nodes: see {@link MembersMix}. */

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Sends commands to members, and reports the acknowledged changes to {@link ChangeCheck}. */
-final class Operator {
+public final class Operator {
   private final SimulatedCluster cluster;
 
   private int markCount;
@@ -50,7 +50,7 @@ final class Operator {
   }
 
   /** The same for an operator with a name. */
-  void send(
+  public void send(
       String member,
       String mark,
       String command,
@@ -92,7 +92,7 @@ final class Operator {
   }
 
   /** Sends a change to a member: the given one, or else any that runs. */
-  void change(
+  public void change(
       String preferred, String command, Map<String, String> arguments, Runnable onAcknowledged) {
     change(preferred, nextMark(), command, arguments, onAcknowledged);
   }
@@ -167,7 +167,7 @@ final class Operator {
         });
   }
 
-  static Map<String, String> nodeAttribute(String node, String name, String value) {
+  public static Map<String, String> nodeAttribute(String node, String name, String value) {
     return Map.of("kind", "NODE_ATTRIBUTE", "subject", node, "name", name, "value", value);
   }
 

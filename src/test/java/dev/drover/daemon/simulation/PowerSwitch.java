@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The fencing device of all machines. It acts at one time, and answers at another. */
-final class PowerSwitch {
+public final class PowerSwitch {
   /** What the device does with a request. */
   enum Behaviour {
     WORKS,
@@ -36,16 +36,16 @@ final class PowerSwitch {
   final List<Behaviour> faults = new ArrayList<>();
 
   /** The machines that were switched, in order. */
-  final List<String> fencedNodes = new ArrayList<>();
+  public final List<String> fencedNodes = new ArrayList<>();
 
   /** Whether the device only cuts machines off their storage, and so cannot reboot them. */
-  boolean isStorageOnly;
+  public boolean isStorageOnly;
 
   /** The extra time from a call to its effect. */
-  Duration actionDelay = Duration.ZERO;
+  public Duration actionDelay = Duration.ZERO;
 
   /** The extra time from the effect of a call to its result. */
-  Duration resultDelay = Duration.ZERO;
+  public Duration resultDelay = Duration.ZERO;
 
   private final SimulatedCluster cluster;
   private final VirtualTime time;

@@ -11,7 +11,7 @@ import java.util.Optional;
  * Checks that the cluster recovers when no fault has begun or ended for a while. If it rightly
  * waits for an operator at the end of the story, it must recover after the remedy.
  */
-final class ProgressCheck {
+public final class ProgressCheck {
   /** After this time without a fault, the operator cleans up services whose agents have failed. */
   static final Duration CLEANUP_TIME = Duration.ofSeconds(75);
 
@@ -56,7 +56,7 @@ final class ProgressCheck {
   }
 
   /** Notes that a fault has begun or ended. */
-  void disturbed() {
+  public void disturbed() {
     lastFaultMillis = time.millis();
     cleanupCount = 0;
     isChecked = false;

@@ -19,15 +19,15 @@ import java.util.List;
 /**
  * Checks that each recording replays to the actions that were decided, also with masked secrets.
  */
-final class RecordingCheck {
+public final class RecordingCheck {
   private final SimulatedCluster cluster;
 
-  RecordingCheck(SimulatedCluster cluster) {
+  public RecordingCheck(SimulatedCluster cluster) {
     this.cluster = cluster;
   }
 
   /** Checks the recordings of all members, and returns them, oldest first. */
-  List<Recording> checkAll() {
+  public List<Recording> checkAll() {
     List<Recording> recordings = new ArrayList<>();
     try {
       for (SimulatedMachine machine : cluster.machines()) {

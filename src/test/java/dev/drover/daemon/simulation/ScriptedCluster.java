@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * waits. The checks of safety, fencing and internal errors run as in every story. {@code
  * -Ddrover.seed=N} draws other delays.
  */
-final class ScriptedCluster implements AutoCloseable {
+public final class ScriptedCluster implements AutoCloseable {
   private static final long SEED = Long.getLong("drover.seed", 1);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -29,29 +29,29 @@ final class ScriptedCluster implements AutoCloseable {
   /** Longer than any daemon is awaited before its node is fenced. */
   private static final Duration SETTLING_TIME = Duration.ofSeconds(60);
 
-  final SimulatedCluster simulation;
+  public final SimulatedCluster simulation;
   private final List<String> lines = new ArrayList<>();
 
   /** Creates the machines, which have no power yet. */
-  ScriptedCluster(Setup setup) {
+  public ScriptedCluster(Setup setup) {
     simulation =
         new SimulatedCluster(
             new Setup(SEED, setup.members(), setup.workers(), setup.features()), lines::add);
   }
 
   /** Returns a cluster whose machines are all up, with {@code web} on {@code n1}. */
-  static ScriptedCluster started(int members, Setup.Feature... features) {
+  public static ScriptedCluster started(int members, Setup.Feature... features) {
     ScriptedCluster cluster = new ScriptedCluster(Setup.of(members, 0, features));
     return cluster.start(cluster.configuration());
   }
 
   /** Returns the configuration of the setup, except that {@code web} prefers {@code n1}. */
-  String configuration() {
+  public String configuration() {
     return simulation.setup.configuration().replaceFirst("(locate: web, on:) \\w+", "$1 n1");
   }
 
   /** Boots all machines, applies a configuration, and waits until {@code web} is monitored. */
-  ScriptedCluster start(String configuration) {
+  public ScriptedCluster start(String configuration) {
     boot(simulation.setup.machineNames().toArray(String[]::new));
     apply(configuration);
     await("web is monitored", () -> isLogged("web on ", ": monitor succeeded"));
@@ -59,45 +59,45 @@ final class ScriptedCluster implements AutoCloseable {
     return this;
   }
 
-  void boot(String... names) {
+  public void boot(String... names) {
     Stream.of(names).forEach(name -> machine(name).powerOn(Duration.ZERO));
   }
 
   /** Waits for a leader, and applies a configuration. */
-  void apply(String configuration) {
+  public void apply(String configuration) {
     awaitLeader();
     succeed("config-apply", Map.of("name", "cluster.yaml", "text", configuration));
   }
 
-  SimulatedMachine machine(String name) {
+  public SimulatedMachine machine(String name) {
     return simulation.machine(name);
   }
 
   /** Begins a step, and returns what ends it. */
-  Runnable begin(Step.Kind kind, String node) {
+  public Runnable begin(Step.Kind kind, String node) {
     Step step = new Step(simulation.time.millis(), Step.Trigger.NOW, kind, node, "", 0);
     simulation.log("test", step.toString());
     return simulation.faults.begin(step, machine(node));
   }
 
   /** Cuts the power supply of a machine, and returns what restores it. */
-  Runnable cutPower(String node) {
+  public Runnable cutPower(String node) {
     return begin(Step.Kind.POWER_LOSS, node);
   }
 
   /** Makes the fencing device fail, and returns what repairs it. */
-  Runnable breakFencing() {
+  public Runnable breakFencing() {
     return begin(Step.Kind.DEVICE_FAILS, "n1");
   }
 
   /** Stops daemons gracefully at the same time, and turns each machine off after its daemon. */
-  void shutDown(String... nodes) {
+  public void shutDown(String... nodes) {
     Stream.of(nodes).forEach(node -> machine(node).shutDown());
     powerOffWhenStopped(nodes);
   }
 
   /** Stops a node as {@code drover cluster stop} does, and turns its machine off. */
-  void stopByCommand(String node) {
+  public void stopByCommand(String node) {
     assertEquals("", succeed("node-stop", Map.of("nodes", node)), this::log);
     powerOffWhenStopped(node);
   }
@@ -115,7 +115,7 @@ final class ScriptedCluster implements AutoCloseable {
   }
 
   /** Restarts a daemon gracefully, and waits for the new one. */
-  void restart(String node) {
+  public void restart(String node) {
     DaemonProcess before = machine(node).process();
     machine(node).restart();
     await(
@@ -124,12 +124,12 @@ final class ScriptedCluster implements AutoCloseable {
   }
 
   /** Sends a command to the first member that runs, and returns its response. */
-  CommandResponse send(String command, Map<String, String> arguments) {
+  public CommandResponse send(String command, Map<String, String> arguments) {
     await("a member runs", () -> runningMembers().findAny().isPresent());
     return sendTo(runningMembers().findFirst().orElseThrow(), command, arguments);
   }
 
-  CommandResponse sendTo(String member, String command, Map<String, String> arguments) {
+  public CommandResponse sendTo(String member, String command, Map<String, String> arguments) {
     CompletableFuture<CommandResponse> response = new CompletableFuture<>();
     simulation.operator.send(member, command, arguments, response::complete);
     await("`" + command + "` is answered", response::isDone);
@@ -137,17 +137,17 @@ final class ScriptedCluster implements AutoCloseable {
   }
 
   /** Sends a command that must succeed, and returns its output. */
-  String succeed(String command, Map<String, String> arguments) {
+  public String succeed(String command, Map<String, String> arguments) {
     CommandResponse response = send(command, arguments);
     assertEquals(CommandResponse.OK, response.exitCode(), () -> response.text() + "\n" + log());
     return response.text();
   }
 
-  String status() {
+  public String status() {
     return send("status", Map.of()).text();
   }
 
-  String events() {
+  public String events() {
     return send("events", Map.of()).text();
   }
 
@@ -160,7 +160,7 @@ final class ScriptedCluster implements AutoCloseable {
   }
 
   /** Waits until a member leads and decides, and returns its name. */
-  String awaitLeader() {
+  public String awaitLeader() {
     Supplier<Optional<String>> leader =
         () ->
             runningMembers()
@@ -171,7 +171,7 @@ final class ScriptedCluster implements AutoCloseable {
   }
 
   /** Waits for a leader, and returns another member: the last one, which web does not prefer. */
-  String awaitFollower() {
+  public String awaitFollower() {
     String leader = awaitLeader();
     return simulation.setup.memberNames().stream()
         .filter(name -> !name.equals(leader))
@@ -180,35 +180,35 @@ final class ScriptedCluster implements AutoCloseable {
   }
 
   /** Waits until the leader has no pending actions. */
-  void awaitIdle() {
+  public void awaitIdle() {
     await(
         "the cluster is idle",
         () -> !leaderOn(awaitLeader()).orElseThrow().clusterController().isBusy());
   }
 
-  void awaitStatus(String text) {
+  public void awaitStatus(String text) {
     await("the status contains `" + text + "`", () -> status().contains(text));
   }
 
-  void awaitAllOnline() {
+  public void awaitAllOnline() {
     awaitStatus("Online: [ " + String.join(" ", simulation.setup.nodeNames()) + " ]");
   }
 
-  void awaitLog(String text) {
+  public void awaitLog(String text) {
     awaitLog(text, 1);
   }
 
   /** Waits until a number of log lines contain a text. */
-  void awaitLog(String text, long count) {
+  public void awaitLog(String text, long count) {
     await(count + " lines with `" + text + "`", () -> countLogLines(text) >= count);
   }
 
-  void awaitRunning(String service, String node) {
+  public void awaitRunning(String service, String node) {
     await(service + " runs on " + node, () -> isRunning(service, node));
   }
 
   /** Waits until a service runs on any node but one. */
-  void awaitRunningElsewhere(String service, String node) {
+  public void awaitRunningElsewhere(String service, String node) {
     await(
         service + " runs on another node than " + node,
         () ->
@@ -217,12 +217,12 @@ final class ScriptedCluster implements AutoCloseable {
   }
 
   /** Waits until an agent has begun a call such as {@code start web n1}. */
-  void awaitCall(String call) {
+  public void awaitCall(String call) {
     await(call, () -> countCalls(call) > 0);
   }
 
   /** Lets time pass until a condition holds. The condition may send commands. */
-  void await(String description, BooleanSupplier condition) {
+  public void await(String description, BooleanSupplier condition) {
     Duration end = now().plus(TIMEOUT);
     while (!condition.getAsBoolean()) {
       assertTrue(now().compareTo(end) < 0, () -> "timed out: " + description + "\n" + log());
@@ -230,7 +230,7 @@ final class ScriptedCluster implements AutoCloseable {
     }
   }
 
-  void runFor(Duration duration) {
+  public void runFor(Duration duration) {
     try {
       simulation.time.runFor(duration);
     } catch (Violation violation) {
@@ -238,34 +238,34 @@ final class ScriptedCluster implements AutoCloseable {
     }
   }
 
-  Duration now() {
+  public Duration now() {
     return simulation.time.now();
   }
 
-  boolean isRunning(String service, String node) {
+  public boolean isRunning(String service, String node) {
     return machine(node).services.state(service) == SimulatedServices.State.STARTED;
   }
 
   /** Returns how many calls of agents begin with a text such as {@code stop web}. */
-  long countCalls(String prefix) {
+  public long countCalls(String prefix) {
     return simulation.agentCalls.stream().filter(call -> call.startsWith(prefix)).count();
   }
 
   /** Returns whether one log line contains all texts. */
-  boolean isLogged(String... texts) {
+  public boolean isLogged(String... texts) {
     return lines.stream().anyMatch(line -> Stream.of(texts).allMatch(line::contains));
   }
 
-  long countLogLines(String text) {
+  public long countLogLines(String text) {
     return lines.stream().filter(line -> line.contains(text)).count();
   }
 
-  String log() {
+  public String log() {
     return String.join("\n", lines);
   }
 
   /** Fails unless the log contains these texts in this order. */
-  void assertLogged(String... texts) {
+  public void assertLogged(String... texts) {
     String log = log();
     int position = 0;
     for (String text : texts) {
@@ -275,7 +275,7 @@ final class ScriptedCluster implements AutoCloseable {
   }
 
   /** Waits for any late fencing, and fails unless exactly these nodes were fenced. */
-  void assertFenced(String... nodes) {
+  public void assertFenced(String... nodes) {
     runFor(SETTLING_TIME);
     assertEquals(List.of(nodes), simulation.powerSwitch.fencedNodes, this::log);
   }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 
 /** The command behind {@code src/test/simulation/run}. */
 @Command(name = "run", description = "Search for faults in simulated clusters, or replay a story.")
-final class Search implements Callable<Integer> {
+public final class Search implements Callable<Integer> {
   private static final int PROGRESS_INTERVAL = 500;
   private static final String REFUSAL = "refused by the safety gate";
 

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  *
  * @param seed determines all delays
  */
-record Setup(long seed, int members, int workers, Set<Feature> features) {
+public record Setup(long seed, int members, int workers, Set<Feature> features) {
   /** What a cluster has besides the service {@code web}, which prefers the last node. */
-  enum Feature {
+  public enum Feature {
     WITNESS,
     TWO_LINKS,
     /** The group of {@code disk} and {@code app}. */
@@ -85,15 +85,15 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
   static final List<String> SPARES = List.of("m1", "p1", "r", "v1");
 
   static final String WITNESS = "q";
-  static final String PASSWORD = "hunter22";
-  static final String VM = "vm";
+  public static final String PASSWORD = "hunter22";
+  public static final String VM = "vm";
   static final Address POWER_SWITCH = new Address("10.9.0.1", 623);
 
-  Setup {
+  public Setup {
     features = Collections.unmodifiableSet(new TreeSet<>(features));
   }
 
-  static Setup of(int members, int workers, Feature... features) {
+  public static Setup of(int members, int workers, Feature... features) {
     return new Setup(1, members, workers, Set.of(features));
   }
 
@@ -103,7 +103,7 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     return new Setup(seed, members, workers, extended);
   }
 
-  boolean has(Feature feature) {
+  public boolean has(Feature feature) {
     return features.contains(feature);
   }
 
@@ -115,7 +115,7 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     return members == 2 && !has(Feature.WITNESS);
   }
 
-  List<String> memberNames() {
+  public List<String> memberNames() {
     return numbered("n", members).toList();
   }
 
@@ -127,11 +127,11 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
   }
 
   /** Returns the nodes that run resources. */
-  List<String> nodeNames() {
+  public List<String> nodeNames() {
     return Stream.concat(numbered("n", members), numbered("w", workers)).toList();
   }
 
-  List<String> machineNames() {
+  public List<String> machineNames() {
     return Stream.concat(voterNames().stream(), numbered("w", workers)).toList();
   }
 
@@ -246,7 +246,7 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
   }
 
   /** Returns the cluster file. */
-  String configuration() {
+  public String configuration() {
     return new ClusterFile(this).text();
   }
 }

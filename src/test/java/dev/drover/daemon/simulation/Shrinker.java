@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Removes steps and features from a story for as long as it breaks the same guarantee. */
-final class Shrinker {
+public final class Shrinker {
   /** Other delays may show the same violation after a change has shifted them. */
   private static final int SEEDS_PER_CANDIDATE = 2;
 
@@ -34,7 +34,7 @@ final class Shrinker {
             candidate.run(line -> {}).filter(found -> found.guarantee == guarantee).isPresent());
   }
 
-  static Story shrink(Story story, Predicate<Story> isViolated) {
+  public static Story shrink(Story story, Predicate<Story> isViolated) {
     Shrinker shrinker = new Shrinker(story, isViolated);
     shrinker.removeSteps();
     shrinker.removeFeatures();

@@ -32,10 +32,10 @@ import java.util.regex.Pattern;
  * Real daemons with the built-in rules, on simulated machines. The checks run all the time, and
  * throw a {@link Violation}.
  */
-final class SimulatedCluster implements AutoCloseable {
+public final class SimulatedCluster implements AutoCloseable {
   private static final Path RULES =
       Path.of(System.getProperty("drover.home", ".")).resolve("rules");
-  static final Scheduler SCHEDULER = SchedulerLoader.create(RULES);
+  public static final Scheduler SCHEDULER = SchedulerLoader.create(RULES);
   private static final Pattern INTERNAL_ERROR =
       Pattern.compile(
           "internal error|transition: deadlocked|planning: stopped|did not stop within");
@@ -43,38 +43,38 @@ final class SimulatedCluster implements AutoCloseable {
   private static final Pattern FENCING =
       Pattern.compile("fence (\\w+): |(\\w+): fencing requested");
 
-  final Setup setup;
-  final VirtualTime time;
-  final SimulatedNetwork network;
-  final ModelRaft raft;
-  final PowerSwitch powerSwitch;
-  final Operator operator;
-  final ChangingNodes nodes;
-  final FaultInjector faults;
+  public final Setup setup;
+  public final VirtualTime time;
+  public final SimulatedNetwork network;
+  public final ModelRaft raft;
+  public final PowerSwitch powerSwitch;
+  public final Operator operator;
+  public final ChangingNodes nodes;
+  public final FaultInjector faults;
   final SafetyCheck safety;
-  final FencingCheck fencingCheck;
-  final ProgressCheck progress;
-  final ChangeCheck changes;
+  public final FencingCheck fencingCheck;
+  public final ProgressCheck progress;
+  public final ChangeCheck changes;
   final DecisionCheck decisions;
   final RestartCheck restarts = new RestartCheck(this);
   final MemberHistory history = new MemberHistory(this);
   final Partitions partitions = new Partitions(this);
   final RemoteNodeCauseCheck remoteCheck = new RemoteNodeCauseCheck(this);
   final Expectations expectations = new Expectations(this);
-  final Hypervisor hypervisor = new Hypervisor(this);
+  public final Hypervisor hypervisor = new Hypervisor(this);
   private final MemoryCheck memoryCheck = new MemoryCheck(this);
 
   /** Decides for daemons that start from now on, unless the cluster has rules of its own. */
-  Scheduler scheduler = SCHEDULER;
+  public Scheduler scheduler = SCHEDULER;
 
   /** Whether the next decision of any member throws an exception. */
-  boolean failsNextDecision;
+  public boolean failsNextDecision;
 
   /** The states about which every decision throws an exception. */
-  Predicate<ClusterState> failsDecisionAbout = state -> false;
+  public Predicate<ClusterState> failsDecisionAbout = state -> false;
 
   /** Loads the rules of daemons that start from now on. */
-  PlannerLoader.RuleLoader ruleLoader =
+  public PlannerLoader.RuleLoader ruleLoader =
       folder -> {
         Scheduler loaded = folder.equals(RULES) ? scheduler : SchedulerLoader.create(folder);
         return (state, now) -> {
@@ -92,7 +92,7 @@ final class SimulatedCluster implements AutoCloseable {
   final Set<String> failedServices = new HashSet<>();
 
   /** The calls that changed a service, such as {@code start web n1}. */
-  final List<String> agentCalls = new ArrayList<>();
+  public final List<String> agentCalls = new ArrayList<>();
 
   private final Map<String, SimulatedMachine> machines = new LinkedHashMap<>();
   private final Consumer<String> trace;
@@ -104,7 +104,7 @@ final class SimulatedCluster implements AutoCloseable {
    *
    * @param trace receives the log lines of all daemons and machines
    */
-  SimulatedCluster(Setup setup, Consumer<String> trace) {
+  public SimulatedCluster(Setup setup, Consumer<String> trace) {
     this.setup = setup;
     this.trace = trace;
     time = new VirtualTime(setup.seed());
@@ -153,7 +153,7 @@ final class SimulatedCluster implements AutoCloseable {
   }
 
   /** Boots all machines, applies the configuration, and carries out steps until all is checked. */
-  void play(List<Step> steps, Duration minimum) {
+  public void play(List<Step> steps, Duration minimum) {
     machines.values().forEach(machine -> machine.powerOn(time.between(0, 1_000)));
     time.after(Duration.ofSeconds(7), () -> operator.insistOn(new ClusterFile(setup)));
     time.every(Duration.ofSeconds(1), changes::observe);
@@ -168,11 +168,11 @@ final class SimulatedCluster implements AutoCloseable {
     }
   }
 
-  Collection<SimulatedMachine> machines() {
+  public Collection<SimulatedMachine> machines() {
     return machines.values();
   }
 
-  SimulatedMachine machine(String name) {
+  public SimulatedMachine machine(String name) {
     return Objects.requireNonNull(machines.get(name), name);
   }
 
@@ -184,7 +184,7 @@ final class SimulatedCluster implements AutoCloseable {
     return lastHost;
   }
 
-  Optional<ActiveLeader> activeLeader() {
+  public Optional<ActiveLeader> activeLeader() {
     return machine(lastLeader).member().map(ClusterMember::activeLeader);
   }
 
@@ -201,7 +201,7 @@ final class SimulatedCluster implements AutoCloseable {
     return new PlannerLoader(RULES, ruleLoader, logger);
   }
 
-  DaemonLogger logger(String machine) {
+  public DaemonLogger logger(String machine) {
     StringWriter lines =
         new StringWriter() {
           @Override

@@ -18,7 +18,7 @@ import java.util.Deque;
  * One end of a TCP connection. Frames arrive in order. They stall while the link is broken, and are
  * lost only if an end is closed; each end notices that at its own time.
  */
-final class SimulatedConnection implements Connection {
+public final class SimulatedConnection implements Connection {
   private static final Frame FIN = new Frame(0xFFFF, new byte[0]);
   private static final Duration FIRST_RETRANSMISSION = Duration.ofMillis(200);
   private static final Duration IDLE_TIMEOUT = ConnectionLimits.defaults().idleTimeout();

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A machine with its power, disk and services, and the systemd that runs its daemon. */
-final class SimulatedMachine implements Closeable {
+public final class SimulatedMachine implements Closeable {
   /** As in {@code drover.service}. */
   private static final Duration RESTART_PAUSE = Duration.ofSeconds(1);
 
@@ -63,21 +63,22 @@ final class SimulatedMachine implements Closeable {
   final List<Supplier<Duration>> daemonLifetimes = new ArrayList<>();
 
   /** Holds {@code /run}. */
-  final FileSystem memory = Jimfs.newFileSystem(com.google.common.jimfs.Configuration.unix());
+  public final FileSystem memory =
+      Jimfs.newFileSystem(com.google.common.jimfs.Configuration.unix());
 
-  final String name;
-  SiteConfiguration site;
-  final PeerIdentity identity;
-  final SimulatedServices services;
+  public final String name;
+  public SiteConfiguration site;
+  public final PeerIdentity identity;
+  public final SimulatedServices services;
   final SimulatedWatchdog watchdog;
   int boot;
   long bootMillis;
-  Duration clockOffset = Duration.ZERO;
+  public Duration clockOffset = Duration.ZERO;
   boolean isDiskFull;
   PacemakerState pacemaker = PacemakerState.STOPPED;
 
   /** The time after which a worker node without members reboots; null if it does not. */
-  @Nullable Duration rebootAfter;
+  public @Nullable Duration rebootAfter;
 
   private final SimulatedCluster cluster;
   private final VirtualTime time;
@@ -188,7 +189,7 @@ final class SimulatedMachine implements Closeable {
         .orElseGet(() -> cluster.setup.host(name, link));
   }
 
-  boolean isOn() {
+  public boolean isOn() {
     return isOn;
   }
 
@@ -196,12 +197,12 @@ final class SimulatedMachine implements Closeable {
     return process != null && process.isPortOpen;
   }
 
-  @Nullable DaemonProcess process() {
+  public @Nullable DaemonProcess process() {
     return process;
   }
 
   /** Whether the daemon has started, and does not stand still. */
-  boolean isRunning() {
+  public boolean isRunning() {
     return process != null
         && process.daemon != null
         && process.threads.isResponsive()
@@ -209,7 +210,7 @@ final class SimulatedMachine implements Closeable {
   }
 
   /** Returns the running member; empty on a worker node. */
-  Optional<ClusterMember> member() {
+  public Optional<ClusterMember> member() {
     return process != null && process.daemon instanceof MemberDaemon daemon
         ? Optional.of(daemon.member())
         : Optional.empty();
@@ -225,7 +226,7 @@ final class SimulatedMachine implements Closeable {
     }
   }
 
-  void powerOff() {
+  public void powerOff() {
     if (isOn) {
       cluster.log(name, "power off");
       isOn = false;
@@ -244,7 +245,7 @@ final class SimulatedMachine implements Closeable {
   }
 
   /** Turns the machine off and on. */
-  void reset() {
+  public void reset() {
     powerOff();
     int nextBoot = boot;
     // The firmware does not answer on the network.
@@ -344,7 +345,7 @@ final class SimulatedMachine implements Closeable {
   }
 
   /** Ends the daemon as {@code kill -9} does. */
-  void killDaemon() {
+  public void killDaemon() {
     if (process != null) {
       cluster.log(name, "the daemon ends");
       countCrash();
@@ -353,7 +354,7 @@ final class SimulatedMachine implements Closeable {
     }
   }
 
-  void killDaemonAndStartWithin(Duration startTime) {
+  public void killDaemonAndStartWithin(Duration startTime) {
     killDaemon();
     nextStartTime = startTime;
   }
@@ -361,7 +362,7 @@ final class SimulatedMachine implements Closeable {
   /**
    * Pauses one thread of the daemon, or all if the name is null. Systemd ends a daemon that hangs.
    */
-  void pause(@Nullable String thread, Duration duration) {
+  public void pause(@Nullable String thread, Duration duration) {
     DaemonProcess paused = process;
     if (paused == null || !paused.threads.isResponsive()) {
       return;
@@ -384,7 +385,7 @@ final class SimulatedMachine implements Closeable {
   }
 
   /** Does {@code systemctl stop}. */
-  void shutDown() {
+  public void shutDown() {
     isUnitActive = false;
     endGracefully(
         daemon ->
@@ -394,13 +395,13 @@ final class SimulatedMachine implements Closeable {
   }
 
   /** Does {@code systemctl start}, which waits for a stop that is still running. */
-  void start() {
+  public void start() {
     isUnitActive = true;
     startDaemonAfter(Duration.ZERO);
   }
 
   /** Does {@code systemctl restart}. */
-  void restart() {
+  public void restart() {
     endGracefully(Daemon::prepareRestart);
   }
 
@@ -422,7 +423,7 @@ final class SimulatedMachine implements Closeable {
   }
 
   /** Kills the daemon, and deletes its log. */
-  void wipeDisk() {
+  public void wipeDisk() {
     killDaemon();
     cluster.history.logDestroyed(name);
     cluster.raft.wipe(name);
@@ -469,7 +470,7 @@ final class SimulatedMachine implements Closeable {
   }
 
   /** Starts, stops or masks Pacemaker on this machine. */
-  void setPacemaker(PacemakerState state) {
+  public void setPacemaker(PacemakerState state) {
     pacemaker = state;
     DaemonProcess daemon = process;
     if (daemon != null && daemon.pacemakerListener != null) {

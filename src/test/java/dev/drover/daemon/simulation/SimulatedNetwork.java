@@ -15,13 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** The links between the machines. Each direction of each link can fail on its own. */
-final class SimulatedNetwork {
+public final class SimulatedNetwork {
 
   private static final int PROBE_ATTEMPTS = 5;
 
   /** Tells which packets a fault drops. */
   @FunctionalInterface
-  interface Filter {
+  public interface Filter {
     boolean drops(String from, String to, int link);
   }
 
@@ -31,12 +31,12 @@ final class SimulatedNetwork {
   /** How long replication needs to find another link. */
   private static final long LINK_FAILOVER_MILLIS = 2000;
 
-  final List<Filter> cuts = new ArrayList<>();
+  public final List<Filter> cuts = new ArrayList<>();
   final List<Filter> losses = new ArrayList<>();
   final List<Filter> replicationBlocks = new ArrayList<>();
 
   /** Whether replication works despite all faults, as if it had connected again first. */
-  boolean isReplicationSpared;
+  public boolean isReplicationSpared;
 
   private record Endpoint(SimulatedMachine machine, int link) {
     boolean answersAt(String host) {

@@ -16,18 +16,18 @@ import java.util.function.LongSupplier;
 /**
  * Answers the health checks and role commands of one machine from the true state of its services.
  */
-final class SimulatedRequests {
-  static final String CHECKS =
+public final class SimulatedRequests {
+  public static final String CHECKS =
       ", checks: {height: {http: \"http://192.0.2.1/\", value: /result, attribute: block-height,"
           + " advances-within: 10s, interval: 2s, startup: 4s, failures: 2}}";
   static final String ROLES =
       "agent: \"systemd:db\", roles: {promote: promote, demote: demote, query: monitor},";
 
   /** The value that checks find. */
-  LongSupplier height;
+  public LongSupplier height;
 
   /** Whether checks fail although their services run. */
-  boolean isRefusing;
+  public boolean isRefusing;
 
   private final SimulatedServices services;
 

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * The services of one machine, and their agents. An agent acts at one time and answers at another.
  * It outlives its daemon, but no loss of power. The agent of {@code db} sets its promotion score.
  */
-final class SimulatedServices {
+public final class SimulatedServices {
   /** The true state of a service. */
-  enum State {
+  public enum State {
     STOPPED,
     /** Ended without a stop, which the cluster may not know yet. */
     DEAD,
@@ -39,7 +39,7 @@ final class SimulatedServices {
     /** Left behind by an agent that has failed or was killed. */
     BROKEN;
 
-    boolean isActive() {
+    public boolean isActive() {
       return this != STOPPED && this != DEAD;
     }
 
@@ -49,12 +49,12 @@ final class SimulatedServices {
   }
 
   /** The tasks that fail at present, once for each fault. */
-  final List<String> failingTasks = new ArrayList<>();
+  public final List<String> failingTasks = new ArrayList<>();
 
-  final List<String> hangingTasks = new ArrayList<>();
+  public final List<String> hangingTasks = new ArrayList<>();
 
   /** How long calls such as {@code start web} take, instead of a random time. */
-  final Map<String, Duration> callTimes = new HashMap<>();
+  public final Map<String, Duration> callTimes = new HashMap<>();
 
   /** Whether a stop has failed since the machine was booted. */
   boolean hasFailedToStop;
@@ -62,7 +62,7 @@ final class SimulatedServices {
   /** Whether {@code web} has died or failed here since the machine was booted. */
   boolean hasWebFailed;
 
-  final SimulatedRequests requests;
+  public final SimulatedRequests requests;
 
   /** Whether {@code web} is broken in a way that its agent does not notice. */
   private boolean isWebHanging;
@@ -91,7 +91,7 @@ final class SimulatedServices {
     this.requests = new SimulatedRequests(this, time);
   }
 
-  State state(String service) {
+  public State state(String service) {
     return states.getOrDefault(service, State.STOPPED);
   }
 
@@ -105,7 +105,7 @@ final class SimulatedServices {
   }
 
   /** Whether a service is promoted, or was so when its agent failed, and has not stopped since. */
-  boolean mayBePromoted(String service) {
+  public boolean mayBePromoted(String service) {
     return promotedServices.contains(service);
   }
 
@@ -132,7 +132,7 @@ final class SimulatedServices {
   }
 
   /** Ends a service without its agent. */
-  void kill(String service) {
+  public void kill(String service) {
     if (state(service) == State.STARTED || state(service) == State.PROMOTED) {
       cluster.log(machine.name, service + " dies");
       cluster.failedServices.add(service);
@@ -163,7 +163,7 @@ final class SimulatedServices {
     List.copyOf(agents).forEach(Agent::cancel);
   }
 
-  ResourceAgent.RunningCall run(
+  public ResourceAgent.RunningCall run(
       DaemonProcess daemon, AgentCall call, Consumer<AgentResult> whenEnded) {
     if (call.task() == Task.META_DATA) {
       return ResourceAgent.completeWithoutRunning(
@@ -389,7 +389,7 @@ final class SimulatedServices {
   }
 
   /** Makes a service run that no agent of this cluster has started. */
-  void adopt(String service, State state) {
+  public void adopt(String service, State state) {
     hasWebFailed |= runs(service) && service.equals("web");
     setState(service, state);
   }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param argument depends on the kind; empty if it has none
  * @param durationMillis when the fault ends; 0 if it has no end
  */
-record Step(
+public record Step(
     long atMillis, Trigger trigger, Kind kind, String node, String argument, long durationMillis) {
   static final Duration TRIGGER_WAIT = Duration.ofSeconds(30);
 
@@ -41,7 +41,7 @@ record Step(
   static final String USED_LINK = "used";
 
   /** The moments at which faults do most harm. */
-  enum Trigger {
+  public enum Trigger {
     NOW,
     /** A start, stop, promotion or demotion is about to be sent to the subject. */
     ASSIGNMENT,
@@ -60,7 +60,7 @@ record Step(
   }
 
   /** What happens to the node. */
-  enum Kind {
+  public enum Kind {
     POWER_LOSS,
     POWER_ON,
     /** Agents continue, and systemd starts a new daemon. */
@@ -159,7 +159,7 @@ record Step(
           "([\\d.]+)s (?:on ([a-z-]+) )?([a-z-]+) (\\S+)(?: (?!for )(\\S+))?(?: for ([\\d.]+)s)?");
 
   /** Reads a line such as {@code 12.5s on operation kill-daemon subject}. */
-  static Step parse(String line) {
+  public static Step parse(String line) {
     Matcher words = FORMAT.matcher(line);
     if (!words.matches()) {
       throw new IllegalArgumentException(

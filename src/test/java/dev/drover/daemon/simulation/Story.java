@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A cluster and all that happens to it. Its text is kept as a regression test. */
-record Story(Setup setup, List<Step> steps) {
+public record Story(Setup setup, List<Step> steps) {
   private static final Pattern HEADER =
       Pattern.compile("seed (\\d+), members (\\d+), workers (\\d+)((?:, [a-z-]+)*)");
 
   /** Reads the result of {@link #toString}. Lines that begin with {@code #} are comments. */
-  static Story parse(String text) {
+  public static Story parse(String text) {
     List<String> lines =
         text.lines()
             .map(String::strip)
@@ -42,12 +42,12 @@ record Story(Setup setup, List<Step> steps) {
   }
 
   /** Runs the story until the cluster has had time to recover from its last step. */
-  Optional<Violation> run(Consumer<String> trace) {
+  public Optional<Violation> run(Consumer<String> trace) {
     return run(Duration.ZERO, trace);
   }
 
   /** Runs the story for at least a duration. */
-  Optional<Violation> run(Duration minimum, Consumer<String> trace) {
+  public Optional<Violation> run(Duration minimum, Consumer<String> trace) {
     try (SimulatedCluster cluster = new SimulatedCluster(setup, trace)) {
       cluster.play(steps, minimum);
       return Optional.empty();

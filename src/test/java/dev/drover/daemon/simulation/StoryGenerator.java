@@ -14,19 +14,19 @@ import java.util.SplittableRandom;
  * with time to recover in between. In some stories only a bystander has faults, and {@code web}
  * must keep running where it is.
  */
-final class StoryGenerator {
-  static final Duration LENGTH = Duration.ofMinutes(10);
+public final class StoryGenerator {
+  public static final Duration LENGTH = Duration.ofMinutes(10);
 
   /** By this time {@code web} runs on the node on which it stays. */
   private static final long PROTECTION_MILLIS = 55_000;
 
   private StoryGenerator() {}
 
-  static Story generate(long seed) {
+  public static Story generate(long seed) {
     return generate(seed, Set.of());
   }
 
-  static Story generate(long seed, Set<Mix> mixes) {
+  public static Story generate(long seed, Set<Mix> mixes) {
     Dice dice = new Dice(new SplittableRandom(seed).split());
     Setup setup = SetupGenerator.draw(seed, dice);
     if (mixes.isEmpty() && setup.members() > 1 && dice.chance(0.12)) {

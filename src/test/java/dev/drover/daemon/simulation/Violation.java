@@ -4,10 +4,10 @@ import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
 
 /** A broken guarantee. It ends the run, even if it is caught or never thrown. */
-final class Violation extends AssertionError {
+public final class Violation extends AssertionError {
   private static final long serialVersionUID = 1;
 
-  enum Guarantee {
+  public enum Guarantee {
     ACTIVE_ONCE,
     ORDER_KEPT,
     FENCING_JUSTIFIED,
@@ -20,7 +20,7 @@ final class Violation extends AssertionError {
     REPLAY_EQUAL
   }
 
-  final Guarantee guarantee;
+  public final Guarantee guarantee;
 
   Violation(Guarantee guarantee, VirtualTime time, String description) {
     super("%s at %.3fs: %s".formatted(Step.word(guarantee), time.millis() / 1000.0, description));

@@ -1,0 +1,124 @@
+package dev.drover.daemon.simulation.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.change.ClusterSession;
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationChange;
+import dev.drover.change.ConfigurationChange.Mode;
+import dev.drover.change.LocationChange;
+import dev.drover.change.NodeMode;
+import dev.drover.change.NodeModeChange;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.LocationRequest;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.daemon.simulation.Operator;
+import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.model.Score;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Shows that a command is one log entry, and has the same result with older members. */
+class CombinedChangesTest {
+  private enum Older {
+    NONE,
+    LEADER,
+    MEMBER
+  }
+
+  private final ScriptedCluster cluster = ScriptedCluster.started(3);
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  private ClusterStore open(Older older) {
+    if (older == Older.MEMBER) {
+      // The new daemons have never heard the release of n3.
+      cluster.shutDown("n3");
+      cluster.restart("n1");
+      cluster.restart("n2");
+      cluster.awaitLeader();
+      cluster.runFor(Duration.ofSeconds(5));
+    }
+    ClusterSession session =
+        new ClusterSession() {
+          @Override
+          public CommandResponse send(OperatorRequest request) {
+            Map<String, String> arguments = new HashMap<>(request.encode().arguments().values());
+            if (older == Older.LEADER) {
+              arguments.keySet().removeAll(List.of("others", "removed"));
+            }
+            return cluster.send(request.encode().verb(), arguments);
+          }
+
+          @Override
+          public void close() {}
+        };
+    return new ClusterStore(cluster.machine("n1").site, session, true);
+  }
+
+  private long countEntries(String event) {
+    return cluster
+        .events()
+        .lines()
+        .dropWhile(line -> !line.contains("`standby` of"))
+        .filter(Pattern.compile(event).asPredicate())
+        .map(line -> line.substring(0, line.indexOf(' ')))
+        .distinct()
+        .count();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NONE, 1, 1", "MEMBER, 1, 2", "LEADER, 2, 3"})
+  void changesTakeAsFewEntriesAsAllUnderstand(Older older, int forStandby, int forFile)
+      throws Exception {
+    ClusterStore store = open(older);
+    NodeModeChange standby = new NodeModeChange(NodeMode.STANDBY, true, List.of("n2", "n3"));
+    standby.send(store, Mode.PLAIN);
+    store.read();
+    assertThat(store.overrides()).hasSize(2);
+    assertThat(countEntries("`standby` of n. is `on`")).isEqualTo(forStandby);
+
+    // As an edit, it moves the attributes into the file.
+    assertThat(new ConfigurationChange(store, Mode.PLAIN).run(standby).isApplied()).isTrue();
+    assertThat(store.read().text()).contains("standby");
+    assertThat(store.overrides()).isEmpty();
+    assertThat(countEntries("applied the configuration|no longer overridden")).isEqualTo(forFile);
+  }
+
+  @Test
+  void oneInvalidPartRejectsAll() {
+    Map<String, String> standby = new HashMap<>(Operator.nodeAttribute("n2", "standby", "on"));
+    standby.put("others", "n9");
+    assertThat(cluster.send("amend", standby).text()).contains("n9");
+    assertThat(cluster.events()).doesNotContain("standby");
+
+    Map<String, String> file =
+        Map.of(
+            "name",
+            "c.yaml",
+            "text",
+            cluster.configuration(),
+            "removed",
+            "CLUSTER_OPTION\t\tfencing-enabled");
+    assertThat(cluster.send("config-apply-states", file).text()).contains("role `administer`");
+  }
+
+  @Test
+  void moveHasItsEffectAndFindings() throws Exception {
+    var move = new LocationChange(new LocationRequest("web", "n2", Score.INFINITY, null, null));
+    var result = move.send(open(Older.NONE), new Mode(false, false, true));
+    assertThat(result.preview().disturbed()).contains("web");
+    assertThat(result.preview().warnings()).anyMatch(line -> line.contains("move-not-cleared"));
+    cluster.awaitRunning("web", "n2");
+  }
+}

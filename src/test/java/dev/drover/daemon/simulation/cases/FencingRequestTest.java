@@ -1,0 +1,115 @@
+package dev.drover.daemon.simulation.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.Setup.Feature;
+import dev.drover.daemon.simulation.Step;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs the requests of {@code stonith fence}. */
+class FencingRequestTest {
+  private static String fence(ScriptedCluster cluster, String node) {
+    String member = node.equals("n1") ? "n2" : "n1";
+    CommandResponse response = cluster.sendTo(member, "fence-node", Map.of("node", node));
+    boolean isPending = response.succeeded();
+    for (int i = 0; i < 100 && isPending; i++) {
+      cluster.runFor(Duration.ofSeconds(1));
+      response = cluster.sendTo(member, "fence-result", Map.of("node", node));
+      isPending = response.exitCode() == CommandResponse.UNAVAILABLE;
+    }
+    return response.text();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "2, false", "3, true", "3, false"})
+  void memberIsFencedInTheNameOfTheOperator(int members, boolean isLeader) {
+    try (ScriptedCluster cluster =
+        ScriptedCluster.started(members, Feature.FENCING_OFF, Feature.PRIORITY_DELAY)) {
+      cluster.runFor(Duration.ofSeconds(10));
+      String node = isLeader ? cluster.awaitLeader() : cluster.awaitFollower();
+      assertThat(fence(cluster, node)).as(cluster::log).startsWith(node + " was fenced");
+      assertThat(cluster.simulation.powerSwitch.fencedNodes).containsOnly(node);
+      cluster.awaitRunningElsewhere("web", node);
+      assertThat(cluster.events()).containsPattern("op\\d+x: requested the fencing of " + node);
+      assertThat(fence(cluster, node)).contains("offline already");
+      assertThat(cluster.send("fence-node", Map.of("node", cluster.awaitLeader())).text())
+          .contains("no quorum");
+    }
+  }
+
+  @Test
+  void remoteNodeIsFencedButNoGuest() {
+    try (ScriptedCluster cluster =
+        new ScriptedCluster(Setup.of(3, 2, Feature.REMOTE_NODE, Feature.GUEST_NODE))) {
+      cluster.start(cluster.configuration());
+      cluster.runFor(Duration.ofSeconds(40));
+      assertThat(fence(cluster, "w2")).contains("guest node");
+      assertThat(fence(cluster, "w1")).startsWith("w1 was fenced");
+      cluster.runFor(Duration.ofSeconds(90));
+      cluster.assertFenced("w1");
+    }
+  }
+
+  @Test
+  void pendingRequestCountsAgainstQuorum() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      cluster.breakFencing();
+      cluster.succeed("fence-node", Map.of("node", "n1"));
+      assertThat(cluster.send("fence-node", Map.of("node", "n2")).text()).contains("no quorum");
+    }
+  }
+
+  @Test
+  void failedRequestEnds() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      Runnable repair = cluster.breakFencing();
+      assertThat(fence(cluster, "n1")).contains("fencing n1 failed", "the switch is broken");
+      repair.run();
+      cluster.runFor(Duration.ofSeconds(90));
+
+      assertThat(cluster.events()).contains("n1: the request to fence it is withdrawn");
+      cluster.assertFenced();
+      assertThat(fence(cluster, "n1")).startsWith("n1 was fenced");
+    }
+  }
+
+  @Test
+  void nodeThatIsLostDuringAFailedRequestIsStillFenced() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      String node = cluster.awaitFollower();
+      Runnable repair = cluster.breakFencing();
+      cluster.succeed("fence-node", Map.of("node", node));
+      cluster.begin(Step.Kind.ISOLATE, node);
+      cluster.runFor(Duration.ofSeconds(40));
+      repair.run();
+      cluster.runFor(Duration.ofSeconds(30));
+
+      cluster.assertFenced(node);
+    }
+  }
+
+  @Test
+  void pendingRequestCanBeWithdrawn() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      Runnable repair = cluster.breakFencing();
+      cluster.succeed("fence-node", Map.of("node", "n1"));
+      var unset =
+          new OperatorRequest.SetAttribute("n1", "#fencing-requested-by", null, Duration.ZERO)
+              .encode();
+      cluster.succeed(unset.verb(), unset.arguments().values());
+      cluster.runFor(Duration.ofSeconds(10));
+      repair.run();
+      cluster.runFor(Duration.ofSeconds(30));
+      assertThat(cluster.send("fence-result", Map.of("node", "n1")).text()).contains("withdrawn");
+      cluster.assertFenced();
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package dev.drover.daemon.simulation.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.daemon.simulation.Operator;
+import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.SimulatedRequests;
+import dev.drover.policy.RecipePolicies;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Runs health checks and role commands on real daemons in virtual time. */
+class HealthChecksTest {
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+
+  private static ScriptedCluster pair() {
+    return new ScriptedCluster(Setup.of(2, 0, Setup.Feature.CHECKS));
+  }
+
+  /**
+   * Starts the validator with the policies of the manual. Peer and citizen report their heights.
+   */
+  private static ScriptedCluster validator(String options) {
+    ScriptedCluster cluster =
+        new ScriptedCluster(Setup.of(2, 0, Setup.Feature.CHECKS, Setup.Feature.VALIDATOR));
+    cluster.simulation.scheduler = RecipePolicies.scheduler();
+    return cluster.start(
+        cluster
+            .configuration()
+            .replaceFirst("(locate: peer, on:) \\w+", "$1 n1")
+            .replace("primitive: spare", "primitive: spare" + SimulatedRequests.CHECKS)
+            .replace("primitive: web", "primitive: web, options: {" + options + "}"));
+  }
+
+  private static SimulatedRequests requests(ScriptedCluster cluster, String node) {
+    return cluster.machine(node).services.requests;
+  }
+
+  private static void assertCalls(ScriptedCluster cluster, String call, int count) {
+    assertThat(cluster.countCalls(call)).as(cluster::log).isEqualTo(count);
+  }
+
+  @Test
+  void checksSurviveChangesAndRestartsOfTheDaemon() {
+    try (ScriptedCluster cluster = pair()) {
+      cluster.start(cluster.configuration().replace(SimulatedRequests.CHECKS, ""));
+      cluster.apply(cluster.configuration());
+      cluster.runFor(MINUTE);
+      cluster.restart("n1");
+      cluster.runFor(MINUTE);
+      cluster.apply(cluster.configuration().replace("height: {", "renamed: {"));
+      cluster.runFor(MINUTE);
+      assertCalls(cluster, "start web", 1);
+      assertThat(cluster.events()).doesNotContain("block-height");
+
+      cluster.machine("n1").services.kill("web");
+      cluster.runFor(Duration.ofSeconds(9));
+      assertCalls(cluster, "start web", 2);
+      cluster.awaitStatus("check `renamed` failed: Connection refused");
+    }
+  }
+
+  @Test
+  void haltedChainChangesNothingButAStalledPeerFailsOver() {
+    try (ScriptedCluster cluster = validator("x-max-lag: 30")) {
+      var chain = requests(cluster, "n2").height;
+      long last = chain.getAsLong();
+      requests(cluster, "n1").height = () -> last;
+      requests(cluster, "n2").height = () -> last;
+      cluster.runFor(MINUTE.multipliedBy(3));
+      assertCalls(cluster, "stop", 0);
+
+      requests(cluster, "n2").height = chain;
+      cluster.awaitRunning("web", "n2");
+      assertCalls(cluster, "start web", 4);
+    }
+  }
+
+  @Test
+  void heightOfAStoppedCitizenOutlastsAWaitAfterFencing() {
+    try (ScriptedCluster cluster = validator("x-max-lag: 30, x-wait-after-fencing: 3min")) {
+      cluster.runFor(MINUTE);
+      cluster.cutPower("n1");
+      cluster.runFor(MINUTE.multipliedBy(3));
+      assertCalls(cluster, "start web", 1);
+      cluster.awaitRunning("web", "n2");
+    }
+  }
+
+  @Test
+  void sharedFailureMovesTheServiceOnce() {
+    try (ScriptedCluster cluster = pair()) {
+      cluster.start(
+          cluster
+              .configuration()
+              .replace(
+                  "priority: 10",
+                  "migration-threshold: 1, failure-timeout: 20s, resource-stickiness: 100"));
+      Stream.of("n1", "n2").forEach(node -> requests(cluster, node).isRefusing = true);
+      cluster.runFor(MINUTE.multipliedBy(2));
+      Stream.of("n1", "n2").forEach(node -> requests(cluster, node).isRefusing = false);
+      cluster.runFor(MINUTE);
+      assertThat(cluster.simulation.agentCalls)
+          .filteredOn(call -> call.startsWith("start web"))
+          .hasSizeGreaterThan(3)
+          .filteredOn(call -> call.contains("n1"))
+          .hasSize(1);
+      assertThat(cluster.isRunning("web", "n2")).isTrue();
+    }
+  }
+
+  @Test
+  void serviceThatKeepsFailingIsReportedWithItsCount() {
+    try (ScriptedCluster cluster = pair()) {
+      cluster.start(cluster.configuration());
+      requests(cluster, "n1").isRefusing = true;
+      cluster.awaitLog("check `height` failed");
+      assertThat(cluster.status()).doesNotContain("keeps failing");
+      cluster.awaitStatus("web keeps failing: at least 6 times in 15 minutes");
+      assertThat(cluster.status()).contains("set `migration-threshold`", "Its fail count is 6.");
+    }
+  }
+
+  @Test
+  void attributeEndsWithItsCheckOrItsService() {
+    try (ScriptedCluster cluster = pair()) {
+      Supplier<Map<String, String>> attributes =
+          () ->
+              cluster.simulation.activeLeader().orElseThrow().state().status().nodes().stream()
+                  .filter(node -> node.name().equals("n1"))
+                  .findFirst()
+                  .orElseThrow()
+                  .attributes();
+      cluster.start(cluster.configuration());
+      cluster.await("a height", () -> attributes.get().containsKey("block-height"));
+      cluster.apply(cluster.configuration().replace("block-height", "slot"));
+      cluster.runFor(MINUTE);
+      assertThat(attributes.get()).containsKey("slot").doesNotContainKey("block-height");
+
+      cluster.succeed("amend", Operator.nodeAttribute("n1", "standby", "true"));
+      cluster.awaitRunning("web", "n2");
+      assertThat(attributes.get()).doesNotContainKey("slot");
+    }
+  }
+
+  @Test
+  void checkOfANodeCountsUntilItIsRemoved() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0))) {
+      String plain =
+          cluster
+              .configuration()
+              .replaceFirst("options: \\{", "$0node-health-strategy: migrate-on-red, ");
+      cluster.start(plain + "checks: {uplink: {tcp: \"192.0.2.1:22\"}}\n");
+      requests(cluster, "n1").isRefusing = true;
+      cluster.awaitRunning("web", "n2");
+      cluster.restart("n1");
+      cluster.runFor(MINUTE);
+      assertCalls(cluster, "start web", 2);
+      cluster.apply(plain);
+      cluster.awaitRunning("web", "n1");
+    }
+  }
+
+  /** The simulation itself fails if two instances may be promoted. */
+  @Test
+  void roleSurvivesARestartAndMovesAfterADemotionThatHangs() {
+    try (ScriptedCluster cluster =
+        ScriptedCluster.started(2, Setup.Feature.CHECKS, Setup.Feature.PROMOTABLE)) {
+      cluster.runFor(MINUTE);
+      String promoted = cluster.machine("n1").services.mayBePromoted("db") ? "n1" : "n2";
+      cluster.restart(promoted);
+      cluster.runFor(MINUTE);
+      assertCalls(cluster, "promote db", 1);
+      cluster.machine(promoted).services.hangingTasks.add("demote");
+      cluster.succeed("amend", Operator.nodeAttribute(promoted, "standby", "true"));
+      cluster.runFor(MINUTE);
+      cluster.assertLogged(
+          "the demote command failed: timed out", "stop succeeded", "promote succeeded");
+      assertCalls(cluster, "promote db", 2);
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package dev.drover.daemon.simulation.cases;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Step;
+import dev.drover.raft.log.LogFolder;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Lets one of two members continue from the log that it had before it left or was fenced. */
+class PreviousLogTest {
+  private static final int UNAVAILABLE = 69;
+  private static final String REMEDY = "drover stonith confirm --it-is-off --accept-data-loss n1";
+
+  /** Destroys n1 with its fencing device, and follows the advice of n2. */
+  private static void continueWithoutFirst(ScriptedCluster cluster) {
+    cluster.breakFencing();
+    cluster.cutPower("n1");
+    cluster.runFor(Duration.ofSeconds(10));
+    cluster.awaitStatus(REMEDY);
+    assertEquals(UNAVAILABLE, cluster.send("fence-confirm", Map.of("node", "n1")).exitCode());
+
+    cluster.succeed("fence-confirm", Map.of("node", "n1", "lose", "true"));
+
+    cluster.awaitRunning("web", "n2");
+  }
+
+  private static boolean hasPreviousLog(ScriptedCluster cluster) {
+    return new LogFolder(cluster.machine("n2").site.dataFolder().resolve("log"))
+        .previous()
+        .hasLog();
+  }
+
+  @Test
+  void previousLogIsKeptUntilItsReplacementIsComplete() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      Runnable unblock = cluster.begin(Step.Kind.BLOCK_REPLICATION, "n2");
+      cluster.boot("n2");
+      cluster.runFor(Duration.ofSeconds(20));
+      assertTrue(hasPreviousLog(cluster), cluster::log);
+
+      unblock.run();
+
+      cluster.awaitLog("n2 is a member");
+      cluster.await("the previous log is deleted", () -> !hasPreviousLog(cluster));
+    }
+  }
+
+  @Test
+  void previousLogOutlastsRepeatedAttemptsToJoin() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      cluster.begin(Step.Kind.BLOCK_REPLICATION, "n2");
+      for (int attempt = 0; attempt < 2; attempt++) {
+        cluster.machine("n2").powerOff();
+        cluster.boot("n2");
+        cluster.runFor(Duration.ofSeconds(10));
+      }
+
+      continueWithoutFirst(cluster);
+    }
+  }
+
+  @Test
+  void memberThatIsStillJoiningLogsWhyItDoesNotTakeOver() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      cluster.begin(Step.Kind.BLOCK_REPLICATION, "n2");
+      cluster.boot("n2");
+      cluster.runFor(Duration.ofSeconds(10));
+      assertEquals(0, cluster.countLogLines("cannot continue alone"), cluster::log);
+
+      cluster.cutPower("n1");
+
+      cluster.awaitLog("`n1` is lost, and this member cannot continue alone: it has no vote");
+      cluster.awaitStatus(REMEDY);
+    }
+  }
+
+  @Test
+  void lastCopyIsNotReplacedByANewCluster() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      cluster.machine("n1").wipeDisk();
+      cluster.boot("n2");
+      cluster.runFor(Duration.ofSeconds(30));
+
+      assertEquals(2, cluster.countLogLines("creating a new cluster"), cluster::log);
+      String status = cluster.sendTo("n2", "status", Map.of()).text();
+      assertTrue(status.contains("n1 has lost its copy of the cluster state"), status);
+      continueWithoutFirst(cluster);
+    }
+  }
+
+  @Test
+  void formerActiveMemberJoinsTheRestoredLog() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      cluster.machine("n1").powerOff();
+      cluster.boot("n2");
+      cluster.awaitStatus(REMEDY);
+      cluster.succeed("fence-confirm", Map.of("node", "n1", "lose", "true"));
+      cluster.awaitRunning("web", "n2");
+
+      cluster.restart("n2");
+      cluster.awaitLeader();
+      cluster.boot("n1");
+
+      cluster.awaitLog("n1 is a member");
+      cluster.awaitAllOnline();
+      cluster.assertFenced();
+      assertFalse(hasPreviousLog(cluster));
+    }
+  }
+}

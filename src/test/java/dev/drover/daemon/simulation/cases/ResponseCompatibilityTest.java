@@ -1,0 +1,171 @@
+package dev.drover.daemon.simulation.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.LocationRequest;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
+import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
+import dev.drover.controller.protocol.ResponseData.CommittedChange;
+import dev.drover.controller.protocol.ResponseData.ConfigurationState;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Kind;
+import dev.drover.daemon.command.client.LegacyResponseAdapter;
+import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.format.report.ClusterStatusReport.Part;
+import dev.drover.model.Score;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Pins the texts that clients of release 0.2.0 parse, so they must not be reworded. Also shows that
+ * the data of a response agree with what is recovered from its text.
+ */
+class ResponseCompatibilityTest {
+  private final ScriptedCluster cluster = ScriptedCluster.started(2);
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  /** Sends a request to a member that has to forward it. */
+  private CommandResponse send(OperatorRequest request) {
+    return cluster.sendTo(
+        cluster.awaitFollower(), request.encode().verb(), request.encode().arguments().values());
+  }
+
+  /** Sends a request as if the leader knew neither data nor parts of the status. */
+  private CommandResponse sendToOlderLeader(OperatorRequest request) throws IOException {
+    return LegacyResponseAdapter.exchange(
+        request,
+        sent -> {
+          CommandResponse response =
+              send(sent instanceof ShowStatus ? ShowStatus.full(false) : sent);
+          return CommandResponse.of(response.exitCode(), response.text());
+        });
+  }
+
+  private PreviewConfiguration preview(ConfigurationOverride... changes) {
+    return new PreviewConfiguration(
+        new ConfigurationFile("c.yaml", cluster.configuration(), false, false),
+        List.of(changes),
+        false);
+  }
+
+  private static void assertMatches(String pattern, CommandResponse response) {
+    assertTrue(response.text().matches(pattern), response::text);
+  }
+
+  @Test
+  void previewsKeepTheirSummary() throws IOException {
+    PreviewConfiguration standby =
+        preview(new ConfigurationOverride(Kind.NODE_ATTRIBUTE, "n1", "standby", "on"));
+    PreviewConfiguration disable =
+        preview(new ConfigurationOverride(Kind.RESOURCE_OPTION, "web", "target-role", "Stopped"));
+
+    assertEquals("Nothing that runs would change.", send(preview()).text());
+    assertMatches(
+        "(?s)Transition Summary:\n(.*\n)?  \\* Move +web +\\( +n1 -> n2 \\).*", send(standby));
+    assertMatches("(?s)Transition Summary:\n(.*\n)?  \\* Stop +web +\\( +n1 \\).*", send(disable));
+    assertEquals(
+        new ChangePreview(false, List.of(), List.of()), send(preview()).result().preview());
+    assertThat(send(disable).result().preview().disturbed()).contains("web");
+    for (OperatorRequest request :
+        List.of(
+            preview(),
+            standby,
+            disable,
+            new ChangeLocation(
+                new LocationRequest("web", "n2", Score.INFINITY, null, null), true))) {
+      assertEquals(send(request).data(), sendToOlderLeader(request).data());
+    }
+  }
+
+  @Test
+  void changesKeepTheirIndexAndComment() throws IOException {
+    List<ConfigurationOverride> overrides =
+        List.of(
+            new ConfigurationOverride(Kind.NODE_ATTRIBUTE, "n2", "standby", "on"),
+            new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "batch-limit", "5"),
+            new ConfigurationOverride(Kind.LOCATION, "web", "n2", "INFINITY"));
+    assertMatches("\\d+", send(new OverrideConfiguration(overrides.get(0))));
+    assertMatches("\\d+", send(new OverrideConfiguration(overrides.get(1))));
+    CommandResponse move = send(new OverrideConfiguration(overrides.get(2)));
+    CommittedChange change = move.result().change();
+    String comment =
+        """
+        # Beside this file, by commands:
+        # - `standby` of n2 is `on`
+        # - the option `batch-limit` is `5`
+        # - web is moved to n2""";
+
+    assertEquals(change.index() + "\n" + change.explanation(), move.text());
+    assertEquals(Long.toString(change.index()), send(new ShowConfigurationIndex()).text());
+    CommandResponse shown = send(new ShowConfiguration());
+    assertEquals(cluster.configuration() + comment, shown.text());
+    assertEquals(
+        shown.text().replace("Beside this file, by commands", "Overrides set by commands"),
+        send(new ShowConfiguration(true)).text());
+    assertEquals(
+        new ConfigurationState(
+            change.index(),
+            comment.length(),
+            overrides.stream().map(ConfigurationOverride::withoutSecret).toList()),
+        shown.result().configuration());
+    ConfigurationState recovered =
+        sendToOlderLeader(new ShowConfiguration()).result().configuration();
+    assertEquals(change.index(), recovered.index());
+    assertEquals(comment.length(), recovered.commentLength());
+    assertTrue(recovered.overrides().contains(overrides.get(0).removal()), recovered::toString);
+
+    CommandResponse unknown = cluster.send("later", Map.of());
+    assertEquals("unknown command `later`", unknown.text());
+    assertTrue(unknown.result().isUnknownCommand());
+  }
+
+  @Test
+  void statusKeepsItsTitlesAndEventsTheirForm() throws IOException {
+    assertEquals("Nothing is wrong.\n", send(new ShowStatus(false, false, true, null)).text());
+    assertMatches("(?s).*\"problems\".*", send(new ShowStatus(true, false, true, null)));
+    assertMatches("(\\d+ \\d{4}-\\S+Z [-!] .+\n?)+", send(new ShowEvents(0, true)));
+
+    assertMatches("(?s).*Leader: n\\d .*: follower.*", send(ShowStatus.full(false)));
+    assertMatches(
+        "(?s).*\"state\" : \"coordinates\".*", cluster.send("status", Map.of("as", "json")));
+    Runnable restore = cluster.cutPower("n2");
+    cluster.awaitLog("n1 continues alone");
+    cluster.awaitStatus("n2: unreachable");
+    assertMatches(
+        "(?s).*\"state\" : \"not reached\".*", cluster.send("status", Map.of("as", "json")));
+    restore.run();
+    cluster.awaitAllOnline();
+    cluster.runFor(Duration.ofSeconds(60));
+
+    assertMatches(
+        "(?s).*\nCluster Summary:\n  .*\nFull List of Resources:\n  .*\nFencing History:\n  .*\nDaemon Status:\n  .*",
+        send(ShowStatus.full(false)));
+    for (Part part : Part.values()) {
+      ShowStatus request = new ShowStatus(false, true, false, part);
+      assertEquals(withoutTime(sendToOlderLeader(request)), withoutTime(send(request)));
+    }
+  }
+
+  private static String withoutTime(CommandResponse response) {
+    return response.text().replaceAll("Last updated: .*", "");
+  }
+}
