@@ -419,11 +419,14 @@
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 4
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 5
+              junit.jupiter.testclass.order.default = dev.drover.tidy.ClustersFirst
             </configurationParameters>
           </properties>
           <systemPropertyVariables>
             <drover.home>${project.basedir}</drover.home>
+            <!-- as in `Drover.main` -->
+            <picocli.disable.closures>true</picocli.disable.closures>
           </systemPropertyVariables>
           <environmentVariables>
             <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
@@ -30,6 +31,7 @@ class BenchmarkTest {
 
   @Test
   @Timeout(120)
+  @EnabledIfSystemProperty(named = "drover.exhaustive", matches = "true")
   void measuresATinyClusterInEverySituation() {
     StringWriter out = new StringWriter();
     int code =

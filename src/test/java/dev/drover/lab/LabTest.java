@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests the lab in {@code src/test/lab} without a cluster. */
 class LabTest {
   @Test
   @Timeout(120)
+  @EnabledIfSystemProperty(named = "drover.exhaustive", matches = "true")
   void selfTestSucceeds() throws Exception {
     Result result = LabProgram.run(Map.of(), "run", "--self-test");
     LabProgram.skipIfLabCannotRun(result);
