@@ -47,8 +47,8 @@ final class OperationTracker {
 
   private final Map<Long, PendingOperation> pending = new LinkedHashMap<>();
 
-  /** Keys of failed fencings, such as {@code off n1}, until their retry delay has passed. */
-  private final Set<String> pausedFencings = new HashSet<>();
+  /** The numbers of failed fencings by their keys, until their retry delay has passed. */
+  private final Map<String, Long> pausedFencings = new HashMap<>();
 
   /** Number of failures in a row for each fencing key, such as {@code off n1}. */
   private final Map<String, Integer> failures = new HashMap<>();
@@ -213,7 +213,8 @@ final class OperationTracker {
   boolean mayStart(Action action) {
     String node = action.node();
     if (action.kind() == ExecutorKind.FENCE && node != null) {
-      return !pausedFencings.contains(fencingKey(node, FencingActionDetails.of(action).action()));
+      return !pausedFencings.containsKey(
+          fencingKey(node, FencingActionDetails.of(action).action()));
     }
     boolean isStop = action.kind() == ExecutorKind.RESOURCE && action.task() == Task.STOP;
     return node == null
@@ -354,20 +355,20 @@ final class OperationTracker {
     } else if (!succeeded && !entry.cancelled) {
       String key = fencingKey(fencing.target(), fencing.action());
       failures.put(key, fencing.previousFailures() + 1);
-      pausedFencings.add(key);
+      pausedFencings.put(key, fencing.number());
     }
   }
 
-  /** Ends the retry delay of a failed fencing. */
+  /** Ends the retry delay of a failed fencing, but not that of a later attempt. */
   void endRetryPause(FencingAssignment failed) {
-    pausedFencings.remove(fencingKey(failed.target(), failed.action()));
+    pausedFencings.remove(fencingKey(failed.target(), failed.action()), failed.number());
   }
 
   /** Forgets the failures of all nodes that do not need fencing any more. */
   ClusterState forgetFailures(ClusterState state, Predicate<String> isWanted) {
     Predicate<String> isOver = key -> !isWanted.test(key.substring(key.indexOf(' ') + 1));
     failures.keySet().removeIf(isOver);
-    pausedFencings.removeIf(isOver);
+    pausedFencings.keySet().removeIf(isOver);
     return FencingRetry.forgetFailures(state, isWanted);
   }
 

@@ -44,6 +44,22 @@ class FencingRetryTest {
     return pause;
   }
 
+  @Test
+  void timerOfAnEarlierAttemptDoesNotEndTheDelay() throws Exception {
+    ControllerFixture fixture = clusterWithoutPcmk1();
+    FencingAssignment first = onlyPendingFencing(fixture);
+    failFencing(fixture);
+    FencingAssignment second = onlyPendingFencing(fixture);
+    fixture.pendingFencings.clear();
+    fixture.controller.fencingFinished(second, false, "no answer", ControllerFixture.NOW);
+
+    fixture.controller.retryFencing(first, ControllerFixture.NOW);
+    assertEquals(Map.of(), fixture.pendingFencings);
+
+    fixture.controller.retryFencing(second, ControllerFixture.NOW);
+    assertEquals(2, onlyPendingFencing(fixture).previousFailures());
+  }
+
   private static FencingAssignment onlyPendingFencing(ControllerFixture fixture) {
     assertEquals(1, fixture.pendingFencings.size());
     return fixture.pendingFencings.values().iterator().next();
