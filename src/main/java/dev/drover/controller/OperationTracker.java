@@ -207,14 +207,18 @@ final class OperationTracker {
   }
 
   /**
-   * Whether fencing allows an action to start. A node that is being fenced gets no operations, and
-   * failed fencing is not retried before its delay has passed.
+   * Whether fencing allows an action to start. A node that is being fenced gets no operations or
+   * migrations, and failed fencing is not retried before its delay has passed.
    */
   boolean mayStart(Action action) {
     String node = action.node();
     if (action.kind() == ExecutorKind.FENCE && node != null) {
       return !pausedFencings.containsKey(
           fencingKey(node, FencingActionDetails.of(action).action()));
+    }
+    String target = action.parameters().get("migrate_target");
+    if (action.task() == Task.MIGRATE_TO && target != null && isFencing(target)) {
+      return false;
     }
     boolean isStop = action.kind() == ExecutorKind.RESOURCE && action.task() == Task.STOP;
     return node == null
