@@ -418,8 +418,7 @@ public final class ClusterController {
             .filter(this::isNewResult)
             .map(OperationReport::assignment);
     return Stream.concat(ended, report.runningOperations().stream())
-        .filter(assignment -> assignment.token().compareTo(token) > 0)
-        .anyMatch(assignment -> !pendingOperations().contains(assignment));
+        .anyMatch(each -> each.token().compareTo(token) > 0 && !pendingOperations().contains(each));
   }
 
   /** Handles the loss of a node that no longer answers. */

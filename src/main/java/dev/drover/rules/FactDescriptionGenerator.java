@@ -101,7 +101,6 @@ final class FactDescriptionGenerator {
                     new FactDescription.Field(
                         field.getNameAsString(),
                         type(field),
-                        formerName(field),
                         meanings.getOrDefault(field.getNameAsString(), "")))
             .toList();
     List<FactDescription.Factory> factories =
@@ -192,9 +191,7 @@ final class FactDescriptionGenerator {
             .orElse(values.getNameAsString()),
         meaning(values),
         values.getEntries().stream()
-            .map(
-                value ->
-                    new ValueList.Value(value.getNameAsString(), formerName(value), meaning(value)))
+            .map(value -> new ValueList.Value(value.getNameAsString(), meaning(value)))
             .toList());
   }
 

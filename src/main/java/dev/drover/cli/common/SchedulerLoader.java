@@ -39,7 +39,8 @@ public final class SchedulerLoader {
   public record TransitionPlannerLoader(Duration restartTimeout) implements RuleLoader {
     @Override
     public TransitionPlanner load(Path folder) {
-      return SchedulerLoader.createForDaemon(folder, restartTimeout)::decideWithAgentCalls;
+      return new Scheduler(RuleEngine.load(folder), optionDefaults(restartTimeout))
+          ::decideWithAgentCalls;
     }
 
     @Override
@@ -72,15 +73,6 @@ public final class SchedulerLoader {
     RuleEngine engine = RuleEngine.loadWithCoverage(rules, coverage);
     renamedWords(engine, rules).ifPresent(notice -> Diagnostics.warning(err, notice));
     return new Scheduler(engine, DefaultScheduler.optionDefaults());
-  }
-
-  /**
-   * Creates a scheduler for a daemon, with the rules in a directory.
-   *
-   * @param restartTimeout how long the daemon of another node may take to restart
-   */
-  static Scheduler createForDaemon(Path rules, Duration restartTimeout) {
-    return new Scheduler(RuleEngine.load(rules), optionDefaults(restartTimeout));
   }
 
   /**

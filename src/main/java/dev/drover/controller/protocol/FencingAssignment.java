@@ -59,6 +59,10 @@ public record FencingAssignment(
 
   /** Returns the assignment with a last part of its delay that may be skipped. */
   public FencingAssignment withSkippableDelay(Duration skippable) {
+    return with(excludedDevices, skippable.isZero() ? null : skippable.toMillis());
+  }
+
+  private FencingAssignment with(@Nullable Set<String> excluded, @Nullable Long skipped) {
     return new FencingAssignment(
         token,
         number,
@@ -68,8 +72,8 @@ public record FencingAssignment(
         previousFailures,
         timeoutMs,
         levels,
-        excludedDevices,
-        skippable.isZero() ? null : skippable.toMillis());
+        excluded,
+        skipped);
   }
 
   /** Returns the part of the delay that may be skipped; zero if the value is invalid. */
@@ -124,17 +128,7 @@ public record FencingAssignment(
   public FencingAssignment forMember(String member, FencingDeviceAccess access) {
     // Without a banned device, an unfencing could succeed and leave the node isolated.
     Set<String> excluded = access.excludedDevices(action.equals("on") ? target : member, target);
-    return new FencingAssignment(
-        token,
-        number,
-        target,
-        action,
-        delayMs,
-        previousFailures,
-        timeoutMs,
-        levels,
-        excluded.isEmpty() ? null : excluded,
-        skippableDelayMs);
+    return with(excluded.isEmpty() ? null : excluded, skippableDelayMs);
   }
 
   @Override

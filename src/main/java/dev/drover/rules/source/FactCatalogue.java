@@ -63,7 +63,7 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
               new FactDescription(
                   cells[1], cells[2], cells[3], contract, fields, factories, methods));
         }
-        case FIELD -> fields.add(new FactDescription.Field(cells[1], cells[2], cells[3], cells[4]));
+        case FIELD -> fields.add(new FactDescription.Field(cells[1], cells[2], cells[3]));
         case FACTORY -> factories.add(new FactDescription.Factory(cells[1], cells[2], cells[3]));
         case METHOD ->
             methods.add(new FactDescription.Method(cells[1], cells[2], cells[3], cells[4]));
@@ -71,7 +71,7 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
           values = new ArrayList<>();
           valueLists.add(new ValueList(cells[1], cells[2], values));
         }
-        case VALUE -> values.add(new ValueList.Value(cells[1], cells[2], cells[3]));
+        case VALUE -> values.add(new ValueList.Value(cells[1], cells[2]));
         default -> throw new IllegalStateException("unknown line: " + line);
       }
     }
@@ -93,7 +93,7 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
           contract.insertedFor(),
           contract.concludedUntil());
       for (FactDescription.Field field : fact.fields()) {
-        append(text, FIELD, field.name(), field.type(), field.former(), field.meaning());
+        append(text, FIELD, field.name(), field.type(), field.meaning());
       }
       for (FactDescription.Method method : fact.methods()) {
         append(text, METHOD, method.name(), method.parameters(), method.type(), method.meaning());
@@ -105,7 +105,7 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
     for (ValueList values : valueLists) {
       append(text, VALUE_LIST, values.type(), values.meaning());
       for (ValueList.Value value : values.values()) {
-        append(text, VALUE, value.name(), value.former(), value.meaning());
+        append(text, VALUE, value.name(), value.meaning());
       }
     }
     return text.toString();
@@ -150,10 +150,9 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
      * One component of a fact.
      *
      * @param type as a rule author writes it, such as {@code String}
-     * @param former the name that it had in an earlier release; empty if it had none
      * @param meaning empty if the name says all
      */
-    public record Field(String name, String type, String former, String meaning) {
+    public record Field(String name, String type, String meaning) {
       private boolean has(String valueType, FactDescription owner) {
         String name = valueType.replace(owner.name() + ".", "");
         return List.of(type.split("[^\\w.]+")).contains(name);
@@ -171,9 +170,8 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
     /**
      * One of the values.
      *
-     * @param former the name that it had in an earlier release; empty if it had none
      * @param meaning empty if the name says all
      */
-    public record Value(String name, String former, String meaning) {}
+    public record Value(String name, String meaning) {}
   }
 }
