@@ -152,7 +152,9 @@ public final class NodeWorker implements AutoCloseable {
     if (message instanceof ClusterMessage.LeaderAnnouncement announcement) {
       leaderAnnounced(sender, announcement.token());
     } else if (message instanceof ClusterMessage.OperationAssignmentMessage assigned) {
-      if (!executor.startOperation(assigned.assignment())) {
+      // The leader asks for a report, and then repeats an ignored operation if it still needs it.
+      if (!executor.mayOverlookLocalChanges(assigned.assignment())
+          && !executor.startOperation(assigned.assignment())) {
         operationRejected(sender, assigned.assignment());
       }
     } else if (message instanceof ClusterMessage.ResultsCommitted committed) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs assigned operations, one per resource at a time, and keeps their results until the leader
@@ -140,6 +141,18 @@ public final class OperationExecutor {
   public void returnToLeader(LeaderToken token) {
     latestAssignments.clear();
     latestLeaderToken = token;
+  }
+
+  /** Whether a leader assigns a change before it has confirmed those that this node began alone. */
+  boolean mayOverlookLocalChanges(OperationAssignment assignment) {
+    LeaderToken token = assignment.token();
+    return changesState(assignment)
+        && token.isSameTerm(latestLeaderToken)
+        && Stream.concat(
+                unfinishedOperations().stream(),
+                unconfirmedResults.values().stream().map(OperationReport::assignment))
+            .filter(OperationExecutor::changesState)
+            .anyMatch(own -> own.token().compareTo(token) > 0 && !own.token().isSameTerm(token));
   }
 
   /** Returns the latest token that was accepted. */
