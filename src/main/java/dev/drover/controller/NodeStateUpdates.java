@@ -90,7 +90,19 @@ final class NodeStateUpdates {
         // The stop is still to come. A probe could only add a failure that did not happen.
         node.clearProbeRequest(history.resource());
       }
+      boolean wasClearingUp =
+          history.hasMigratedAway()
+              && history.operations().stream()
+                  .max(Comparator.comparingInt(OperationRecord::callId))
+                  .filter(last -> last.operation() == Task.MIGRATE_TO)
+                  .isPresent()
+              && history.operations().stream().anyMatch(each -> each.runningTask() == Task.STOP);
       for (OperationRecord operation : history.operations()) {
+        if (wasClearingUp && operation.intervalMs() == 0 && !operation.awaitsResult()) {
+          // The migration's record calls for the stop. A failure would also stop the target.
+          node.recordOperation(history.resource(), history.agent(), operation.followedBy(null));
+          continue;
+        }
         String resource = operation.resource();
         TaskName task = Objects.requireNonNullElse(operation.runningTask(), Task.OTHER);
         switch (task.known()) {
