@@ -133,7 +133,7 @@ public final class SimulatedMachine implements Closeable {
         crashesInARow = Math.min(crashesInARow, 1);
       }
       lastCrashMillis = time.millis();
-      crashesInARow = process.isEnding ? 0 : process.isYoung() ? crashesInARow + 1 : 1;
+      crashesInARow = process.isYoung() ? crashesInARow + 1 : 1;
     }
   }
 
@@ -418,6 +418,7 @@ public final class SimulatedMachine implements Closeable {
           () -> {
             daemon.close();
             killDaemon();
+            crashesInARow = 0;
           });
     }
   }
