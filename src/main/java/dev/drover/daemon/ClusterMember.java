@@ -623,7 +623,7 @@ public final class ClusterMember
         .loop()
         .waitUntil(
             () ->
-                parts.nodeWorker.executor().createReport().unconfirmedResults().isEmpty()
+                parts.nodeWorker.createReport().unconfirmedResults().isEmpty()
                     || context.monotonicClock().instant().isAfter(end));
   }
 

@@ -242,7 +242,9 @@ class PcsDifferentialTest {
   private static Configuration read(String text) throws IOException, InputException {
     return (text.startsWith("<")
             ? CibReader.read(
-                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "cluster.xml")
+                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+                "cluster.xml",
+                warning -> {})
             : ClusterFileReader.read(text, "cluster.yaml"))
         .configuration();
   }

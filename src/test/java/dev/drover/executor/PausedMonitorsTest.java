@@ -86,7 +86,7 @@ class PausedMonitorsTest {
         List.of("monitor cancelled", "promote 0"),
         describeReports(),
         "the leader requests the monitor again if it is still needed");
-    assertEquals(List.of(), operationExecutor.createReport().runningOperations());
+    assertEquals(List.of(), operationExecutor.createReport(null, null).runningOperations());
     timerThread.advance(INTERVAL);
     assertEquals(
         List.of("promote web"),

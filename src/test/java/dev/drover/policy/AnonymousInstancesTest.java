@@ -44,7 +44,7 @@ class AnonymousInstancesTest {
 
   private static List<String> active(String onA, String onB) throws Exception {
     byte[] cib = CIB.formatted(node("a", onA), node("b", onB)).getBytes(StandardCharsets.UTF_8);
-    ClusterState state = CibReader.read(new ByteArrayInputStream(cib), "x");
+    ClusterState state = CibReader.read(new ByteArrayInputStream(cib), "x", warning -> {});
     return ShippedRules.scheduler(ShippedRules.rules())
         .decide(state, Instant.EPOCH)
         .assessment()

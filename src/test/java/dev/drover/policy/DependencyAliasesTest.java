@@ -81,7 +81,9 @@ class DependencyAliasesTest {
 
     byte[] cib = cluster.toXml().getBytes(UTF_8);
     TransitionGraph graph =
-        scheduler.decide(CibReader.read(new ByteArrayInputStream(cib), "cib"), NOW).transition();
+        scheduler
+            .decide(CibReader.read(new ByteArrayInputStream(cib), "cib", warning -> {}), NOW)
+            .transition();
 
     Map<DependencyType, String> actual = new EnumMap<>(DependencyType.class);
     expected.keySet().forEach(type -> actual.put(type, describe(graph, type)));

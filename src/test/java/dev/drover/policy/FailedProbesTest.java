@@ -19,7 +19,8 @@ class FailedProbesTest {
 
   private static Map<String, Integer> failedProbes(String text) throws Exception {
     ClusterState state =
-        CibReader.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "x");
+        CibReader.read(
+            new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "x", warning -> {});
     return ShippedRules.scheduler(ShippedRules.rules())
         .decide(state, Instant.ofEpochSecond(1_767_225_700))
         .assessment()

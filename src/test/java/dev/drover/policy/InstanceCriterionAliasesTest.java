@@ -101,7 +101,7 @@ class InstanceCriterionAliasesTest {
 
     List<Action> actions =
         scheduler
-            .decide(CibReader.read(new ByteArrayInputStream(cib), "cib"), NOW)
+            .decide(CibReader.read(new ByteArrayInputStream(cib), "cib", warning -> {}), NOW)
             .transition()
             .executedActions();
 

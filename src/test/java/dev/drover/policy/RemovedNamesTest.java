@@ -125,7 +125,8 @@ class RemovedNamesTest {
                     + "<nvpair id=\"n\" name=\"state\" value=\"/run/it\"/>"
                     + "</instance_attributes></primitive>");
     ClusterState state =
-        CibReader.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "x");
+        CibReader.read(
+            new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "x", warning -> {});
     ExecutableDecision executableDecision =
         ShippedRules.scheduler(ShippedRules.rules())
             .decideWithAgentCalls(state, Instant.ofEpochSecond(1_767_225_700));

@@ -54,18 +54,4 @@ public record NodeReport(
         pacemaker,
         started);
   }
-
-  /** Returns the report with the state of Pacemaker, and the services of the machine. */
-  public NodeReport withMachine(@Nullable PacemakerState state, List<Claim> services) {
-    return new NodeReport(
-        node,
-        daemonStartId,
-        runningOperations,
-        unconfirmedResults,
-        machineStartId,
-        latestToken,
-        lastSerial,
-        state,
-        services);
-  }
 }

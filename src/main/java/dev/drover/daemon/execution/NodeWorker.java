@@ -309,10 +309,7 @@ public final class NodeWorker implements AutoCloseable {
 
   /** Returns the running operations and unconfirmed results of this node. */
   public NodeReport createReport() {
-    NodeReport report = executor.createReport();
-    return report
-        .with(machineStartId, report.unconfirmedResults())
-        .withMachine(pacemaker, startRecords.claims());
+    return executor.createReport(machineStartId, pacemaker);
   }
 
   /** Records the state of Pacemaker on this machine, and reports a change. Called on any thread. */

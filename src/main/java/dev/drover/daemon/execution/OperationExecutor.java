@@ -9,6 +9,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.model.PacemakerState;
 import dev.drover.model.Role;
 import dev.drover.model.status.Interruption;
 import dev.drover.model.status.OcfExitCode;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs assigned operations, one per resource at a time, and keeps their results until the leader
@@ -165,18 +167,18 @@ public final class OperationExecutor {
     return daemonStartId;
   }
 
-  /** Returns the running operations and the unconfirmed results. */
-  public NodeReport createReport() {
+  /** Returns the running operations, the unconfirmed results, and the state of the machine. */
+  public NodeReport createReport(@Nullable String bootId, @Nullable PacemakerState pacemaker) {
     return new NodeReport(
         node,
         daemonStartId,
         unfinishedOperations(),
         List.copyOf(unconfirmedResults.values()),
-        null,
+        bootId,
         latestLeaderToken,
         lastSerial,
-        null,
-        null);
+        pacemaker,
+        startRecords.claims());
   }
 
   /** Returns the operations that are running or queued, and the monitors without a result. */

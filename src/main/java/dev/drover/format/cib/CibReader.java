@@ -38,19 +38,6 @@ public final class CibReader {
    * Reads a stream to its end, without closing it.
    *
    * @param name the name of the input in problems
-   * @throws InputException if the stream contains no valid CIB; lists up to 20 problems with line
-   *     and column
-   * @throws IOException if the stream cannot be read
-   */
-  public static ClusterState read(InputStream input, String name)
-      throws IOException, InputException {
-    return read(input, name, XmlLimits.DEFAULT);
-  }
-
-  /**
-   * Reads a stream to its end, without closing it.
-   *
-   * @param name the name of the input in problems
    * @param onWarning receives each word that has no effect
    * @throws InputException if the stream contains no valid CIB; lists up to 20 problems with line
    *     and column
@@ -118,11 +105,8 @@ public final class CibReader {
    */
   public static ConfigurationWithTemplates readWithTemplates(String text, String name)
       throws IOException, InputException {
-    CibDocument document =
-        parse(
-            new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-            name,
-            XmlLimits.DEFAULT);
+    InputStream input = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+    CibDocument document = parse(input, name, XmlLimits.DEFAULT);
     return withTemplates(read(document, warning -> {}), document);
   }
 

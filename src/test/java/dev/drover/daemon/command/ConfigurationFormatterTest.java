@@ -34,7 +34,8 @@ class ConfigurationFormatterTest {
   private static Configuration read(String name, String text) {
     try {
       return name.endsWith(".xml")
-          ? CibReader.read(new ByteArrayInputStream(text.getBytes(UTF_8)), name).configuration()
+          ? CibReader.read(new ByteArrayInputStream(text.getBytes(UTF_8)), name, warning -> {})
+              .configuration()
           : ClusterFileReader.read(text, name).configuration();
     } catch (InputException | IOException e) {
       throw new IllegalArgumentException(e);

@@ -60,7 +60,7 @@ class OperationExecutorTest {
     operationExecutor.startOperation(FakeResourceAgent.createAssignment("start", "web"));
     operationExecutor.startOperation(FakeResourceAgent.createAssignment("start", "db"));
     assertEquals(List.of("start web", "start db"), agents.startedOperations);
-    assertEquals(2, operationExecutor.createReport().runningOperations().size());
+    assertEquals(2, operationExecutor.createReport(null, null).runningOperations().size());
   }
 
   @Test
@@ -87,12 +87,13 @@ class OperationExecutorTest {
     agents.endOperation("start web", 0);
     operationExecutor.startOperation(FakeResourceAgent.createAssignment("start", "db"));
     agents.endOperation("start db", 0);
-    assertEquals(reports, operationExecutor.createReport().unconfirmedResults());
-    assertEquals(List.of(), operationExecutor.createReport().runningOperations());
+    assertEquals(reports, operationExecutor.createReport(null, null).unconfirmedResults());
+    assertEquals(List.of(), operationExecutor.createReport(null, null).runningOperations());
     operationExecutor.confirmResults(1);
-    assertEquals(List.of(reports.get(1)), operationExecutor.createReport().unconfirmedResults());
+    assertEquals(
+        List.of(reports.get(1)), operationExecutor.createReport(null, null).unconfirmedResults());
     operationExecutor.confirmResults(2);
-    assertEquals(List.of(), operationExecutor.createReport().unconfirmedResults());
+    assertEquals(List.of(), operationExecutor.createReport(null, null).unconfirmedResults());
   }
 
   @Test
@@ -110,13 +111,13 @@ class OperationExecutorTest {
   @Test
   void monitorReportsFirstResultAndChanges() {
     operationExecutor.startOperation(monitor("d1"));
-    assertEquals(1, operationExecutor.createReport().runningOperations().size());
+    assertEquals(1, operationExecutor.createReport(null, null).runningOperations().size());
     for (int rc : List.of(0, 0, 7)) {
       agents.endOperation("monitor web", rc);
       clock.advance(10_000);
     }
     assertEquals(List.of("1 monitor 0", "2 change monitor 7"), reportSummaries());
-    assertEquals(List.of(), operationExecutor.createReport().runningOperations());
+    assertEquals(List.of(), operationExecutor.createReport(null, null).runningOperations());
   }
 
   @Test
@@ -168,7 +169,7 @@ class OperationExecutorTest {
     assertEquals(
         List.of(OperationResult.CANCELLED, OperationResult.DONE),
         reports.stream().map(operationReport -> operationReport.result().status()).toList());
-    assertEquals(List.of(), operationExecutor.createReport().runningOperations());
+    assertEquals(List.of(), operationExecutor.createReport(null, null).runningOperations());
   }
 
   @Test
@@ -178,7 +179,8 @@ class OperationExecutorTest {
     }
     assertEquals(
         OperationExecutor.MAX_RESULTS,
-        operationExecutor.createReport().unconfirmedResults().size());
-    assertEquals(4, operationExecutor.createReport().unconfirmedResults().get(0).serial());
+        operationExecutor.createReport(null, null).unconfirmedResults().size());
+    assertEquals(
+        4, operationExecutor.createReport(null, null).unconfirmedResults().get(0).serial());
   }
 }

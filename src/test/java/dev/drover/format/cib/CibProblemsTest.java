@@ -172,7 +172,7 @@ class CibProblemsTest {
         corrupt[random.nextInt(corrupt.length)] = (byte) random.nextInt(256);
       }
       try {
-        CibReader.read(new ByteArrayInputStream(corrupt), "c.xml");
+        CibReader.read(new ByteArrayInputStream(corrupt), "c.xml", warning -> {});
       } catch (InputException exception) {
         assertTrue(!exception.problems().isEmpty());
       }

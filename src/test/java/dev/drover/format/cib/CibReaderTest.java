@@ -62,9 +62,13 @@ class CibReaderTest {
       out.write(plain);
     }
     assertTrue(
-        CibReader.read(new ByteArrayInputStream(gzip.toByteArray()), "x").status().quorate());
+        CibReader.read(new ByteArrayInputStream(gzip.toByteArray()), "x", warning -> {})
+            .status()
+            .quorate());
     assertTrue(
-        CibReader.read(new ByteArrayInputStream(bzip2.toByteArray()), "x").status().quorate());
+        CibReader.read(new ByteArrayInputStream(bzip2.toByteArray()), "x", warning -> {})
+            .status()
+            .quorate());
   }
 
   /** Clusters of the first release have stored such alerts, which it did not read. */

@@ -39,7 +39,9 @@ class PacemakerMovesTest {
   private static Configuration read(String text) {
     try {
       return CibReader.read(
-              new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "cib.xml")
+              new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+              "cib.xml",
+              warning -> {})
           .configuration();
     } catch (InputException invalid) {
       throw new IllegalArgumentException(invalid);

@@ -16,6 +16,6 @@ final class RoundTrip {
 
   static ClusterState read(String cib) throws IOException, InputException {
     return CibReader.read(
-        new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "test.xml");
+        new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "test.xml", warning -> {});
   }
 }

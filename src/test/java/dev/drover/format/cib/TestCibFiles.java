@@ -13,7 +13,7 @@ public final class TestCibFiles {
 
   public static ClusterState read(Path file) throws IOException, InputException {
     try (InputStream input = InputFile.openStream(file)) {
-      return CibReader.read(input, file.toString());
+      return CibReader.read(input, file.toString(), warning -> {});
     }
   }
 }

@@ -53,7 +53,9 @@ class ConfigurationBuilderTest {
         expected,
         intervals(
             CibReader.read(
-                    new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "cib.xml")
+                    new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)),
+                    "cib.xml",
+                    warning -> {})
                 .configuration()));
   }
 

@@ -68,7 +68,9 @@ class MonitoringStatusXmlTest {
   @BeforeAll
   static void writeStatus() throws Exception {
     scheduler = SchedulerLoader.create(Path.of("rules"));
-    state = CibReader.read(new ByteArrayInputStream(CIB.getBytes(StandardCharsets.UTF_8)), "c.xml");
+    state =
+        CibReader.read(
+            new ByteArrayInputStream(CIB.getBytes(StandardCharsets.UTF_8)), "c.xml", warning -> {});
     xml = statusOf(state, "n1");
   }
 

@@ -230,7 +230,10 @@ class ClusterFileWriterTest {
             agent: systemd:nginx
         """,
         ClusterFileWriter.write(
-            CibReader.read(new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "x.xml")
+            CibReader.read(
+                    new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)),
+                    "x.xml",
+                    warning -> {})
                 .configuration()));
   }
 
@@ -244,7 +247,9 @@ class ClusterFileWriterTest {
     assertThat(
             ClusterFileWriter.write(
                 CibReader.read(
-                        new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "old.xml")
+                        new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)),
+                        "old.xml",
+                        warning -> {})
                     .configuration()))
         .contains("clone: ms-db", "promotable: true");
   }

@@ -37,7 +37,8 @@ final class TestConfigurations {
             + constraints
             + "</constraints></configuration></cib>";
     try {
-      return CibReader.read(new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "test")
+      return CibReader.read(
+              new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "test", warning -> {})
           .configuration();
     } catch (Exception unusable) {
       throw new AssertionError(unusable.getMessage(), unusable);

@@ -343,7 +343,9 @@ class DecisionExplanationTest {
     Decision decision =
         scheduler.decide(
             CibReader.read(
-                new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "cib.xml"),
+                new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)),
+                "cib.xml",
+                warning -> {}),
             Instant.ofEpochSecond(1_000_000));
     assertEquals(
         "db does not run yet: its start on n1 has not completed yet.",

@@ -51,7 +51,8 @@ class FirstSentencePropertiesTest {
         try (InputStream cib = Files.newInputStream(file)) {
           Decision decision =
               scheduler.decide(
-                  CibReader.read(cib, file.toString()), Instant.parse("2026-01-01T00:00:00Z"));
+                  CibReader.read(cib, file.toString(), warning -> {}),
+                  Instant.parse("2026-01-01T00:00:00Z"));
           findViolations(file.toString(), decision).forEach(violations::add);
         }
       }

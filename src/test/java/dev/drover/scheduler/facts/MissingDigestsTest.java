@@ -33,7 +33,10 @@ class MissingDigestsTest {
   @Test
   void digestHasTheConfiguredTimeoutAndParametersOfTheOperation() throws Exception {
     ClusterState state =
-        CibReader.read(new ByteArrayInputStream(CIB.getBytes(StandardCharsets.UTF_8)), "cib.xml");
+        CibReader.read(
+            new ByteArrayInputStream(CIB.getBytes(StandardCharsets.UTF_8)),
+            "cib.xml",
+            warning -> {});
     String expected =
         ParameterDigests.digest(
             new ParameterDigests.DigestInput(
