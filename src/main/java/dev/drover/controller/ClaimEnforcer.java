@@ -43,7 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -205,11 +205,19 @@ public final class ClaimEnforcer {
    */
   void prepareRemovals(Configuration next, Instant now) {
     ActivationLimits kept = new ActivationLimits(next);
-    current.set(
-        withRunningServices(
-            current.state(), name -> limits.isConfigured(name) && !kept.isConfigured(name), now));
+    BiPredicate<NodeState, Claim> needsStop =
+        (node, claim) ->
+            limits.isConfigured(claim.primitive())
+                && !kept.isConfigured(claim.primitive())
+                && (claim.evidence().isObserved() || hasErasedStart(node, claim.resource()));
+    current.set(withHistories(current.state(), needsStop, now));
     ClusterState state = current.state();
     current.edit(status -> ClaimRecorder.configurationProposed(status, state, limits, kept));
+  }
+
+  private boolean hasErasedStart(NodeState node, String resource) {
+    return node.findHistory(resource).isEmpty()
+        && operationTracker.isActivating(new Instance(resource, node.name()));
   }
 
   /** Whether an operation stops a removed resource, after which new resources are probed again. */
@@ -247,13 +255,13 @@ public final class ClaimEnforcer {
     return restore(known, decision, false, now);
   }
 
-  /** Returns a state in which running services have a history, even just after a cleanup. */
-  public static ClusterState withRunningServices(
-      ClusterState state, Predicate<String> primitives, Instant now) {
+  /** Returns a state in which some claims have a history, even just after a cleanup. */
+  public static ClusterState withHistories(
+      ClusterState state, BiPredicate<NodeState, Claim> which, Instant now) {
     StatusDraft status = new StatusDraft(state);
     for (NodeState node : state.status().nodes()) {
-      for (Claim claim : node.claims(primitives)) {
-        if (claim.evidence() == Evidence.RUNNING
+      for (Claim claim : node.claims(any -> true)) {
+        if (which.test(node, claim)
             && node.findHistory(claim.resource()).stream()
                 .flatMap(history -> history.operations().stream())
                 .allMatch(OperationRecord::awaitsResult)) {

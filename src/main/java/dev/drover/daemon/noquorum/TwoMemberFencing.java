@@ -1,5 +1,7 @@
 package dev.drover.daemon.noquorum;
 
+import static dev.drover.model.status.Claim.Evidence.RUNNING;
+
 import dev.drover.controller.ClaimEnforcer;
 import dev.drover.controller.DecisionFailedException;
 import dev.drover.controller.TransitionPlanner;
@@ -90,7 +92,8 @@ final class TwoMemberFencing {
   /** The delay of the fencing depends on where services run. */
   private static ClusterState withPeerLost(ClusterState state, String peer, Instant now) {
     return LostNodeMarker.withMemberLost(
-        ClaimEnforcer.withRunningServices(state, any -> true, now), peer);
+        ClaimEnforcer.withHistories(state, (node, claim) -> claim.evidence() == RUNNING, now),
+        peer);
   }
 
   /** Returns the same object while nothing has changed, so that no retry is recorded as new. */
