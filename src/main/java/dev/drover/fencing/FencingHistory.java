@@ -2,7 +2,6 @@ package dev.drover.fencing;
 
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry.State;
 import dev.drover.fencing.agent.FenceAgentAction;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps pending fencing requests and the latest results. */
 public final class FencingHistory {
@@ -21,7 +19,6 @@ public final class FencingHistory {
    * @param id increases with each entry
    * @param requestedBy who requested the fencing, or confirmed it
    * @param devices the devices that succeeded
-   * @param duration null while the request is pending
    * @param reason see {@link FencingResult#reason}
    */
   public record FencingHistoryEntry(
@@ -32,7 +29,6 @@ public final class FencingHistory {
       State state,
       List<String> devices,
       Instant startedAt,
-      @Nullable Duration duration,
       String reason) {
     /** The state of a request. */
     public enum State {
@@ -81,7 +77,6 @@ public final class FencingHistory {
             State.PENDING,
             List.of(),
             clock.instant(),
-            null,
             ""));
     return id;
   }
@@ -103,7 +98,6 @@ public final class FencingHistory {
               },
               result.devices(),
               entry.startedAt(),
-              result.duration(),
               result.reason()));
     }
   }
@@ -119,7 +113,6 @@ public final class FencingHistory {
             State.CONFIRMED,
             List.of(),
             clock.instant(),
-            Duration.ZERO,
             "");
     addResult(entry);
     return entry;

@@ -152,7 +152,6 @@ class FencingRequestsTest {
                 State.SUCCEEDED,
                 List.of("a"),
                 Instant.EPOCH.plusSeconds(3),
-                Duration.ofSeconds(10),
                 "")),
         setup.history.entries());
     setup.runRequest(FenceAgentAction.ON);

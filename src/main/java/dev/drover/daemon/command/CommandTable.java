@@ -50,7 +50,6 @@ import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.transport.peer.OperatorRole;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -94,7 +93,7 @@ final class CommandTable {
   private static final Permission READ = arguments -> OperatorRole.READ;
   private static final Permission OPERATE = arguments -> OperatorRole.OPERATE;
   private static final Permission ADMINISTER = arguments -> OperatorRole.ADMINISTER;
-  private static final Map<String, Command> COMMANDS = new HashMap<>();
+  static final Map<String, Command> COMMANDS = new HashMap<>();
 
   static {
     onLeader(ShowStatus.VERB, READ, ShowStatus::read, all -> all.status::show);
@@ -227,9 +226,5 @@ final class CommandTable {
   static OperatorRole requiredRole(String verb, Map<String, String> arguments) {
     Command command = find(verb);
     return command == null ? OperatorRole.ADMINISTER : command.permission().requiredRole(arguments);
-  }
-
-  static Set<String> verbs() {
-    return Set.copyOf(COMMANDS.keySet());
   }
 }

@@ -57,7 +57,7 @@ class CommandPermissionsTest {
                 RulesUpdateHandler.CHECK_VERB, NodeCondition.COMMAND, StopRequestHandler.COMMAND),
             AgentQuestionHandler.COMMANDS.stream())
         .forEach(verb -> lowest.put(verb, OperatorRole.ADMINISTER));
-    assertEquals(new TreeSet<>(CommandTable.verbs()), lowest.keySet());
+    assertEquals(new TreeSet<>(CommandTable.COMMANDS.keySet()), lowest.keySet());
 
     lowest.put("a-later-command", OperatorRole.ADMINISTER);
     lowest.forEach(
