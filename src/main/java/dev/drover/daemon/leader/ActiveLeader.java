@@ -366,7 +366,10 @@ public final class ActiveLeader
             announceLeadership(node);
             return;
           }
-          stateReplicator.includeResult(node, operationReport);
+          // A lost node must keep its result, which counts only with its next report.
+          if (clusterController.isNewResult(operationReport)) {
+            stateReplicator.includeResult(node, operationReport);
+          }
           clusterController.resultReceived(operationReport, dependencies.clock().instant());
         });
   }
