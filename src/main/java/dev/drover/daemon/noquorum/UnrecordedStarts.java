@@ -48,7 +48,7 @@ final class UnrecordedStarts {
                 ? List.of()
                 : nodes.stream().filter(each -> each.findClaim(resource) != null).toList();
         controller.changeStatus(
-            status -> moveClaim(status, started, formerHosts, status.node(node)),
+            status -> moveClaim(status, started, formerHosts, own),
             "%s on %s: may be active (this member's log lacks its start)".formatted(resource, node),
             now);
       } else if (recorded != null
@@ -64,7 +64,8 @@ final class UnrecordedStarts {
   }
 
   private static void moveClaim(
-      StatusDraft status, Claim claim, List<NodeState> formerHosts, NodeDraft own) {
+      StatusDraft status, Claim claim, List<NodeState> formerHosts, NodeState before) {
+    NodeDraft own = status.node(before.name());
     for (NodeState host : formerHosts) {
       NodeDraft former = status.node(host.name());
       former.releaseClaim(claim.resource());
@@ -72,5 +73,9 @@ final class UnrecordedStarts {
     }
     own.addClaim(claim.with(claim.isPromoted(), Claim.Evidence.UNVERIFIED));
     own.removeHistory(claim.resource());
+    // The log may also lack a maintenance, in which people have started dependent services.
+    before.history().stream()
+        .filter(history -> !history.mayBeActive())
+        .forEach(history -> own.requestProbe(history.resource()));
   }
 }
