@@ -10,7 +10,7 @@ import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.PlannerLoader;
-import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.ShippedRules;
@@ -109,7 +109,7 @@ class DecisionsOfFirstReleaseTest {
             Path.of("rules"),
             new TransitionPlannerLoader(SiteConfiguration.Timeouts.DEFAULT.restart()),
             new DaemonLogger(new PrintWriter(out)));
-    ClusterState state = ClusterFileReader.read(Path.of("scenarios/validator-pair/cluster.yaml"));
+    ClusterState state = ClusterFiles.read(Path.of("scenarios/validator-pair/cluster.yaml"));
 
     Decision former = loader.loadAccepted(change.files()).plan(state, Instant.EPOCH).decision();
     Decision current = loader.loadAccepted(Map.of()).plan(state, Instant.EPOCH).decision();

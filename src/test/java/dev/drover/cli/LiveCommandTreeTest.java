@@ -9,7 +9,7 @@ import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
-import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
@@ -222,7 +222,7 @@ class LiveCommandTreeTest {
     assertTrue(state.contains("192.0.2.101") && !state.contains("hunter22"), state);
     // A digest would let a reader test guesses, so none may be that of the real password.
     ResourceConfig device =
-        ClusterFileReader.read(file)
+        ClusterFiles.read(file)
             .configuration()
             .allResources()
             .filter(each -> SettingSet.combine(each.parameters()).containsKey("password"))

@@ -8,7 +8,7 @@ import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.executor.NonReloadableParameters;
-import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OperationResult;
@@ -50,7 +50,7 @@ public class ControllerFixture implements ActionDispatcher {
   ClusterState replicatedState;
 
   public ControllerFixture(String cluster) throws Exception {
-    this(ClusterFileReader.read(Path.of(cluster)), new LeaderToken(1, 1, 0));
+    this(ClusterFiles.read(Path.of(cluster)), new LeaderToken(1, 1, 0));
   }
 
   public ControllerFixture(ClusterState state, LeaderToken token) {

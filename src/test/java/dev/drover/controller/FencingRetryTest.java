@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.transition.FencingRetry;
-import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
 import java.nio.file.Path;
@@ -128,7 +128,7 @@ class FencingRetryTest {
 
   @Test
   void nodeThatNeverReportedGetsNoRecord() throws Exception {
-    ClusterState known = ClusterFileReader.read(Path.of("scenarios/validator-pair/cluster.yaml"));
+    ClusterState known = ClusterFiles.read(Path.of("scenarios/validator-pair/cluster.yaml"));
     ReportedClusterStatus empty = new ReportedClusterStatus(true, null, null, List.of(), List.of());
     ControllerFixture fixture =
         new ControllerFixture(

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.task.Task;
@@ -153,7 +153,7 @@ class UnusualConclusionsTest {
             """);
     return new Scheduler(
             TestRuleEngines.loadUncached(rules), new OptionDefaults(Map.of(), Set.of()))
-        .decide(ClusterFileReader.read(cluster), Instant.EPOCH);
+        .decide(ClusterFiles.read(cluster), Instant.EPOCH);
   }
 
   private static String fact(String name, String condition, String conclusion) {

@@ -7,6 +7,7 @@ import dev.drover.change.ConfigurationTextReader;
 import dev.drover.cli.Drover;
 import dev.drover.executor.systemd.UnitDefinitions;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.ReportedUnit;
 import dev.drover.model.plan.ConfigurationChecks;
@@ -115,7 +116,7 @@ class VerificationTest {
   void examplesHaveNoFinding(String example) throws Exception {
     assertThat(
             SafeCluster.verify(
-                    ClusterFileReader.read(Path.of("scenarios", example, "cluster.yaml")),
+                    ClusterFiles.read(Path.of("scenarios", example, "cluster.yaml")),
                     Observations.NONE)
                 .findings())
         .isEmpty();

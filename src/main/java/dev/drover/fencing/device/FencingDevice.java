@@ -61,7 +61,6 @@ public record FencingDevice(
    */
   public record DeviceHosts(List<String> names, Map<String, String> portsByNode) {
     /** Neither a list nor a map is configured. */
-    static final DeviceHosts UNSPECIFIED = new DeviceHosts(List.of(), Map.of());
 
     /** Whether a list or a map is configured. */
     boolean isSpecified() {
@@ -159,11 +158,6 @@ public record FencingDevice(
       /** The options of an action without configuration. */
       public static final ActionOptions DEFAULT = new ActionOptions(null, null, DEFAULT_ATTEMPTS);
     }
-
-    /** The options of a device without configuration. */
-    public static final DeviceOptions DEFAULT =
-        new DeviceOptions(
-            DeviceHosts.UNSPECIFIED, null, null, DeviceDelay.NONE, 1, Map.of(), false);
 
     /** Returns the name of an action that is passed to the agent. */
     public String actionName(FenceAgentAction action) {

@@ -17,7 +17,6 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -61,15 +60,6 @@ public final class ClusterFileReader {
     this.problems = problems;
     this.names = new KnownNames(problems);
     this.settingReader = new SettingReader(problems);
-  }
-
-  /**
-   * Reads a file.
-   *
-   * @throws InputException if the file is invalid; contains every problem found
-   */
-  public static ClusterState read(Path file) throws InputException {
-    return read(YamlTreeReader.load(file, new ProblemCollector(file.toString())), file.toString());
   }
 
   /**

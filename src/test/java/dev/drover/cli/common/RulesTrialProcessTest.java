@@ -12,7 +12,7 @@ import dev.drover.daemon.rules.NodeLossRehearsal;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.executor.process.TimeLimitedProgram;
-import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.AddedRules;
 import dev.drover.rules.ShippedRules;
@@ -48,7 +48,7 @@ class RulesTrialProcessTest {
   @Test
   void namesDecisionsThatNewRulesChange() throws Exception {
     Path cluster = Path.of("scenarios/validator-pair/cluster.yaml");
-    ClusterState state = ClusterFileReader.read(cluster);
+    ClusterState state = ClusterFiles.read(cluster);
     ClusterStateSnapshot snapshot =
         new ClusterStateSnapshot(
             0,

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.cli.Drover;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.TestCibFiles;
-import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.status.ClusterState;
@@ -198,7 +198,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   @Test
   void cloneAndUncloneRestoreTheFile() throws IOException, InputException {
     assertEquals(0, run("resource clone ip interleave=true"), out::toString);
-    ResourceConfig clone = ClusterFileReader.read(file).configuration().resources().get(0);
+    ResourceConfig clone = ClusterFiles.read(file).configuration().resources().get(0);
     assertEquals(ResourceKind.CLONE, clone.kind());
     assertEquals(Map.of("interleave", "true"), clone.meta().get(0).values());
     assertEquals("ip", clone.members().get(0).id());

@@ -13,7 +13,7 @@ import dev.drover.controller.state.StatusPatch;
 import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.executor.NonReloadableParameters;
-import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
@@ -110,7 +110,7 @@ class MessageCodecTest {
   }
 
   static Stream<LogEntry> entries() throws Exception {
-    ClusterState state = ClusterFileReader.read(Path.of("scenarios/validator-pair/cluster.yaml"));
+    ClusterState state = ClusterFiles.read(Path.of("scenarios/validator-pair/cluster.yaml"));
     return Stream.of(
         new LogEntry.ConfigurationChange(4, "a.yaml", "nodes: [a]", "ann", 0, null),
         new LogEntry.OverrideChange(

@@ -15,7 +15,7 @@ import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
 import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent.Change;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
-import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
 import java.io.IOException;
@@ -40,7 +40,7 @@ class ClusterStateMachineTest {
       throw new IllegalArgumentException(name + ": expected nodes");
     }
     try {
-      return ClusterFileReader.read(CLUSTER_FILE).configuration();
+      return ClusterFiles.read(CLUSTER_FILE).configuration();
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }

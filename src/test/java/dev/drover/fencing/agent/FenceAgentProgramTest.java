@@ -10,8 +10,7 @@ import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.fencing.device.FencingDevice;
-import dev.drover.fencing.device.FencingDevice.DeviceOptions;
+import dev.drover.fencing.device.FencingDeviceReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -133,8 +132,7 @@ class FenceAgentProgramTest {
         "fence_test off [passwd]",
         new FenceAgentCall("fence_test", "off", secret, TestPrograms.LONG_TIMEOUT).toString());
     assertEquals(
-        "a (fence_test)",
-        new FencingDevice("a", "fence_test", secret, DeviceOptions.DEFAULT).toString());
+        "a (fence_test)", FencingDeviceReader.read("a", "fence_test", secret).device().toString());
     installAgent("cat");
     assertThat(runOff(secret).toString()).doesNotContain("s3cret");
   }

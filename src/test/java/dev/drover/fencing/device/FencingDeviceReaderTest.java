@@ -23,7 +23,10 @@ class FencingDeviceReaderTest {
     FencingDeviceReader.ParsedDevice parsedDevice =
         readDevice(Map.of("ip", "10.0.0.1", "password", "s3cret"));
     assertEquals(List.of(), parsedDevice.problems());
-    assertEquals(DeviceOptions.DEFAULT, parsedDevice.device().options());
+    assertEquals(
+        new DeviceOptions(
+            new DeviceHosts(List.of(), Map.of()), null, null, DeviceDelay.NONE, 1, Map.of(), false),
+        parsedDevice.device().options());
     assertEquals(
         Map.of("ip", "10.0.0.1", "password", "s3cret"), parsedDevice.device().parameters());
   }

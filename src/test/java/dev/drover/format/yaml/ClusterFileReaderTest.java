@@ -45,7 +45,7 @@ class ClusterFileReaderTest {
   @Test
   void readsValidatorPair() throws InputException {
     Configuration pair =
-        ClusterFileReader.read(Path.of("scenarios/validator-pair/cluster.yaml")).configuration();
+        ClusterFiles.read(Path.of("scenarios/validator-pair/cluster.yaml")).configuration();
     ResourceConfig peer = pair.resources().get(0);
     assertEquals(ResourceKind.GROUP, peer.kind());
     assertEquals(

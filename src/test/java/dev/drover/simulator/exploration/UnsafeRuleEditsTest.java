@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
-import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.rules.ShippedRules;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -139,7 +139,7 @@ class UnsafeRuleEditsTest {
     Path file = Path.of(edit.cluster()).toAbsolutePath();
     StartingPoint start =
         StartingPoint.of(
-            "edit", ClusterFileReader.read(file), ScenarioReader.DEFAULT_START_TIME, planner);
+            "edit", ClusterFiles.read(file), ScenarioReader.DEFAULT_START_TIME, planner);
 
     List<Finding> findings = List.of();
     for (int faults = 1; faults <= 2 && findings.isEmpty(); faults++) {
