@@ -60,7 +60,6 @@ public record FencingDevice(
    *     for two outlets
    */
   public record DeviceHosts(List<String> names, Map<String, String> portsByNode) {
-    /** Neither a list nor a map is configured. */
 
     /** Whether a list or a map is configured. */
     boolean isSpecified() {
