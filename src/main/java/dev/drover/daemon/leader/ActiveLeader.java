@@ -331,10 +331,9 @@ public final class ActiveLeader
             return;
           }
           operationDeadlines.reported(report.node(), dependencies.pauses().runningTime());
-          report
-              .unconfirmedResults()
-              .forEach(
-                  operationReport -> stateReplicator.includeResult(report.node(), operationReport));
+          for (OperationReport result : report.unconfirmedResults()) {
+            stateReplicator.includeResult(report.node(), result);
+          }
           reportCollector.reported(report.node());
           watchdogFencing.nodeReported(report);
           clusterController.nodeReported(report, dependencies.clock().instant());
@@ -431,11 +430,12 @@ public final class ActiveLeader
     unsentOperations.add(assignment.number());
     stateReplicator.sendAfterCommit(
         () -> {
-          neverSentOperations.remove(assignment);
+          boolean isFirstTime = neverSentOperations.remove(assignment);
           unsentOperations.remove(assignment.number());
           // It may have been withdrawn, or its node lost, while a slow disk held up the commit.
-          if (clusterController.pendingOperations().stream()
-              .anyMatch(assignment::isSameAssignment)) {
+          if ((isFirstTime || assignment.token().equals(token()))
+              && clusterController.pendingOperations().stream()
+                  .anyMatch(assignment::isSameAssignment)) {
             sendOperation(assignment);
           }
         });
@@ -457,12 +457,8 @@ public final class ActiveLeader
     if (unsentOperations.contains(assignment.number())) {
       return;
     }
-    dependencies
-        .daemonLogger()
-        .log(
-            "%s assigned again %s"
-                .formatted(
-                    EventLine.subject(assignment.operation()), assignment.token().logText()));
+    String subject = EventLine.subject(assignment.operation());
+    dependencies.daemonLogger().log(subject + " assigned again " + assignment.token().logText());
     sendAfterCommit(assignment);
   }
 
@@ -648,11 +644,8 @@ public final class ActiveLeader
 
   @Override
   public void appendFailed(Throwable problem) {
-    dependencies
-        .daemonLogger()
-        .warn(
-            "the state was not replicated, so its actions are not started: "
-                + problem.getMessage());
+    String consequence = "the state was not replicated, so its actions are not started: ";
+    dependencies.daemonLogger().warn(consequence + problem.getMessage());
     dependencies.onReplicationFailure().run();
   }
 
