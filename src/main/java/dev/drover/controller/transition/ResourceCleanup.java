@@ -12,6 +12,7 @@ import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -53,11 +54,12 @@ public final class ResourceCleanup {
       boolean isGuest = guests.contains(node.name()) && node.session() == SessionState.CONNECTED;
 
       node.history().stream()
-          .filter(ResourceCleanup::isWorking)
+          .filter(ResourceHistory::mayBeActive)
           .filter(
               history ->
-                  isGuest
+                  (isGuest && isWorking(history))
                       || ((FormerStopOrder.isStoredIn(history) || wasRemoved(history, node, state))
+                          && awaitsStop(history)
                           && !node.isUnmanaged(history.resource())))
           .forEach(history -> kept.add(new Instance(history.resource(), node.name())));
     }
@@ -80,9 +82,8 @@ public final class ResourceCleanup {
    * Cleans up one node.
    *
    * @param migrating these keep their histories too, because a probe may come before their arrival
-   * @param kept the working services that would not be stopped in order without their histories:
-   *     removed ones, and those on a guest node, which is not probed if its machine is about to
-   *     stop
+   * @param kept the services that would not be stopped in order without their histories: removed
+   *     ones, and those on a guest node, which is not probed if its machine is about to stop
    */
   private static void forget(
       NodeDraft node, Set<String> historyNames, Set<String> migrating, Set<Instance> kept) {
@@ -102,12 +103,17 @@ public final class ResourceCleanup {
     }
   }
 
+  /** After a failed stop, a cleanup is the only way to forget a removed resource. */
+  private static boolean awaitsStop(ResourceHistory history) {
+    return history.latestOperation().stream()
+        .anyMatch(last -> last.runningTask() != null || last.operation() != Task.STOP);
+  }
+
   private static boolean isWorking(ResourceHistory history) {
     // A probe that finds a service running is recorded as a failure, too.
-    return history.mayBeActive()
-        && history
-            .latestOperation()
-            .filter(last -> last.awaitsResult() || OcfExitCode.isRunning(last.exitCode()))
-            .isPresent();
+    return history
+        .latestOperation()
+        .filter(last -> last.awaitsResult() || OcfExitCode.isRunning(last.exitCode()))
+        .isPresent();
   }
 }
