@@ -31,6 +31,13 @@ final class UnrecordedStarts {
       return;
     }
     List<Claim> all = Objects.requireNonNullElse(report.started(), List.of());
+    // The state may lack a maintenance, in which people have started dependent services.
+    for (ResourceHistory history : own.history()) {
+      if (!all.isEmpty() && !history.mayBeActive()) {
+        controller.changeStatusWithoutPlanning(
+            status -> status.node(node).requestProbe(history.resource()), now);
+      }
+    }
     for (Claim started : all) {
       String resource = started.resource();
       Claim recorded = own.findClaim(resource);
@@ -48,7 +55,7 @@ final class UnrecordedStarts {
                 ? List.of()
                 : nodes.stream().filter(each -> each.findClaim(resource) != null).toList();
         controller.changeStatus(
-            status -> moveClaim(status, started, formerHosts, own),
+            status -> moveClaim(status, started, formerHosts, status.node(node)),
             "%s on %s: may be active (this member's log lacks its start)".formatted(resource, node),
             now);
       } else if (recorded != null
@@ -64,8 +71,7 @@ final class UnrecordedStarts {
   }
 
   private static void moveClaim(
-      StatusDraft status, Claim claim, List<NodeState> formerHosts, NodeState before) {
-    NodeDraft own = status.node(before.name());
+      StatusDraft status, Claim claim, List<NodeState> formerHosts, NodeDraft own) {
     for (NodeState host : formerHosts) {
       NodeDraft former = status.node(host.name());
       former.releaseClaim(claim.resource());
@@ -73,9 +79,5 @@ final class UnrecordedStarts {
     }
     own.addClaim(claim.with(claim.isPromoted(), Claim.Evidence.UNVERIFIED));
     own.removeHistory(claim.resource());
-    // The log may also lack a maintenance, in which people have started dependent services.
-    before.history().stream()
-        .filter(history -> !history.mayBeActive())
-        .forEach(history -> own.requestProbe(history.resource()));
   }
 }
