@@ -154,11 +154,6 @@ public final class KernelWatchdog {
     }
   }
 
-  /** Returns how long after the last keepalive the machine is reset; one day if this is unknown. */
-  public Duration timeout() {
-    return properties.timeout().orElse(Duration.ofDays(1));
-  }
-
   private synchronized void sendKeepalive() {
     if (isStopped) {
       return;

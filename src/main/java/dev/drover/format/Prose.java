@@ -7,6 +7,11 @@ package dev.drover.format;
 public record Prose(String words) implements CharSequence {
   public static final Prose NOTHING = new Prose("nothing");
 
+  /** Returns a number with a noun whose plural is regular, such as "1 rule" or "2 rules". */
+  public static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
   @Override
   public int length() {
     return words.length();

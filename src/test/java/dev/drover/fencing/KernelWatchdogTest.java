@@ -47,7 +47,6 @@ class KernelWatchdogTest {
     assertArrayEquals(new byte[] {0}, readKeepalives());
     timer.advance(Duration.ofSeconds(30));
     assertArrayEquals(new byte[] {0, 0, 0, 0}, readKeepalives());
-    assertEquals(Duration.ofSeconds(60), watchdog.timeout());
   }
 
   @Test

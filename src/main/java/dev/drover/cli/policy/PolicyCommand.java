@@ -12,6 +12,7 @@ import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
@@ -128,8 +129,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
             ? Map.of(PolicyManifest.FILE_NAME, PolicyManifest.write(List.of()))
             : rules.toFiles();
     NewDirectory.create(folder, files, Map.of());
-    return sender.print(
-        "Saved " + RulesCommand.countWithUnit(files.size(), "file") + " in " + folder);
+    return sender.print("Saved " + Prose.count(files.size(), "file") + " in " + folder);
   }
 
   /** Asks the leader for the state that contains the cluster's rules. */

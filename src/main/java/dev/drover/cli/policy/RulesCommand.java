@@ -7,6 +7,7 @@ import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
+import dev.drover.format.Prose;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.FormerRuleNames;
@@ -94,11 +95,7 @@ public final class RulesCommand implements Callable<Integer> {
   /** Describes the number of rules and files, such as {@code 3 rules in 1 file}. */
   static String describeCount(List<RuleDescription> rules) {
     long files = rules.stream().map(RuleDescription::file).distinct().count();
-    return countWithUnit(rules.size(), "rule") + " in " + countWithUnit(files, "file");
-  }
-
-  static String countWithUnit(long number, String thing) {
-    return number + " " + thing + (number == 1 ? "" : "s");
+    return Prose.count(rules.size(), "rule") + " in " + Prose.count(files, "file");
   }
 
   private static void printRules(List<RuleDescription> rules, PrintWriter out) {
@@ -242,7 +239,7 @@ public final class RulesCommand implements Callable<Integer> {
       out.println(
           RulesCommand.describeCount(engine.catalogue().rules())
               + ", "
-              + (warnings == 0 ? "no problems" : countWithUnit(warnings, "warning")));
+              + (warnings == 0 ? "no problems" : Prose.count(warnings, "warning")));
       return (isStrict && warnings > 0 ? ExitCode.EXPECTATION_FAILED : ExitCode.OK).number();
     }
   }

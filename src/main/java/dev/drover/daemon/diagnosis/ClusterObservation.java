@@ -2,6 +2,7 @@ package dev.drover.daemon.diagnosis;
 
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.Prose;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
@@ -116,12 +117,10 @@ public record ClusterObservation(
       return "less than a minute";
     }
     return minutes < 60
-        ? count(minutes, "minute")
-        : minutes < 48 * 60 ? count(minutes / 60, "hour") : count(minutes / (24 * 60), "day");
-  }
-
-  private static String count(long count, String unit) {
-    return count + " " + unit + (count == 1 ? "" : "s");
+        ? Prose.count(minutes, "minute")
+        : minutes < 48 * 60
+            ? Prose.count(minutes / 60, "hour")
+            : Prose.count(minutes / (24 * 60), "day");
   }
 
   /** Returns the other nodes whose daemons should be reachable. */
@@ -133,12 +132,17 @@ public record ClusterObservation(
    * Whether a node is a guest whose daemon is away with its machine, which has its own problems.
    */
   public boolean isGuestThatIsDown(String name) {
-    return decision
-            .assessment()
-            .findNode(name)
-            .filter(node -> node.kind() == NodeKind.GUEST)
-            .isPresent()
+    return isGuest(name)
         && state.status().nodes().stream()
             .noneMatch(node -> node.name().equals(name) && node.session() != SessionState.ABSENT);
+  }
+
+  /** Whether a name is that of a guest node, whose connection stops with its machine. */
+  boolean isGuest(String name) {
+    return decision
+        .assessment()
+        .findNode(name)
+        .filter(node -> node.kind() == NodeKind.GUEST)
+        .isPresent();
   }
 }

@@ -9,7 +9,6 @@ import dev.drover.format.report.ClusterStatusData.FailCountEntry;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.Grouping;
-import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.plan.Action;
@@ -71,7 +70,7 @@ final class ResourceProblems extends ProblemSearch {
       }
       if (isManaged
           && decision.assessment().quorate()
-          && !isGuest(root.id())
+          && !observation.isGuest(root.id())
           && !waitsForItsNode(root.id())) {
         addStopped(root);
         addWaitingStart(root);
@@ -85,16 +84,7 @@ final class ResourceProblems extends ProblemSearch {
   private boolean waitsForItsNode(String resource) {
     return observation.state().status().findNode(resource).stream()
         .flatMap(node -> Stream.ofNullable(node.session()))
-        .anyMatch(session -> !session.isUp() && !isGuest(resource));
-  }
-
-  /** Whether a name is that of a guest node, whose connection stops with its machine. */
-  private boolean isGuest(String name) {
-    return decision
-        .assessment()
-        .findNode(name)
-        .filter(node -> node.kind() == NodeKind.GUEST)
-        .isPresent();
+        .anyMatch(session -> !session.isUp() && !observation.isGuest(resource));
   }
 
   /** Adds the services that are down until a guest node has booted, which can take minutes. */

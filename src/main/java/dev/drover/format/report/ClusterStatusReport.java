@@ -1,5 +1,6 @@
 package dev.drover.format.report;
 
+import dev.drover.format.Prose;
 import dev.drover.format.report.AssessmentReport.ResourceInstanceTotals;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.plan.ClusterAssessment;
@@ -115,7 +116,7 @@ public final class ClusterStatusReport {
                 leader,
                 assessment.quorate() ? "with" : "WITHOUT",
                 data.votes().present(),
-                countText(data.votes().expected(), "vote")));
+                Prose.count(data.votes().expected(), "vote")));
     out.addItem("Last updated: " + AssessmentReport.date(data.updated()));
     Instant changed = data.changed();
     if (changed != null) {
@@ -123,16 +124,12 @@ public final class ClusterStatusReport {
       out.addItem("Last change:  " + AssessmentReport.date(changed) + by);
     }
     if (isConfigurationKnown()) {
-      out.addItem(countText(assessment.nodes().size(), "node") + " configured");
+      out.addItem(Prose.count(assessment.nodes().size(), "node") + " configured");
       out.addItem(instanceText(ResourceInstanceTotals.of(assessment)));
     } else {
       out.addItem("Nodes and resources: unknown until there is a leader");
     }
     text.append(out);
-  }
-
-  private static String countText(int count, String noun) {
-    return count + " " + noun + (count == 1 ? "" : "s");
   }
 
   private static String instanceText(ResourceInstanceTotals count) {
@@ -143,7 +140,7 @@ public final class ClusterStatusReport {
     if (count.blocked() > 0) {
       restrictions.add(count.blocked() + " BLOCKED from further action due to failure");
     }
-    return countText(count.all(), "resource instance")
+    return Prose.count(count.all(), "resource instance")
         + " configured"
         + (restrictions.isEmpty() ? "" : " (" + String.join(", ", restrictions) + ")");
   }

@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.format.Prose;
 import java.util.List;
 
 /**
@@ -56,20 +57,16 @@ public record Exploration(
   /** Returns the result in a sentence without a full stop. */
   public String summary() {
     String sequences =
-        count(coverage.sequences(), "sequence")
+        Prose.count(coverage.sequences(), "sequence")
             + " of up to "
-            + count(coverage.maxFaults(), "fault");
+            + Prose.count(coverage.maxFaults(), "fault");
     String gaps = coverage.isComplete() ? "" : "; the search is incomplete";
     return switch (result()) {
       case PASSED -> "No violation in " + sequences;
       case INCOMPLETE ->
           "INCOMPLETE: no violation in %s, but what was not covered may be unsafe"
               .formatted(sequences);
-      case VIOLATED -> count(findings.size(), "violation") + " in " + sequences + gaps;
+      case VIOLATED -> Prose.count(findings.size(), "violation") + " in " + sequences + gaps;
     };
-  }
-
-  private static String count(int number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

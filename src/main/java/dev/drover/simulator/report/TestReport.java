@@ -1,5 +1,6 @@
 package dev.drover.simulator.report;
 
+import dev.drover.format.Prose;
 import dev.drover.simulator.report.TestResult.Failure;
 import java.time.Duration;
 import java.util.List;
@@ -39,15 +40,13 @@ public final class TestReport {
   /** Sums up the results in a line, such as {@code 2 of 30 scenarios fail (1.2 s)}. */
   public static String summary(List<TestResult> results, int unreadableFiles, Duration duration) {
     long failed = results.stream().filter(result -> !result.holds()).count();
-    String scenarios = count(results.size(), "scenario");
+    String scenarios = Prose.count(results.size(), "scenario");
     String outcome = failed == 0 ? scenarios + " passed" : failed + " of " + scenarios + " failed";
     String unread =
-        unreadableFiles == 0 ? "" : ", " + count(unreadableFiles, "file") + " could not be read";
+        unreadableFiles == 0
+            ? ""
+            : ", " + Prose.count(unreadableFiles, "file") + " could not be read";
     return String.format(
         Locale.ROOT, "%s%s (%.1f s)", outcome, unread, duration.toMillis() / 1000.0);
-  }
-
-  private static String count(int number, String thing) {
-    return number + " " + thing + (number == 1 ? "" : "s");
   }
 }
