@@ -133,8 +133,7 @@ public final class ReloadSupportCache {
   private CompletableFuture<Optional<ReloadSupport>> requestMetadata(
       AgentId agent, Path file, Map<String, String> environment, boolean isFirstRequest) {
     Program program = new Program(List.of(file.toString(), "meta-data"), environment, "", TIMEOUT);
-    CompletableFuture<ProgramResult> metadata = new CompletableFuture<>();
-    programRunner.start(program, metadata::complete);
+    CompletableFuture<ProgramResult> metadata = programRunner.resultOf(program);
     return metadata.thenApply(
         programResult -> {
           try {

@@ -83,7 +83,7 @@ public final class SelfFencing {
     }
     CompletableFuture<Result> result = new CompletableFuture<>();
     programRunner.start(
-        new Program(command, Map.of("PATH", Program.PATH), "", TIMEOUT),
+        Program.of(command, TIMEOUT),
         programResult ->
             result.complete(commandResult(command.get(0), kernelProblem, programResult)));
     return result;

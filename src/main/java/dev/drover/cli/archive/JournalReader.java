@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 /** Reads what the daemon of this node has logged, from the journal of systemd. */
 final class JournalReader {
@@ -35,11 +34,9 @@ final class JournalReader {
             Map.of("PATH", Program.PATH, "LC_ALL", "C.UTF-8"),
             "",
             TIMEOUT);
-    CompletableFuture<ProgramResult> ended = new CompletableFuture<>();
     try (LocalProgramRunner runner =
         new LocalProgramRunner(new ProcessLimits(1, 1, MAX_BYTES, Duration.ofSeconds(2)))) {
-      runner.start(program, ended::complete);
-      ProgramResult result = ended.join();
+      ProgramResult result = runner.resultOf(program).join();
       return result.exitCode() == 0
           ? result.output()
           : "not available: " + result.errorOutput().strip() + "\n";

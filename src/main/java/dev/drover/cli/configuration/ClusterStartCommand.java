@@ -15,7 +15,6 @@ import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -106,10 +105,7 @@ public final class ClusterStartCommand implements Callable<Integer> {
   }
 
   private boolean startHere(String node) {
-    CompletableFuture<ProgramResult> ended = new CompletableFuture<>();
-    programRunner.start(
-        new Program(START, Map.of("PATH", Program.PATH), "", TIMEOUT), ended::complete);
-    ProgramResult result = ended.join();
+    ProgramResult result = programRunner.resultOf(Program.of(START, TIMEOUT)).join();
     if (result.exitCode() == 0) {
       spec.commandLine().getOut().println("started " + node);
       spec.commandLine().getOut().flush();

@@ -130,9 +130,8 @@ final class DemoMachines {
   }
 
   private void runPowerCommand(String action, String node) throws IOException {
-    CompletableFuture<ProgramResult> done = new CompletableFuture<>();
-    programRunner.start(createProgram(POWER_TIMEOUT, "power", action, node), done::complete);
-    ProgramResult end = done.join();
+    ProgramResult end =
+        programRunner.resultOf(createProgram(POWER_TIMEOUT, "power", action, node)).join();
     if (end.endKind() != ProgramResult.EndKind.EXITED || end.exitCode() != 0) {
       throw new IOException("%s %s: %s".formatted(action, node, end.errorOutput().strip()));
     }
@@ -147,7 +146,7 @@ final class DemoMachines {
   private Program createProgram(Duration timeout, String name, String... arguments) {
     List<String> command = new ArrayList<>(List.of(programPath(name)));
     command.addAll(List.of(arguments));
-    return new Program(command, Map.of("PATH", Program.PATH), "", timeout);
+    return Program.of(command, timeout);
   }
 
   private String programPath(String program) {

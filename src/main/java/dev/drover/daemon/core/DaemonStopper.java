@@ -8,7 +8,6 @@ import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Stops this daemon for good, as SIGTERM does. Systemd would start a daemon again that ends by
@@ -52,15 +51,8 @@ public final class DaemonStopper {
       exit.run();
       return;
     }
-    CompletableFuture<ProgramResult> stopped = new CompletableFuture<>();
-    programRunner.start(
-        new Program(
-            List.of("/usr/bin/systemctl", "stop", "--no-block", unit),
-            Map.of("PATH", Program.PATH),
-            "",
-            TIMEOUT),
-        stopped::complete);
-    ProgramResult result = stopped.join();
+    List<String> command = List.of("/usr/bin/systemctl", "stop", "--no-block", unit);
+    ProgramResult result = programRunner.resultOf(Program.of(command, TIMEOUT)).join();
     if (result.exitCode() != 0) {
       logger.warn("systemd failed to stop " + unit + ": " + result.errorOutput().strip());
     }

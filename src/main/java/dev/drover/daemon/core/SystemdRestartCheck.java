@@ -4,11 +4,9 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
-import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Finds out whether systemd ends this daemon only to start it again, as {@code systemctl restart}
@@ -43,16 +41,12 @@ public final class SystemdRestartCheck {
     if (unit.isEmpty()) {
       return false;
     }
-    CompletableFuture<ProgramResult> jobs = new CompletableFuture<>();
-    programRunner.start(
-        new Program(
-            List.of("/usr/bin/systemctl", "list-jobs", "--no-legend", "--no-pager", unit),
-            Map.of("PATH", Program.PATH),
-            "",
-            TIMEOUT),
-        jobs::complete);
+    List<String> command =
+        List.of("/usr/bin/systemctl", "list-jobs", "--no-legend", "--no-pager", unit);
     // Each line contains the number, the unit, the type and the state of a job.
-    return jobs.join()
+    return programRunner
+        .resultOf(Program.of(command, TIMEOUT))
+        .join()
         .output()
         .lines()
         .map(line -> List.of(line.strip().split("\\s+")))

@@ -3,6 +3,7 @@ package dev.drover.executor.process;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +24,13 @@ public interface ProgramRunner {
   /** Runs a program, or queues it if too many are running. */
   RunningProgram start(Program program, Consumer<ProgramResult> whenEnded);
 
+  /** Starts a program that need not be cancelled, and returns its future result. */
+  default CompletableFuture<ProgramResult> resultOf(Program program) {
+    CompletableFuture<ProgramResult> result = new CompletableFuture<>();
+    start(program, result::complete);
+    return result;
+  }
+
   /**
    * A command with its environment, input and timeout.
    *
@@ -36,6 +44,11 @@ public interface ProgramRunner {
     /** The search path for the programs that agents call; the same as that of systemd's units. */
     public static final String PATH =
         "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    /** Returns a program without input whose only variable is the search path. */
+    public static Program of(List<String> command, Duration timeout) {
+      return new Program(command, Map.of("PATH", PATH), "", timeout);
+    }
   }
 
   /**

@@ -91,7 +91,7 @@ public final class UnitDefinitions {
             List.of("/usr/bin/systemctl", "show", "--no-pager", "--property=" + properties, "--"));
     command.addAll(valid);
     runner.start(
-        new Program(command, Map.of("PATH", Program.PATH), "", TIMEOUT),
+        Program.of(command, TIMEOUT),
         result ->
             whenAnswered.accept(
                 result.endKind() == EndKind.EXITED && result.exitCode() == 0

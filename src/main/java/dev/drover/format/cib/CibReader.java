@@ -117,17 +117,12 @@ public final class CibReader {
         ConfigurationReader.readTemplates(document, configurationOf(document.root())));
   }
 
-  static ClusterState read(InputStream input, String name, XmlLimits limits)
-      throws IOException, InputException {
-    return read(parse(input, name, limits), warning -> {});
-  }
-
-  private static CibDocument parse(InputStream input, String name, XmlLimits limits)
+  static CibDocument parse(InputStream input, String name, XmlLimits limits)
       throws IOException, InputException {
     return new CibDocument(name, XmlReader.read(input, name, limits), limits.problems());
   }
 
-  private static ClusterState read(CibDocument document, Consumer<InputProblem> onWarning)
+  static ClusterState read(CibDocument document, Consumer<InputProblem> onWarning)
       throws InputException {
     XmlElement cib = document.root();
     if (!cib.is("cib")) {

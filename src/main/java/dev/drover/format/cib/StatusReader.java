@@ -11,7 +11,6 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
-import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -126,24 +125,20 @@ record StatusReader(CibDocument document, SettingReader settingReader) {
     for (ResourceHistory history : List.of(first, second)) {
       for (OperationRecord operation : history.operations()) {
         records.merge(operation.id(), operation, (one, other) -> isNewer(other, one) ? other : one);
-        if (!isProbe(operation)) {
+        if (!operation.recordsProbe()) {
           otherCalls.add(operation.callId());
         }
       }
     }
     records
         .values()
-        .removeIf(operation -> isProbe(operation) && otherCalls.contains(operation.callId()));
+        .removeIf(operation -> operation.recordsProbe() && otherCalls.contains(operation.callId()));
     return new ResourceHistory(
         first.resource(), first.agent(), first.attributes(), List.copyOf(records.values()));
   }
 
   private static boolean isNewer(OperationRecord one, OperationRecord other) {
-    return one.callId() == other.callId() ? isProbe(other) : one.callId() > other.callId();
-  }
-
-  private static boolean isProbe(OperationRecord operation) {
-    return operation.operation() == Task.MONITOR && operation.intervalMs() == 0;
+    return one.callId() == other.callId() ? other.recordsProbe() : one.callId() > other.callId();
   }
 
   private Map<String, String> readValues(Optional<XmlElement> parent, String childName)

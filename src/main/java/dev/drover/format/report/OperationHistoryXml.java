@@ -133,13 +133,11 @@ final class OperationHistoryXml {
   private static List<OperationRecord> shownOperations(ResourceHistory history) {
     return history.operations().stream()
         .filter(operation -> operation.operation() != Task.NOTIFY)
-        .filter(operation -> !isProbe(operation) || operation.exitCode() != OcfExitCode.NOT_RUNNING)
+        .filter(
+            operation ->
+                !operation.recordsProbe() || operation.exitCode() != OcfExitCode.NOT_RUNNING)
         .sorted(Comparator.comparingInt(OperationRecord::callId))
         .toList();
-  }
-
-  private static boolean isProbe(OperationRecord operation) {
-    return operation.operation() == Task.MONITOR && operation.intervalMs() == 0;
   }
 
   private XmlElement resourceHistory(String resource, @Nullable FailCount failCount) {
@@ -158,7 +156,7 @@ final class OperationHistoryXml {
   private static XmlElement operationHistory(OperationRecord operation) {
     return XmlElement.of("operation_history")
         .with("call", operation.callId())
-        .with("task", isProbe(operation) ? "probe" : operation.operation())
+        .with("task", operation.recordsProbe() ? "probe" : operation.operation())
         .with("rc", operation.exitCode())
         .with("rc_text", exitText(operation))
         .with("interval", operation.intervalMs() == 0 ? null : operation.intervalMs() + "ms")

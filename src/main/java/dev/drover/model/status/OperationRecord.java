@@ -1,6 +1,7 @@
 package dev.drover.model.status;
 
 import dev.drover.model.StoredName;
+import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -72,6 +73,11 @@ public record OperationRecord(
    */
   public boolean recordsLastFailure() {
     return id.endsWith(LAST_FAILURE_SUFFIX);
+  }
+
+  /** Whether the operation is a monitor that does not recur. */
+  public boolean recordsProbe() {
+    return operation == Task.MONITOR && intervalMs == 0;
   }
 
   /** Returns the resource's name in the key, such as {@code web} for {@code web_start_0}. */

@@ -25,7 +25,9 @@ class CibProblemsTest {
 
   private static List<InputProblem> problems(byte[] text) {
     ByteArrayInputStream input = new ByteArrayInputStream(text);
-    return assertThrows(InputException.class, () -> CibReader.read(input, "c.xml", SMALL_LIMITS))
+    return assertThrows(
+            InputException.class,
+            () -> CibReader.read(CibReader.parse(input, "c.xml", SMALL_LIMITS), warning -> {}))
         .problems();
   }
 
