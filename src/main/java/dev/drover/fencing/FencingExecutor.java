@@ -127,7 +127,6 @@ public final class FencingExecutor {
       if (runningRequests.size() + abandonedRequests.size() >= MAX_REQUESTS) {
         return CompletableFuture.completedFuture(
             new FencingResult(
-                request,
                 Certainty.FAILED,
                 List.of(),
                 Duration.ZERO,
@@ -266,7 +265,6 @@ public final class FencingExecutor {
   private FencingResult createResult(
       RunningRequest runningRequest, Certainty certainty, String reason) {
     return new FencingResult(
-        runningRequest.attempts().request(),
         certainty,
         runningRequest.attempts().attempts(),
         timer.now().minus(runningRequest.startTime()),

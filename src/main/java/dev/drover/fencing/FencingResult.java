@@ -14,11 +14,7 @@ import java.util.stream.Collectors;
  *     empty
  */
 public record FencingResult(
-    FencingRequest request,
-    Certainty certainty,
-    List<DeviceAttempt> attempts,
-    Duration duration,
-    String reason) {
+    Certainty certainty, List<DeviceAttempt> attempts, Duration duration, String reason) {
   /** How certain it is that the node can do no harm. */
   public enum Certainty {
     /** All devices succeeded, and each of them cuts the node's power. */

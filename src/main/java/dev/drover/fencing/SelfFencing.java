@@ -81,12 +81,9 @@ public final class SelfFencing {
       return CompletableFuture.completedFuture(
           new Result(false, kernelProblem + "; no command is configured for it"));
     }
-    CompletableFuture<Result> result = new CompletableFuture<>();
-    programRunner.start(
-        Program.of(command, TIMEOUT),
-        programResult ->
-            result.complete(commandResult(command.get(0), kernelProblem, programResult)));
-    return result;
+    return programRunner
+        .resultOf(Program.of(command, TIMEOUT))
+        .thenApply(end -> commandResult(command.get(0), kernelProblem, end));
   }
 
   private static Result commandResult(

@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.change.FileStore;
 import dev.drover.cli.common.HistoryReport;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.StatePositionReader;
@@ -246,8 +247,7 @@ final class SimulationRunner {
     if (fixedTime != null) {
       return fixedTime.instant();
     }
-    Long recorded = state.status().executionDate();
-    return recorded == null ? Instant.now() : Instant.ofEpochSecond(recorded);
+    return FileStore.timeOf(state);
   }
 
   private String formatText(SimulatedDecision simulatedDecision) {

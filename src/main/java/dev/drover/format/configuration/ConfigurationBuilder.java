@@ -71,20 +71,14 @@ public final class ConfigurationBuilder<P> {
    * @param template null if there is none
    */
   public ResourceConfig completePrimitive(ResourceConfig own, @Nullable ResourceConfig template) {
-    return new ResourceConfig(
-        own.id(),
-        own.kind(),
-        own.agent(),
-        own.template(),
+    return own.withSettings(
         template == null ? own.meta() : join(own.meta(), template.meta()),
         template == null ? own.parameters() : join(own.parameters(), template.parameters()),
         template == null ? own.utilization() : join(own.utilization(), template.utilization()),
         withoutDuplicates(
             template == null
                 ? own.operations()
-                : mergeOperations(own.operations(), template.operations())),
-        own.members(),
-        own.container());
+                : mergeOperations(own.operations(), template.operations())));
   }
 
   private static <T> List<T> join(List<T> own, List<T> inherited) {

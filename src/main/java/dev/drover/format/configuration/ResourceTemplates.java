@@ -9,17 +9,11 @@ public final class ResourceTemplates {
 
   /** Returns a primitive without the settings and operations of its template. */
   public static ResourceConfig withoutInherited(ResourceConfig primitive, ResourceConfig template) {
-    return new ResourceConfig(
-        primitive.id(),
-        primitive.kind(),
-        primitive.agent(),
-        primitive.template(),
+    return primitive.withSettings(
         without(primitive.meta(), template.meta()),
         without(primitive.parameters(), template.parameters()),
         without(primitive.utilization(), template.utilization()),
-        without(primitive.operations(), template.operations()),
-        List.of(),
-        null);
+        without(primitive.operations(), template.operations()));
   }
 
   private static <T> List<T> without(List<T> parts, List<T> inherited) {

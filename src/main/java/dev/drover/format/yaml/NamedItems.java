@@ -66,7 +66,7 @@ final class NamedItems {
         MapReader.openWithAnyKeys(root, "a cluster", ignored).texts(NODES)) {
       names.put(name.value(), new Entry(name.position(), new YamlNode.Scalar("", name.position())));
     }
-    return withNodes((Mapping) root, new Mapping(names, nodes.position()));
+    return YamlNodes.withValue(root, NODES, new Mapping(names, nodes.position()));
   }
 
   /**
@@ -87,18 +87,12 @@ final class NamedItems {
                 .map(name -> (YamlNode) new YamlNode.Scalar(name, names.position()))
                 .toList(),
             names.position());
-    return withNodes(
-        (Mapping) root, YamlEditor.hasSameContent(list, formerNodes) ? formerNodes : list);
+    return YamlNodes.withValue(
+        root, NODES, YamlEditor.hasSameContent(list, formerNodes) ? formerNodes : list);
   }
 
   private static boolean isMissing(YamlNode node) {
     return node instanceof YamlNode.Scalar text && text.isMissing();
-  }
-
-  private static Mapping withNodes(Mapping root, YamlNode nodes) {
-    Map<String, Entry> entries = new LinkedHashMap<>(root.entries());
-    entries.computeIfPresent(NODES, (key, entry) -> new Entry(entry.keyPosition(), nodes));
-    return new Mapping(entries, root.position());
   }
 
   /** Returns the parts of a map or list by name; empty if not every part has its own name. */

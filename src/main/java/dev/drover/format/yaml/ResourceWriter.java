@@ -68,17 +68,11 @@ final class ResourceWriter {
                   .formatted(template.id()));
           return List.of();
         };
-    return new ResourceConfig(
-        template.id(),
-        template.kind(),
-        template.agent(),
-        null,
+    return template.withSettings(
         inherited.apply(ResourceConfig::meta),
         inherited.apply(ResourceConfig::parameters),
         inherited.apply(ResourceConfig::utilization),
-        template.operations(),
-        List.of(),
-        null);
+        template.operations());
   }
 
   /** Reconstructs a template, because readers merge it into its primitives. */

@@ -77,6 +77,13 @@ public final class YamlNodes {
     return with(map, key, value, List.of());
   }
 
+  /** Returns a mapping with another value for a key that it has. The key keeps its position. */
+  public static Mapping withValue(YamlNode map, String key, YamlNode value) {
+    Map<String, Entry> entries = new LinkedHashMap<>(((Mapping) map).entries());
+    entries.computeIfPresent(key, (name, entry) -> new Entry(entry.keyPosition(), value));
+    return new Mapping(entries, map.position());
+  }
+
   /**
    * Returns a copy of a map with another value for a key.
    *

@@ -48,6 +48,16 @@ public record ResourceConfig(
         container);
   }
 
+  /** Returns a copy with other settings and operations. */
+  public ResourceConfig withSettings(
+      List<SettingSet> meta,
+      List<SettingSet> parameters,
+      List<SettingSet> utilization,
+      List<OperationConfig> operations) {
+    return new ResourceConfig(
+        id, kind, agent, template, meta, parameters, utilization, operations, members, container);
+  }
+
   /** Returns this resource and all of its descendants, parents first. */
   public Stream<ResourceConfig> selfAndDescendants() {
     return Stream.concat(

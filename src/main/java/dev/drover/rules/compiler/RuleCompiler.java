@@ -161,12 +161,7 @@ public final class RuleCompiler {
    * @param formerNameUses receives each name that was replaced
    */
   static RuleFolder translate(RuleFolder folder, List<FormerNameUse> formerNameUses) {
-    FormerNameReplacer translator = new FormerNameReplacer(FactVocabulary.ofModel());
-    return new RuleFolder(
-        folder.path(),
-        DeclaredFacts.removeFrom(folder).files().stream()
-            .map(file -> translator.translate(file, formerNameUses))
-            .toList());
+    return CurrentFactNames.applyTo(DeclaredFacts.removeFrom(folder), formerNameUses);
   }
 
   /** Finds conditions that Drools accepts, but that are never true. */

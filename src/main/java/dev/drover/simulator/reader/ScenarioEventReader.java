@@ -117,7 +117,7 @@ final class ScenarioEventReader {
       List<YamlNode> values = withOneName(written);
       if (!values.isEmpty() && values.get(0) != written) {
         return values.stream()
-            .flatMap(value -> read(replaceValue(node, eventName, value)).stream())
+            .flatMap(value -> read(YamlNodes.withValue(node, eventName, value)).stream())
             .toList();
       }
     }
@@ -190,17 +190,11 @@ final class ScenarioEventReader {
           && map.entries().containsKey(key)
           && map.entries().get(key).value() instanceof YamlNode.Sequence names) {
         return names.items().stream()
-            .flatMap(name -> withOneName(replaceValue(value, key, name)).stream())
+            .flatMap(name -> withOneName(YamlNodes.withValue(value, key, name)).stream())
             .toList();
       }
     }
     return List.of(value);
-  }
-
-  private static YamlNode replaceValue(YamlNode map, String key, YamlNode value) {
-    Map<String, YamlNode.Entry> entries = new LinkedHashMap<>(((YamlNode.Mapping) map).entries());
-    entries.computeIfPresent(key, (name, entry) -> new YamlNode.Entry(entry.keyPosition(), value));
-    return new YamlNode.Mapping(entries, map.position());
   }
 
   private List<ScenarioEvent> readNodeEvents(
