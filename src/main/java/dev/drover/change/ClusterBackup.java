@@ -67,8 +67,13 @@ public record ClusterBackup(
 
   /** Reads the response to a request for the state. */
   public static ClusterBackup of(CommandResponse exported) throws IOException {
+    return of(snapshotIn(exported));
+  }
+
+  /** Decodes the response to a request for the state, or throws if the request has failed. */
+  public static ClusterStateSnapshot snapshotIn(CommandResponse exported) throws IOException {
     String text = FailedCommandException.requireSuccess(exported).text();
-    return of(MessageCodec.decodeSnapshot(text.getBytes(StandardCharsets.UTF_8)));
+    return MessageCodec.decodeSnapshot(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** The policy in the backup of another release may name rules that no longer exist. */

@@ -7,7 +7,6 @@ import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
 import dev.drover.format.Prose;
-import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
@@ -66,7 +65,7 @@ public final class FileStore implements ConfigurationStore {
     if (!Files.exists(file)) {
       throw new NoSuchFileException(file.toString());
     }
-    return YamlTreeReader.load(file, new ProblemCollector(file.toString()));
+    return YamlTreeReader.load(file);
   }
 
   /** Returns what the cluster would do if it had this configuration and the state in the file. */

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterBackup;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.ConfigurationTextReader;
@@ -14,7 +15,6 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
@@ -33,7 +33,6 @@ import dev.drover.verification.Verification;
 import dev.drover.verification.VerificationReport;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -143,8 +142,7 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
     CommandResponse export = store.request(new ExportState());
     if (export.succeeded()) {
       ClusterStateMachine withOverrides = new ClusterStateMachine(ConfigurationTextReader::read);
-      withOverrides.restore(
-          MessageCodec.decodeSnapshot(export.text().getBytes(StandardCharsets.UTF_8)));
+      withOverrides.restore(ClusterBackup.snapshotIn(export));
       state = InitialStatus.allOnline(withOverrides.state());
     }
     ObservationCollector collector = new ObservationCollector(state.configuration());

@@ -16,7 +16,6 @@ import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileMerger;
 import dev.drover.format.yaml.ClusterFileMerger.MergeResult;
 import dev.drover.format.yaml.ClusterFileReader;
-import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
@@ -170,8 +169,8 @@ final class ImportCommand implements Callable<Integer> {
   /** Returns the operator's file with the changes that the CIB has had since it was created. */
   private String merge(String converted) throws IOException, InputException {
     Path edited = folder.resolve(PrepareCommand.CLUSTER_FILE);
-    String text = load(edited);
-    String original = load(folder.resolve(PrepareCommand.ORIGINAL_FILE));
+    String text = YamlTreeReader.load(edited);
+    String original = YamlTreeReader.load(folder.resolve(PrepareCommand.ORIGINAL_FILE));
     if (text.equals(original)) {
       return converted;
     }
@@ -183,10 +182,6 @@ final class ImportCommand implements Callable<Integer> {
               .formatted(cibFile, edited, String.join("\n  ", merged.conflicts())));
     }
     return merged.text();
-  }
-
-  private static String load(Path file) throws IOException, InputException {
-    return YamlTreeReader.load(file, new ProblemCollector(file.toString()));
   }
 
   private void checkCluster(ClusterState present, Map<String, Map<String, String>> attributes)

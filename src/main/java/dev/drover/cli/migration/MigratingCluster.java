@@ -1,9 +1,9 @@
 package dev.drover.cli.migration;
 
+import dev.drover.change.ClusterBackup;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.Polling;
-import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.controller.protocol.OperatorRequest.ExportMigrationState;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
@@ -14,7 +14,6 @@ import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -61,9 +60,7 @@ record MigratingCluster(CommandSession session) implements AutoCloseable {
   /** Reads the configuration, the overrides and the status. */
   ClusterStateMachine read() throws IOException {
     ClusterStateMachine copy = new ClusterStateMachine(ConfigurationTextReader::read);
-    copy.restore(
-        MessageCodec.decodeSnapshot(
-            send(new ExportMigrationState()).getBytes(StandardCharsets.UTF_8)));
+    copy.restore(ClusterBackup.snapshotIn(session.send(new ExportMigrationState())));
     return copy;
   }
 

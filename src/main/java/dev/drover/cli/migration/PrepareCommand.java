@@ -12,7 +12,6 @@ import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
 import dev.drover.format.corosync.CorosyncCluster;
 import dev.drover.format.yaml.ClusterFileReader;
-import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
@@ -125,9 +124,7 @@ final class PrepareCommand implements Callable<Integer> {
     Configuration configuration = export.state().configuration();
     CorosyncCluster corosync =
         CorosyncCluster.read(
-            YamlTreeReader.load(corosyncFile, new ProblemCollector(source)),
-            source,
-            configuration.memberNodes().size());
+            YamlTreeReader.load(corosyncFile), source, configuration.memberNodes().size());
     MigratedNodes nodes = MigratedNodes.of(corosync, source, configuration, addresses.keySet());
     String name =
         clusterName != null

@@ -1,6 +1,6 @@
 package dev.drover.cli.policy;
 
-import dev.drover.change.FailedCommandException;
+import dev.drover.change.ClusterBackup;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
@@ -8,7 +8,6 @@ import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.cli.simulation.PolicyDiffCommand;
-import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.format.InputException;
@@ -134,8 +133,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
 
   /** Asks the leader for the state that contains the cluster's rules. */
   static ClusterStateSnapshot fetchState(CommandSender sender) throws IOException {
-    String json = FailedCommandException.requireSuccess(sender.send(new ExportState())).text();
-    return MessageCodec.decodeSnapshot(json.getBytes(StandardCharsets.UTF_8));
+    return ClusterBackup.snapshotIn(sender.send(new ExportState()));
   }
 
   private Map<String, String> readRuleFiles(Path folder) throws IOException {

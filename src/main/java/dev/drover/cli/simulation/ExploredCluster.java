@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.change.ClusterBackup;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.ObservationCollector;
@@ -11,7 +12,6 @@ import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.protocol.OperatorRequest.ShowState;
 import dev.drover.controller.state.ClusterStateMachine;
@@ -42,7 +42,6 @@ import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -159,10 +158,7 @@ record ExploredCluster(
       throws IOException, InputException {
     CommandResponse response = session.send(new ShowState());
     if (response.result().isUnknownCommand()) {
-      return MessageCodec.decodeSnapshot(
-          FailedCommandException.requireSuccess(session.send(new ExportState()))
-              .text()
-              .getBytes(StandardCharsets.UTF_8));
+      return ClusterBackup.snapshotIn(session.send(new ExportState()));
     }
     return RecordingFormat.decodeBase64(
         FailedCommandException.requireSuccess(response).text(),

@@ -68,9 +68,8 @@ final class OrderCycleFinder {
       return List.of();
     }
     OrderCycleFinder finder = new OrderCycleFinder();
-    Map<String, List<String>> byTemplate = new LinkedHashMap<>();
-    configuration.resources().forEach(resource -> finder.addResource(resource, byTemplate));
-    byTemplate.forEach(finder::addCollective);
+    configuration.allResources().forEach(finder::addResource);
+    configuration.resourcesByTemplate().forEach(finder::addCollective);
     configuration.tags().forEach(finder::addCollective);
     configuration.orders().forEach(finder::addConstraint);
     return finder.search();
@@ -80,12 +79,9 @@ final class OrderCycleFinder {
     edges.computeIfAbsent(from, point -> new ArrayList<>()).add(new Edge(from, to, constraint));
   }
 
-  private void addResource(ResourceConfig resource, Map<String, List<String>> byTemplate) {
+  private void addResource(ResourceConfig resource) {
     List<String> members = resource.members().stream().map(ResourceConfig::id).toList();
     addCollective(resource.id(), members);
-    if (resource.template() != null) {
-      byTemplate.computeIfAbsent(resource.template(), t -> new ArrayList<>()).add(resource.id());
-    }
     if (resource.kind() == ResourceKind.GROUP && isOrdered(resource)) {
       for (int i = 1; i < members.size(); i++) {
         for (Phase task : RESOURCE_TASKS) {
@@ -96,7 +92,6 @@ final class OrderCycleFinder {
         }
       }
     }
-    resource.members().forEach(member -> addResource(member, byTemplate));
   }
 
   private static boolean isOrdered(ResourceConfig group) {

@@ -142,6 +142,11 @@ public final class YamlTreeReader {
     }
   }
 
+  /** Returns the text of a file. Problems name its path. */
+  public static String load(Path file) throws InputException {
+    return load(file, new ProblemCollector(file.toString()));
+  }
+
   /**
    * Returns the text of a stream. It is UTF-8, or UTF-16 with the mark that Windows writes at its
    * beginning.

@@ -1,6 +1,8 @@
 package dev.drover.model.config;
 
 import dev.drover.model.NodeKind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,16 @@ public record Configuration(
   /** Returns all resources with their descendants, parents first. */
   public Stream<ResourceConfig> allResources() {
     return resources.stream().flatMap(ResourceConfig::selfAndDescendants);
+  }
+
+  /** Returns the names of the resources that use each template, in configuration order. */
+  public Map<String, List<String>> resourcesByTemplate() {
+    Map<String, List<String>> users = new LinkedHashMap<>();
+    for (ResourceConfig resource :
+        allResources().filter(each -> each.template() != null).toList()) {
+      users.computeIfAbsent(resource.template(), template -> new ArrayList<>()).add(resource.id());
+    }
+    return users;
   }
 
   /** Finds a resource, which may be a member of another one. */

@@ -180,6 +180,11 @@ public final class RuleCompiler {
     return problems;
   }
 
+  /** Parses a directory, and calls a function for each file. Syntax errors are ignored. */
+  static void forEachFile(RuleFolder folder, BiConsumer<RuleFile, PackageDescr> function) {
+    forEachFile(folder, parse(folder, new ArrayList<>()), function);
+  }
+
   /** Calls a function with the text and the parsed rules of each file. */
   static void forEachFile(
       RuleFolder folder, List<DescrResource> files, BiConsumer<RuleFile, PackageDescr> function) {

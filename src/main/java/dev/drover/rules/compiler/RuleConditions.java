@@ -1,6 +1,5 @@
 package dev.drover.rules.compiler;
 
-import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.RuleSourceText;
@@ -25,12 +24,9 @@ public final class RuleConditions {
 
   /** Returns the conditions of each rule in their order, by the name of the rule. */
   public static Map<String, List<WrittenCondition>> read(RuleFolder folder) {
-    RuleFolder rules = DeclaredFacts.removeFrom(folder);
     Map<String, List<WrittenCondition>> conditions = new HashMap<>();
-    List<RuleProblem> ignored = new ArrayList<>();
     RuleCompiler.forEachFile(
-        rules,
-        RuleCompiler.parse(rules, ignored),
+        DeclaredFacts.removeFrom(folder),
         (file, parsed) -> {
           RuleSourceText source = new RuleSourceText(file.text());
           for (RuleDescr rule : parsed.getRules()) {

@@ -114,11 +114,9 @@ public final class SuspiciousRuleFinder {
    */
   static List<RuleOutline> readOutlines(
       RuleFolder folder, FactVocabulary vocabulary, List<RuleProblem> problems) {
-    RuleFolder current = RuleCompiler.translate(folder, new ArrayList<>());
     List<RuleOutline> outlines = new ArrayList<>();
     RuleCompiler.forEachFile(
-        current,
-        RuleCompiler.parse(current, new ArrayList<>()),
+        RuleCompiler.translate(folder, new ArrayList<>()),
         (file, parsed) -> {
           problems.addAll(OptionCheck.check(file, parsed, vocabulary));
           outlines.addAll(RuleOutline.read(file, parsed, vocabulary));

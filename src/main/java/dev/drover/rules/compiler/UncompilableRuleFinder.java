@@ -31,7 +31,6 @@ record UncompilableRuleFinder(RuleFolder folder, FactVocabulary vocabulary) {
     List<RuleProblem> problems = new ArrayList<>();
     RuleCompiler.forEachFile(
         folder,
-        parse(),
         (file, parsed) ->
             parsed.getRules().stream()
                 .filter(rule -> names.contains(rule.getName()))

@@ -96,7 +96,7 @@ public record PolicyManifest(
       return Optional.empty();
     }
     try {
-      String text = YamlTreeReader.load(file, new ProblemCollector(file.toString()));
+      String text = YamlTreeReader.load(file);
       return KEY_OF_OTHER_FILES.matcher(text).find() && !OWN_KEY.matcher(text).find()
           ? Optional.empty()
           : Optional.of(parse(text, file.toString()));

@@ -32,9 +32,7 @@ public final class ConstraintNameResolver {
     topLevelResources = configuration.resources().stream().map(ResourceConfig::id).toList();
     // If a template and a tag have the same name, the template counts.
     configuration.tags().forEach((tag, carriers) -> membersByName.put(tag, carriers));
-    Map<String, List<String>> templates = new LinkedHashMap<>();
-    configuration.resources().forEach(resource -> addTemplates(resource, templates));
-    membersByName.putAll(templates);
+    membersByName.putAll(configuration.resourcesByTemplate());
   }
 
   private void add(ResourceConfig resource, @Nullable String enclosingClone) {
@@ -55,15 +53,6 @@ public final class ConstraintNameResolver {
       return resource.container().cloneName(resource.id());
     }
     return resource.kind() == ResourceKind.CLONE ? resource.id() : null;
-  }
-
-  private static void addTemplates(ResourceConfig resource, Map<String, List<String>> templates) {
-    if (resource.template() != null) {
-      templates
-          .computeIfAbsent(resource.template(), template -> new ArrayList<>())
-          .add(resource.id());
-    }
-    resource.members().forEach(member -> addTemplates(member, templates));
   }
 
   /** Returns the names of the outermost resources, in configuration order. */

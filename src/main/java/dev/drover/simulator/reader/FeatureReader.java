@@ -78,7 +78,7 @@ public final class FeatureReader {
    */
   public static List<Scenario> read(Path file, Consumer<InputProblem> onWarning)
       throws InputException {
-    String text = YamlTreeReader.load(file, new ProblemCollector(file.toString()));
+    String text = YamlTreeReader.load(file);
     FeatureReader reader = new FeatureReader(file);
     List<Scenario> scenarios = reader.read(text);
     reader.warnings.forEach(onWarning);
