@@ -217,6 +217,7 @@ public final class ClusterController {
       }
     } catch (DecisionFailedException reported) {
       // The change must not be refused, because it may remove the cause.
+      current.set(FormerStopOrder.recordWithoutRules(state(), next));
     }
   }
 

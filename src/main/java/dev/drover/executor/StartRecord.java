@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param metaAttributes the meta attributes, such as those of the clone that the resource was in;
  *     null if an earlier release started it
  * @param stopBegun true while a stop is running; otherwise null
+ * @param position ascends with the starts on the node; null if an earlier release started it
  */
 public record StartRecord(
     String resource,
@@ -20,11 +21,12 @@ public record StartRecord(
     Map<String, String> parameters,
     String digest,
     @Nullable Map<String, String> metaAttributes,
-    @Nullable Boolean stopBegun) {
+    @Nullable Boolean stopBegun,
+    @Nullable Long position) {
   /** Returns this record at the beginning of a stop, or after its failure. */
   public StartRecord withStopBegun(boolean isStopping) {
     return new StartRecord(
-        resource, agent, parameters, digest, metaAttributes, isStopping ? true : null);
+        resource, agent, parameters, digest, metaAttributes, isStopping ? true : null, position);
   }
 
   /** Omits the parameters, because they may contain passwords. */

@@ -8,12 +8,14 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -79,6 +81,34 @@ public record FormerStopOrder(InstanceTask first, InstanceTask next) {
               }
             });
     return status.toState();
+  }
+
+  /** Stores the reverse of each node's starts for removed resources that have no order yet. */
+  public static ClusterState recordWithoutRules(ClusterState state, Configuration changed) {
+    StatusDraft status = new StatusDraft(state);
+    for (NodeState node : state.status().nodes()) {
+      List<ResourceHistory> active =
+          node.history().stream()
+              .filter(ResourceHistory::mayBeActive)
+              .sorted(Comparator.comparingInt(FormerStopOrder::activation))
+              .toList();
+      List<String> started = active.stream().map(ResourceHistory::resource).toList();
+      for (ResourceHistory history : active) {
+        if (changed.findResource(history.primitive()).isEmpty() && of(history).isEmpty()) {
+          reverseStarts(status.node(node.name()), history.resource(), started);
+        }
+      }
+    }
+    return status.toState();
+  }
+
+  /** Returns the number of the call that has started or found a service. */
+  private static int activation(ResourceHistory history) {
+    return history.operations().stream()
+        .filter(each -> each.intervalMs() == 0)
+        .mapToInt(each -> each.runningTask() == Task.START ? Integer.MAX_VALUE : each.callId())
+        .max()
+        .orElse(0);
   }
 
   /** Follows the order from each stop and demotion, up to the next one of a removed resource. */

@@ -9,6 +9,7 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,6 +30,7 @@ public final class StartRecords {
 
   private final StartRecordStore store;
   private final Map<String, StartRecord> records = new LinkedHashMap<>();
+  private long lastPosition;
 
   /**
    * Resources whose record may be wrong, because their agent could not stop them or could not
@@ -45,7 +47,10 @@ public final class StartRecords {
   /** Reads the records that a store has kept. */
   StartRecords(StartRecordStore store) {
     this.store = store;
-    store.read().forEach(record -> records.put(record.resource(), record));
+    store.read().stream()
+        .sorted(Comparator.comparingLong(StartRecords::position))
+        .forEach(record -> records.put(record.resource(), record));
+    lastPosition = records.values().stream().mapToLong(StartRecords::position).max().orElse(0);
     records.values().stream()
         .filter(record -> record.stopBegun() != null)
         .forEach(record -> interruptedStops.add(record.resource()));
@@ -73,9 +78,7 @@ public final class StartRecords {
     return Set.copyOf(records.keySet());
   }
 
-  /**
-   * Returns the services among them. Those that this daemon has started come last, in that order.
-   */
+  /** Returns the services among them, in the order of their starts. */
   synchronized List<Claim> claims() {
     return records.values().stream()
         .filter(each -> Claim.appliesTo(each.agent()))
@@ -167,6 +170,7 @@ public final class StartRecords {
   /** Records that a service is running with the agent and parameters of an assignment. */
   synchronized void recordRunning(OperationAssignment assignment) {
     PlannedAgentCall call = assignment.call();
+    StartRecord earlier = records.get(resource(assignment));
     StartRecord startRecord =
         new StartRecord(
             resource(assignment),
@@ -177,9 +181,14 @@ public final class StartRecords {
             // A probe changes nothing, and the leader may not have been told yet.
             task(assignment) == Task.MONITOR && hasInterruptedStop(resource(assignment))
                 ? true
-                : null);
+                : null,
+            earlier == null ? Long.valueOf(++lastPosition) : earlier.position());
     doubtful.remove(startRecord.resource());
     put(startRecord);
+  }
+
+  private static long position(StartRecord startRecord) {
+    return Objects.requireNonNullElse(startRecord.position(), 0L);
   }
 
   private void put(StartRecord startRecord) {

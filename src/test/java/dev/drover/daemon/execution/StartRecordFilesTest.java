@@ -29,7 +29,8 @@ class StartRecordFilesTest {
         Map.of("password", password),
         "d",
         Map.of("clone-max", "2"),
-        null);
+        null,
+        1L);
   }
 
   private StartRecordFiles files(String boot) {
