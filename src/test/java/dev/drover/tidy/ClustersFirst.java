@@ -4,6 +4,7 @@ import java.util.Comparator;
 import org.junit.jupiter.api.ClassDescriptor;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Starts the tests of the log and of daemons early. They mostly wait, and would leave the
@@ -15,10 +16,18 @@ public final class ClustersFirst implements ClassOrderer {
     context.getClassDescriptors().sort(Comparator.comparingDouble(ClustersFirst::position));
   }
 
-  /** Spreads the waiting tests over the first half, so that others use the processors meanwhile. */
+  /**
+   * Tests that share a lock run one after another for minutes, so they begin at once. One that
+   * needs several locks would hold up these queues, and comes after them. Other waiting tests are
+   * spread over the first half.
+   */
   private static double position(ClassDescriptor test) {
+    int locks = test.findRepeatableAnnotations(ResourceLock.class).size();
     String name = test.getTestClass().getName();
-    double position = Math.floorMod(name.hashCode(), 1000);
+    double position = Math.floorMod(name.hashCode(), 1000) / 1000.0;
+    if (locks > 0) {
+      return locks == 1 ? position - 1 : 0.7;
+    }
     return name.matches("dev\\.drover\\.(raft|daemon|lab)\\..*") ? position / 2 : position;
   }
 }
