@@ -281,6 +281,10 @@ public final class TwoMemberFailover {
             memberLost(peer); // it was lost again while the device worked
           } else {
             leadership.resumeDeciding();
+            if (peer.equals(leadership.leader())) {
+              // It may have led all the time, and not know what was stopped here to make room.
+              nodeWorker.reportTo(peer);
+            }
           }
         };
     if (state instanceof PairState.Fencing ended) {
