@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Damages the logs of members, removes members, and cuts off their replication. */
-@ResourceLock(TestCluster.SECOND_LOCK)
+@ResourceLock(TestCluster.LOCK)
 class LogRecoveryTest {
   @TempDir Path folder;
 
