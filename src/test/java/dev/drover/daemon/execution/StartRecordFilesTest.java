@@ -1,10 +1,12 @@
 package dev.drover.daemon.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.executor.StartRecord;
 import dev.drover.model.AgentId;
+import dev.drover.model.status.Claim;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -62,6 +64,25 @@ class StartRecordFilesTest {
     files("boot-1").write(WEB);
     Files.delete(draft);
     assertEquals(List.of(WEB), files("boot-1").read());
+  }
+
+  @Test
+  void recordOfEarlierReleaseOpensAndCountsAsStartedFirst() throws IOException {
+    files("boot-1").write(record("old", "x"));
+    try (var all = Files.list(data.resolve("started"))) {
+      Path file = all.findFirst().orElseThrow();
+      Files.writeString(file, Files.readString(file).replace(",\"position\":1", ""));
+      assertFalse(Files.readString(file).contains("position"));
+    }
+    for (String name : List.of("a", "b", "c")) {
+      files("boot-1").write(record(name, "x"));
+    }
+
+    List<Claim> started = new StartRecords(files("boot-1")).claims();
+
+    assertEquals(4, started.size());
+    assertEquals("old", started.get(0).resource());
+    assertEquals("", log.toString());
   }
 
   @Test
