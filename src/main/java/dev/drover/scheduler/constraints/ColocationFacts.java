@@ -9,6 +9,7 @@ import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.ColocationPair;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +42,7 @@ public final class ColocationFacts {
   }
 
   private void addPairs(ColocationConstraint colocation, String dependent, String primary) {
-    boolean namesSeveral =
-        nameResolver.resolveMembers(dependent).isPresent()
-            || nameResolver.resolveMembers(primary).isPresent();
+
     Optional<List<String>> dependents = nameResolver.resolveAll(List.of(dependent));
     Optional<List<String>> primaries = nameResolver.resolveAll(List.of(primary));
     if (dependents.isEmpty() || primaries.isEmpty()) {
@@ -55,8 +54,7 @@ public final class ColocationFacts {
       // together.
       return;
     }
-    String attribute = namesSeveral ? null : colocation.nodeAttribute();
-    CommonValues common = new CommonValues(colocation.id(), attribute, colocation.influence());
+    CommonValues common = new CommonValues(colocation.id(), colocation);
     for (String dependentResource : dependents.get()) {
       for (String primaryResource : primaries.get()) {
         add(
@@ -87,7 +85,7 @@ public final class ColocationFacts {
             currentResources.subList(
                 currentResources.size() - endMemberCount(set, currentResources),
                 currentResources.size());
-        CommonValues common = new CommonValues(colocation.id(), null, colocation.influence());
+        CommonValues common = new CommonValues(colocation.id(), colocation);
         for (String dependent : dependents) {
           for (String primary : primaries) {
             add(common, colocation.score(), dependent, previous.role(), primary, set.role());
@@ -112,7 +110,7 @@ public final class ColocationFacts {
     if (!set.sequential()) {
       return;
     }
-    CommonValues common = new CommonValues(set.id(), null, colocation.influence());
+    CommonValues common = new CommonValues(set.id(), colocation);
     Score score = set.score() == null ? colocation.score() : set.score();
     boolean withPrevious = set.ordering() == null || set.ordering().equalsIgnoreCase("group");
     for (int i = 1; i < resources.size(); i++) {
@@ -130,8 +128,7 @@ public final class ColocationFacts {
   }
 
   /** Holds the values that all pairs of one constraint or set share. */
-  private record CommonValues(
-      String id, @Nullable String nodeAttribute, @Nullable Boolean influence) {}
+  private record CommonValues(String id, ColocationConstraint constraint) {}
 
   private void add(
       CommonValues common,
@@ -148,9 +145,9 @@ public final class ColocationFacts {
               ConstraintRoles.forColocation(dependentRole),
               primary,
               ConstraintRoles.forColocation(primaryRole),
-              common.nodeAttribute() == null ? Colocation.NODE : common.nodeAttribute(),
+              Objects.requireNonNullElse(common.constraint().nodeAttribute(), Colocation.NODE),
               score,
-              common.influence()));
+              common.constraint().influence()));
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ColocationPair;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +86,24 @@ class ColocationFactsTest {
                 + unordered
                 + set("s2", "sequential='false'", "d", "e")
                 + "</rsc_colocation>"));
+  }
+
+  @Test
+  void nodeAttributeAppliesToTagsTemplatesAndSets() {
+    String constraints =
+        "<rsc_colocation id='x' rsc='G' with-rsc='d' score='5' node-attribute='rack'/>"
+            + "<rsc_colocation id='y' rsc='d' with-rsc='T' score='5' node-attribute='rack'/>"
+            + "<rsc_colocation id='z' score='5' node-attribute='rack'>"
+            + set("s", "", "a", "b")
+            + set("t", "", "d")
+            + "</rsc_colocation>";
+    Configuration configuration = TestConfigurations.withConstraints(constraints, "a", "b", "d");
+
+    assertEquals(
+        Collections.nCopies(6, "rack"),
+        ColocationFacts.of(configuration, new ConstraintNameResolver(configuration)).stream()
+            .map(ColocationPair::nodeAttribute)
+            .toList());
   }
 
   @Test
