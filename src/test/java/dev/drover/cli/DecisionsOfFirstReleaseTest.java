@@ -13,6 +13,7 @@ import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.policy.Sweeps;
 import dev.drover.rules.ShippedRules;
 import dev.drover.rules.upgrade.FirstReleaseCopy;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -46,12 +47,22 @@ class DecisionsOfFirstReleaseTest {
     }
   }
 
+  static Stream<Path> sampledDecisions() throws IOException {
+    return decisions().stream().filter(file -> Sweeps.includes(scenarioOf(file)));
+  }
+
+  private static Path scenarioOf(Path decisions) {
+    return Path.of(
+        "scenarios",
+        decisions.getFileName().toString().replaceFirst("_", "/").replaceFirst("\\.txt$", ""));
+  }
+
   /** Plays the scenario that the name of a file with decisions stands for. */
   private String simulate(Path decisions, String... options) {
-    String scenario =
-        decisions.getFileName().toString().replaceFirst("_", "/").replaceFirst("\\.txt$", "");
+
     List<String> arguments =
-        Stream.concat(Stream.of("simulate", "scenarios/" + scenario), Stream.of(options)).toList();
+        Stream.concat(Stream.of("simulate", scenarioOf(decisions).toString()), Stream.of(options))
+            .toList();
     int exitCode =
         Drover.run(new PrintWriter(out), new PrintWriter(err), arguments.toArray(String[]::new));
     assertEquals(0, exitCode, err::toString);
@@ -93,7 +104,7 @@ class DecisionsOfFirstReleaseTest {
   }
 
   @ParameterizedTest
-  @MethodSource("decisions")
+  @MethodSource("sampledDecisions")
   void itsOwnRuleFilesDecideTheSame(Path decisions) throws IOException {
     assertBeginsWith(inCurrentWording(decisions), simulate(decisions, "--rules", RULES.toString()));
     assertTrue(err.toString().contains("the old name still works"), err::toString);

@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -47,6 +48,7 @@ class ConfigurationDurabilityTest {
   @TempDir Path folder;
 
   @Test
+  @EnabledIfSystemProperty(named = "drover.exhaustive", matches = "true")
   void noChangeIsLostInTwentySeconds() throws Exception {
     // The minimum is low because a busy machine makes fewer changes.
     run(Duration.ofSeconds(20), Duration.ofSeconds(3), MIN_CHANGES_PER_MINUTE / 20);

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import org.junit.jupiter.api.ClassDescriptor;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
@@ -17,16 +18,19 @@ public final class ClustersFirst implements ClassOrderer {
   }
 
   /**
-   * Tests that share a lock run one after another for minutes, so they begin at once. One that
-   * needs several locks would hold up these queues, and comes after them. Other waiting tests are
-   * spread over the first half.
+   * Tests that share a lock run one after another for minutes, so they begin at once. Other waiting
+   * tests are spread over the first half. Concurrent tests come last: they take all threads, which
+   * would hold up the queues, and they end evenly.
    */
   private static double position(ClassDescriptor test) {
-    int locks = test.findRepeatableAnnotations(ResourceLock.class).size();
+
     String name = test.getTestClass().getName();
     double position = Math.floorMod(name.hashCode(), 1000) / 1000.0;
-    if (locks > 0) {
-      return locks == 1 ? position - 1 : 0.7;
+    if (test.isAnnotated(ResourceLock.class)) {
+      return position - 1;
+    }
+    if (test.isAnnotated(Execution.class)) {
+      return 1;
     }
     return name.matches("dev\\.drover\\.(raft|daemon|lab)\\..*") ? position / 2 : position;
   }

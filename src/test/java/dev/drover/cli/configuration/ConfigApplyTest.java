@@ -32,12 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Applies configurations to a running cluster, and asks it about its agents. It runs alone, because
- * all test clusters share their checkpoints.
+ * Applies configurations to a running cluster, and asks it about its agents. The cluster has a name
+ * of its own, because checkpoints are kept by that name.
  */
-@ResourceLock(TestCluster.LOCK)
 @ResourceLock(TestCluster.SECOND_LOCK)
 class ConfigApplyTest {
+  private static final String CONFIGURATION =
+      TestScripts.TWO_NODE_CONFIGURATION.replace("cluster: ring", "cluster: lamps");
   private static final String LAMP =
       """
       #!/bin/sh
@@ -63,13 +64,13 @@ class ConfigApplyTest {
 
   @BeforeEach
   void start(TestInfo test) throws Exception {
-    cluster = new TestCluster(folder, "a", "b", "agent1").withSlowFailureDetection();
+    cluster = new TestCluster("lamps", folder, "a", "b", "agent1").withSlowFailureDetection();
     TestScripts.write(folder, "ocf/resource.d/test/lamp", LAMP);
     cluster.start("a", "b", "agent1");
     if (!test.getTags().contains("unconfigured")) {
-      cluster.applyConfiguration(TestScripts.TWO_NODE_CONFIGURATION);
+      cluster.applyConfiguration(CONFIGURATION);
     }
-    checkpoints = ConfigurationCheckpoints.of("ring", System.getenv());
+    checkpoints = ConfigurationCheckpoints.of("lamps", System.getenv());
   }
 
   @AfterEach
@@ -148,7 +149,7 @@ class ConfigApplyTest {
 
   @Test
   void guardsAgainstWrongAndTruncatedFiles() throws Exception {
-    String text = TestScripts.TWO_NODE_CONFIGURATION;
+    String text = CONFIGURATION;
     assertThat(apply(text.replace("monitor: 1s", "monitor: 2s"), "--safe", "--wait=1min"))
         .startsWith("0 ")
         .contains("web runs on a");
@@ -162,9 +163,9 @@ class ConfigApplyTest {
     assertThat(config("diff", "--exit-code")).startsWith("1 ");
     assertThat(config("diff")).startsWith("0 ");
 
-    String other = text.replace("cluster: ring", "cluster: staging");
+    String other = text.replace("cluster: lamps", "cluster: staging");
     assertThat(apply(other))
-        .startsWith("1 error: c.yaml is for the cluster `staging`, but this is `ring`");
+        .startsWith("1 error: c.yaml is for the cluster `staging`, but this is `lamps`");
     assertEquals(before, show().text());
     assertThat(apply(other, "--force")).startsWith("0 ");
     assertThat(apply(other.replace("score: 50", "score: 60"))).startsWith("0 ");
@@ -173,14 +174,14 @@ class ConfigApplyTest {
   @Test
   void checksParametersWithTheMetadataOfAgents() throws Exception {
     String lamp =
-        TestScripts.TWO_NODE_CONFIGURATION.replace(
+        CONFIGURATION.replace(
             "constraints:",
             "  - primitive: lamp\n    agent: ocf:test:lamp\n    parameters: {colour: red}\nconstraints:");
     String rejected = apply(lamp);
     assertTrue(
         rejected.contains("c.yaml:12:18: lamp: ocf:test:lamp has no parameter colour"), rejected);
     assertTrue(rejected.contains("hint: did you mean `color`?"), rejected);
-    assertEquals(TestScripts.TWO_NODE_CONFIGURATION, show().text());
+    assertEquals(CONFIGURATION, show().text());
     assertTrue(apply(lamp, "--force").startsWith("0 "));
 
     Path site = folder.resolve("ann.yaml");
@@ -243,7 +244,7 @@ class ConfigApplyTest {
 
   @Test
   void listsFieldsAsJson() throws Exception {
-    String text = TestScripts.TWO_NODE_CONFIGURATION;
+    String text = CONFIGURATION;
     assertThat(apply(text, "--wait=1min")).startsWith("0 ");
     live("attribute set a rack r1");
     live("attribute set --transient a rack r2");
@@ -279,8 +280,7 @@ class ConfigApplyTest {
   private static String withLamp(String color, String password) {
     String lamp =
         "  - {primitive: lamp, agent: 'ocf:test:lamp', parameters: {color: %s, password: '%s'}}\n";
-    return TestScripts.TWO_NODE_CONFIGURATION.replace(
-        "constraints:", lamp.formatted(color, password) + "constraints:");
+    return CONFIGURATION.replace("constraints:", lamp.formatted(color, password) + "constraints:");
   }
 
   @Test
@@ -295,7 +295,7 @@ class ConfigApplyTest {
 
   @Test
   void servesScripts() throws Exception {
-    String text = TestScripts.TWO_NODE_CONFIGURATION;
+    String text = CONFIGURATION;
     assertThat(apply(text, "--wait=1min")).startsWith("0 ");
     assertThat(live("attribute set a rack r1")).startsWith("0 done");
     assertThat(live("attribute set a rack r1 --output-as json"))
@@ -359,7 +359,7 @@ class ConfigApplyTest {
   void firstFileListsItsAdditions() throws Exception {
     cluster.awaitLeader();
     String text =
-        TestScripts.TWO_NODE_CONFIGURATION.replace(
+        CONFIGURATION.replace(
             "constraints:",
             "  - {primitive: lamp, agent: \"ocf:test:lamp\", parameters: {password: hunter22}}\nconstraints:");
     assertThat(apply(text, "--force", "--output-as=json"))

@@ -12,6 +12,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.policy.Sweeps;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -204,7 +205,7 @@ class SimulationPageTest {
     }
   }
 
-  /** Returns the first three scenarios of each directory, or all with {@code -Ddrover.pages}. */
+  /** Returns the first scenario of each directory, or all in an exhaustive build. */
   private static List<Path> findScenarios() throws IOException {
     Map<Path, Integer> counts = new HashMap<>();
     try (Stream<Path> files = Files.walk(Path.of("scenarios"))) {
@@ -212,9 +213,7 @@ class SimulationPageTest {
           .filter(file -> file.toString().endsWith(".yaml") && !file.endsWith("cluster.yaml"))
           .sorted()
           .filter(
-              file ->
-                  Boolean.getBoolean("drover.pages")
-                      || counts.merge(file.getParent(), 1, Integer::sum) <= 3)
+              file -> Sweeps.IS_EXHAUSTIVE || counts.merge(file.getParent(), 1, Integer::sum) == 1)
           .toList();
     }
   }

@@ -110,7 +110,8 @@ class SimulationTest {
   /** The order of hashed enums and of {@code Set.copyOf} differs between processes. */
   @Test
   void anotherProcessHasTheSameTrace() throws Exception {
-    List<String> arguments = List.of("--from=1", "--seeds=3", "--threads=1", "--digest");
+    int seeds = Sweeps.seedCount(3);
+    List<String> arguments = List.of("--from=1", "--seeds=" + seeds, "--threads=1", "--digest");
     StringWriter here = new StringWriter();
     new CommandLine(new Search())
         .setOut(new PrintWriter(here))
@@ -128,7 +129,7 @@ class SimulationTest {
     TimeLimitedProgram.Result there =
         TimeLimitedProgram.run(command, new byte[0], Duration.ofMinutes(3));
 
-    assertEquals(3, digests(here.toString()).size(), here::toString);
+    assertEquals(seeds, digests(here.toString()).size(), here::toString);
     assertEquals(digests(here.toString()), digests(there.output()));
   }
 
