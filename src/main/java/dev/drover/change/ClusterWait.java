@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -91,10 +92,12 @@ public record ClusterWait(ClusterStore store) {
           roles.merge(node, role, BinaryOperator.maxBy(Comparator.<Role>naturalOrder()));
           isPromoted |= role == Role.PROMOTED;
         }
+        String operation = String.valueOf(YamlNodes.getText(resource, "underWay"));
         lines.add(
-            "%s runs on %s%s"
+            "%s %s on %s%s"
                 .formatted(
                     name,
+                    hasOperation(resource) ? "is " + operation.toLowerCase(Locale.ROOT) : "runs",
                     String.join(", ", nodes.entries().keySet()),
                     isPromoted ? " (Promoted)" : ""));
       } else if ("stopped".equals(YamlNodes.getText(resource, "targetRole"))) {

@@ -122,13 +122,16 @@ record LocationCommandHandler(
             .filter(override -> location.clears(override.name(), override.role()))
             .map(ConfigurationOverride::removal)
             .toList();
-    List<String> constraints = PacemakerMoves.findIds(configuration, resource, location::clears);
+    String name = snapshot.configurationName();
+    String present = snapshot.configurationText();
+    List<String> constraints =
+        present.isBlank()
+            ? List.of()
+            : PacemakerMoves.findIds(stored.read(name, present), resource, location::clears);
     if (removals.isEmpty() && constraints.isEmpty()) {
       // A resource or node that was removed from the configuration may still have overrides.
       location.checkNames(configuration, () -> assess(request));
     }
-    String name = snapshot.configurationName();
-    String present = snapshot.configurationText();
     Optional<String> cleared =
         constraints.isEmpty()
             ? Optional.empty()
@@ -137,8 +140,8 @@ record LocationCommandHandler(
     String remaining =
         constraints.isEmpty() || cleared.isPresent()
             ? ""
-            : "the constraint `%s` of the configuration file still decides where `%s` runs%nhint: remove it from the file, and run `drover config apply %s`"
-                .formatted(constraints.get(0), resource, ShellCommand.quote(name));
+            : "the constraint `%s` of the configuration file still decides where `%s` runs%nhint: run `drover constraint delete %s`"
+                .formatted(constraints.get(0), resource, ShellCommand.quote(constraints.get(0)));
     if (isSimulation) {
       verification.preview(
           new PreviewConfiguration(file, removals, false),

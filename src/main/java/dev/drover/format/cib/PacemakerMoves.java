@@ -26,7 +26,7 @@ public final class PacemakerMoves {
   }
 
   /**
-   * Returns the ids of such constraints for a resource.
+   * Returns the ids of such constraints for a resource, and of Drover's in an exported file.
    *
    * @param filter selects constraints by their node and role, each of which may be null
    */
@@ -35,7 +35,8 @@ public final class PacemakerMoves {
       String resource,
       BiPredicate<@Nullable String, @Nullable Role> filter) {
     return configuration.locations().stream()
-        .filter(constraint -> resource.equals(constraint.resource()) && contains(constraint))
+        .filter(constraint -> resource.equals(constraint.resource()))
+        .filter(constraint -> LocationConstraint.isMadeByCommand(constraint.id()))
         .filter(constraint -> filter.test(nodeOf(constraint), constraint.role()))
         .map(LocationConstraint::id)
         .toList();

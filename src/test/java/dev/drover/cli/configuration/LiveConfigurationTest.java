@@ -37,7 +37,7 @@ class LiveConfigurationTest {
       """
       #!/bin/sh
       case "$1" in
-        start) touch "$0.running" ;;
+        start) while [ -e "$0.held" ]; do sleep 0.1; done; touch "$0.running" ;;
         stop) rm -f "$0.running" ;;
         status) [ -e "$0.running" ] || exit 3 ;;
       esac
@@ -118,6 +118,31 @@ class LiveConfigurationTest {
     assertOutput(0, "cleaned up peerservice on a", "resource refresh peerservice node=a");
     assertOutput(65, "expected the name of a node", "resource refresh peerservice node=b");
     assertOutput(0, "peerservice runs on a", "resource refresh --wait=1min");
+  }
+
+  @Test
+  @Order(2)
+  void expiredWaitDoesNotSayThatAStartingResourceRuns() throws Exception {
+    assertOutput(0, "peerservice is stopped", "resource disable peerservice --wait=1min");
+    Path hold = Files.createFile(siteFile.resolveSibling("init.d/peer.held"));
+    assertOutput(0, "", "resource enable peerservice");
+    cluster.waitUntil("the start has begun", () -> run("status").contains("Starting"));
+
+    assertOutput(75, "peerservice is starting on a", "resource enable peerservice --wait=1s");
+
+    Files.delete(hold);
+    assertOutput(0, "peerservice runs on a", "resource enable peerservice --wait=1min");
+  }
+
+  @Test
+  @Order(2)
+  void clearNamesTheCommandThatRemovesAnExportedMove() {
+    String id = "amended-Peer-on-a";
+    assertOutput(0, "applied", "constraint location add " + id + " Peer a INFINITY");
+
+    assertThat(run("resource clear Peer")).contains("`drover constraint delete " + id + "`");
+
+    assertOutput(0, "applied", "constraint delete " + id);
   }
 
   @Test

@@ -64,6 +64,15 @@ class LocationCommandsTest extends FileCommandTestBase {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void clearRemovesAMoveThatWasExportedFromACluster(boolean isCib) throws Exception {
+    create(isCib);
+    assertEquals(0, run("constraint location add amended-db-clone-on-n2 db-clone n2 INFINITY"));
+
+    assertConstraints("clear db-clone");
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "move db n1 --promoted|did you mean `db-clone`?",
