@@ -161,7 +161,8 @@ final class LeadershipProblems extends ProblemSearch {
             .map(OtherNode::name)
             .toList();
     if (observation.votes().expected() != 2 || missing.size() != 1) {
-      addError(text + "more members are back.", null);
+      addError(
+          text + "more members are back. If they are lost, see docs/disaster-recovery.md.", null);
       return;
     }
     String other = missing.get(0);

@@ -4,7 +4,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A node is in the cluster and answers.
+ * A node counts as present in the cluster. It may still be pending.
  *
  * @param node the node's id
  */

@@ -279,7 +279,7 @@ class ClusterProblemFinderTest {
     others.put("b", node("b", false));
     others.put("w", node("w", false));
     assertEquals(
-        "ERROR cluster: There is no quorum (1 of 3 votes): no service is started, moved or recovered until more members are back. $ null",
+        "ERROR cluster: There is no quorum (1 of 3 votes): no service is started, moved or recovered until more members are back. If they are lost, see docs/disaster-recovery.md. $ null",
         problems().get(0));
     votes = new Votes(1, 2, List.of(), List.of());
     others.remove("w");
