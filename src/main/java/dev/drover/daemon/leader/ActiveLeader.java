@@ -463,19 +463,17 @@ public final class ActiveLeader
   }
 
   /**
-   * Sends an operation to its node. If a reachable node has no connection at the moment, its next
-   * report shows that the operation is missing.
+   * Sends an operation to its node. A missing connection is no failure of the operation: either the
+   * node's next report shows that it is missing, or the node is lost, or the deadline passes.
    */
   private void sendOperation(OperationAssignment assignment) {
     String node = assignment.operation().node();
     if (dependencies.versions().wouldDisregardChecks(assignment)) {
       operationUnanswered(assignment, node + " runs a release without `checks` and `roles`");
-    } else if (!dependencies
-            .messageSender()
-            .send(node, new ClusterMessage.OperationAssignmentMessage(assignment))
-        && !dependencies.reachableNodes().get().contains(node)
-        && !reportCollector.isAwaiting(node)) {
-      operationUnanswered(assignment, "no connection to " + node);
+    } else {
+      dependencies
+          .messageSender()
+          .send(node, new ClusterMessage.OperationAssignmentMessage(assignment));
     }
   }
 

@@ -101,11 +101,6 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     deadlines.reported(node);
   }
 
-  /** Returns whether a node's report is missing. */
-  boolean isAwaiting(String node) {
-    return deadlines.isAwaiting(node);
-  }
-
   /**
    * Returns whether no report is missing. A guest node sends none after its machine has stopped.
    */
