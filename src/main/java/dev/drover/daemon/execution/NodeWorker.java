@@ -19,6 +19,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.model.PacemakerState;
+import dev.drover.transport.peer.PeerRole;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,7 @@ public final class NodeWorker implements AutoCloseable {
   static final int MAX_REPORT_BYTES = 4 << 20;
 
   private final String node;
+  private final boolean isWitness;
   private final @Nullable String machineStartId;
   private final CheckService checks;
   private final NodeEventLoop loop;
@@ -78,6 +80,7 @@ public final class NodeWorker implements AutoCloseable {
           operationListener.operationEnded(assignment, result);
         };
     this.node = context.node();
+    this.isWitness = context.site().role() == PeerRole.WITNESS;
     this.machineStartId = machine.bootId().isEmpty() ? null : machine.bootId();
     this.loop = context.loop();
     this.messageSender = messageSender;
@@ -304,7 +307,9 @@ public final class NodeWorker implements AutoCloseable {
   /** Sends a leader the running operations and unconfirmed results of this node. */
   public void sendReport(String newLeader) {
     leader = newLeader;
-    messageSender.send(newLeader, truncate(createReport(), MAX_REPORT_BYTES));
+    if (!isWitness) {
+      messageSender.send(newLeader, truncate(createReport(), MAX_REPORT_BYTES));
+    }
   }
 
   /** Returns the running operations and unconfirmed results of this node. */

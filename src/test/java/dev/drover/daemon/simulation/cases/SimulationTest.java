@@ -73,6 +73,17 @@ class SimulationTest {
     assertTrue(trace.stream().anyMatch(line -> line.matches("9\\d\\.\\d+ n1: agent: demote db")));
   }
 
+  @Test
+  void witnessWithoutLogSendsNothingThatTheLeaderRejects() {
+    List<String> trace = new ArrayList<>();
+    Story story =
+        Story.parse("seed 1, members 2, workers 0, witness\n30s block-replication q for 20s\n");
+
+    assertEquals(Optional.empty(), story.run(trace::add));
+    assertTrue(trace.stream().anyMatch(line -> line.contains("its log does not arrive")));
+    assertEquals(List.of(), trace.stream().filter(line -> line.contains("may not send")).toList());
+  }
+
   @ParameterizedTest
   @MethodSource("seeds")
   void seedKeepsAllGuarantees(long seed) {
