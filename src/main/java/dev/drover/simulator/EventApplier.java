@@ -7,6 +7,7 @@ import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.controller.transition.ResourceCleanup;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
@@ -240,7 +241,9 @@ final class EventApplier {
           resources
               .flatMap(resource -> NameCheck.historyNames(assessment, resource).stream())
               .collect(Collectors.toSet());
-      partition.updateState(ResourceCleanup.of(state, historyNames, cleared.node()));
+      ClusterState withAllNodes =
+          new ClusterState(RemoteNodes.declaredIn(state.configuration()), state.status());
+      partition.updateState(ResourceCleanup.of(withAllNodes, historyNames, cleared.node()));
     }
   }
 
