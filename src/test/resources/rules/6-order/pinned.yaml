@@ -69,6 +69,22 @@
   silent:
     - changed: {Active: [db, n2]}
 
+"A guest node may not be stopped underneath a blocked resource":
+  fires:
+    given:
+      - Blocked: web
+      - Active: [web, vm, STARTED]
+      - RemoteConnection: [vm, vm]
+      - RunsInside: [vm, machine]
+      - Active: [vm, n1, STARTED]
+    concludes: [{Pinned: [vm, STARTED, [IMPOSSIBLE_TASK, web, stop]]}]
+  silent:
+    - without: RunsInside
+    - with: {Fence: vm}
+    - with: {Fence: n1}
+    - with: {Migrate: machine}
+    - with: {QuorumPolicy: {policy: stop}}
+
 "An instance that may not be demoted may not be stopped":
   fires:
     given: [{Pinned: [web, PROMOTED, [NOT_MANAGED]]}]
