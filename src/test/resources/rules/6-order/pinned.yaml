@@ -83,6 +83,7 @@
     - with: {Fence: vm}
     - with: {Fence: n1}
     - with: {Migrate: machine}
+    - with: {LacksTicket: {resource: machine, policy: stop}}
     - with: {QuorumPolicy: {policy: stop}}
 
 "An instance that may not be demoted may not be stopped":
