@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the commands of a migration with files of Pacemaker, and with a running member. */
+@ResourceLock(TestCluster.SECOND_LOCK)
 class MigrateCommandTest {
   private static final String CIB =
       """
@@ -317,7 +318,6 @@ class MigrateCommandTest {
   }
 
   @Test
-  @ResourceLock(TestCluster.SECOND_LOCK)
   void carriesTheFinalStateOverAndBackAndRestoresIt() throws Exception {
     assertThat(prepare(CIB, NODE_A, "", "--output /made"))
         .startsWith("0\n")

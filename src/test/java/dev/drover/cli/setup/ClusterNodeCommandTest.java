@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what {@code drover cluster node} tells the operator. */
+@ResourceLock(TestCluster.SECOND_LOCK)
 class ClusterNodeCommandTest extends ClusterCommandTestBase {
   private static final String CONFIGURATION =
       """
@@ -72,7 +73,6 @@ class ClusterNodeCommandTest extends ClusterCommandTestBase {
   }
 
   @Test
-  @ResourceLock(TestCluster.SECOND_LOCK)
   void advisesOnlyWhatRemainsToDo() throws Exception {
     try (TestCluster cluster = new TestCluster(temp, "a")) {
       SiteConfiguration operator = cluster.site("ann", PeerRole.OPERATOR);
