@@ -413,6 +413,7 @@
         <version>3.5.4</version>
         <configuration>
           <properties>
+            <!-- A spare thread would take the place of one that waits for a lock, which then holds the lock without running. -->
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.default = same_thread
@@ -420,6 +421,7 @@
               junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
               junit.jupiter.execution.parallel.config.strategy = fixed
               junit.jupiter.execution.parallel.config.fixed.parallelism = 5
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 5
               junit.jupiter.testclass.order.default = dev.drover.tidy.ClustersFirst
             </configurationParameters>
           </properties>

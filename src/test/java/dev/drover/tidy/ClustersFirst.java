@@ -21,9 +21,6 @@ public final class ClustersFirst implements ClassOrderer {
    * Tests that share a lock run one after another for minutes, so they begin at once. Other waiting
    * tests are spread over the first half. Concurrent tests come last: they take all threads, which
    * would hold up the queues, and they end evenly.
-   *
-   * <p>Put locks on classes. A method that had to wait for its lock holds it until a thread is
-   * free, which can be at the end of the build.
    */
   private static double position(ClassDescriptor test) {
     String name = test.getTestClass().getName();
