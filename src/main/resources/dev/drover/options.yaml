@@ -90,6 +90,8 @@ resource:
   remote-monitor-interval: {type: duration, default: 30s, meaning: "How often the connection to the guest node is checked."}
   remote-allow-migrate: {type: boolean, default: "true", meaning: "Whether the connection to the guest node may be migrated live."}
   provides: {type: choice, values: [unfencing], meaning: "For a fencing device: whether it must unfence nodes before they may run anything."}
+  x-drover-allow-leftover-processes: {type: boolean, default: "false", meaning: "For a systemd unit: whether it counts as stopped while processes that its KillMode spares still run."}
+  x-drover-allow-unconfirmed-stop: {type: boolean, default: "false", meaning: "For a systemd unit: whether it counts as stopped although its stop commands fail, or its container engine does not answer."}
 
 clone:
   clone-max: {type: integer, meaning: "How many instances there are; one for each node unless it is set."}

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 
@@ -24,10 +25,11 @@ public record ClusterWait(ClusterStore store) {
    * Where the resources of a change run.
    *
    * @param lines one for each primitive
-   * @param isAsConfigured whether each primitive runs that should run
+   * @param isAsConfigured whether exactly those primitives run that should run
+   * @param isCertain whether each that counts as active is known to run properly
    * @param roles the highest role of any of them on each node where one is active
    */
-  public record Outcome(List<String> lines, boolean isAsConfigured, Map<String, Role> roles) {}
+  public record Outcome(List<String> lines, boolean isAsConfigured, boolean isCertain, Map<String, Role> roles) {}
 
   private static final String MONITORING = "Monitoring";
 
@@ -76,14 +78,20 @@ public record ClusterWait(ClusterStore store) {
 
   /** Returns where some resources run now. */
   public Outcome outcome(Set<String> names) throws IOException, InputException {
+    return outcome(readStatus(), names);
+  }
+
+  static Outcome outcome(YamlNode.Mapping status, Set<String> names) {
     List<String> lines = new ArrayList<>();
     Map<String, Role> roles = new HashMap<>();
     boolean isAsConfigured = true;
-    for (YamlNode.Mapping resource : primitives(readStatus())) {
+    boolean isCertain = true;
+    for (YamlNode.Mapping resource : primitives(status)) {
       String name = String.valueOf(YamlNodes.getText(resource, "name"));
       if (!names.contains(InstanceName.primitiveOf(name))) {
         continue;
       }
+      boolean isDisabled = "stopped".equals(YamlNodes.getText(resource, "targetRole"));
       if (YamlNodes.get(resource, "activeOn") instanceof YamlNode.Mapping nodes) {
         boolean isPromoted = false;
         for (String node : nodes.entries().keySet()) {
@@ -92,21 +100,46 @@ public record ClusterWait(ClusterStore store) {
           roles.merge(node, role, BinaryOperator.maxBy(Comparator.<Role>naturalOrder()));
           isPromoted |= role == Role.PROMOTED;
         }
+        Optional<String> problem = findProblem(status, resource, nodes.entries().keySet());
+        isCertain &= problem.isEmpty();
+        isAsConfigured &= problem.isEmpty() && !isDisabled;
         String operation = String.valueOf(YamlNodes.getText(resource, "underWay"));
-        lines.add(
+        String activity =
             "%s %s on %s%s"
                 .formatted(
                     name,
                     hasOperation(resource) ? "is " + operation.toLowerCase(Locale.ROOT) : "runs",
                     String.join(", ", nodes.entries().keySet()),
-                    isPromoted ? " (Promoted)" : ""));
-      } else if ("stopped".equals(YamlNodes.getText(resource, "targetRole"))) {
+                    isPromoted ? " (Promoted)" : "");
+        lines.add(problem.map(text -> name + " " + text + ": see `drover status`").orElse(activity));
+      } else if (isDisabled) {
         lines.add(name + " is stopped");
       } else {
         isAsConfigured = false;
         lines.add(name + " does not run: see `drover status`");
       }
     }
-    return new Outcome(lines, isAsConfigured, roles);
+    return new Outcome(lines, isAsConfigured, isCertain, roles);
+  }
+
+  /** Returns why a resource that counts as active on some nodes is not known to run properly. */
+  private static Optional<String> findProblem(
+      YamlNode.Mapping status, YamlNode.Mapping resource, Set<String> nodes) {
+    List<String> flags = YamlNodes.textItems(YamlNodes.get(resource, "flags"));
+    String places = String.join(", ", nodes);
+    if (flags.contains("failed")) {
+      String blocked = flags.contains("blocked") ? ", and is blocked" : "";
+      return Optional.of("has failed on " + places + blocked);
+    }
+    if (nodes.size() > 1 && flags.contains("blocked")) {
+      return Optional.of("is active on " + places + ", and is blocked");
+    }
+    return YamlNodes.mapItems(YamlNodes.get(status, "nodes")).stream()
+        .filter(node -> YamlNodes.getText(node, "unclean") != null)
+        .filter(node -> !"true".equals(YamlNodes.getText(node, "online")))
+        .map(node -> String.valueOf(YamlNodes.getText(node, "name")))
+        .filter(nodes::contains)
+        .findFirst()
+        .map(node -> "was last seen on " + node + ", which is lost");
   }
 }

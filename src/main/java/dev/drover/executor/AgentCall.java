@@ -49,7 +49,7 @@ public record AgentCall(
   }
 
   /** Returns this call for another agent. */
-  AgentCall withAgent(AgentId other) {
+  public AgentCall withAgent(AgentId other) {
     return new AgentCall(other, resource, task, interval, timeout, parameters, metaAttributes);
   }
 

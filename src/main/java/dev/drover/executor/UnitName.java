@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class UnitName {
   /** The unit types that can be resources. A name with another suffix belongs to a service. */
   private static final List<String> UNIT_TYPES =
-      List.of(".service", ".socket", ".mount", ".timer", ".path");
+      List.of(".service", ".socket", ".mount", ".automount", ".swap", ".timer", ".path", ".target");
 
   /** The characters that systemd accepts; {@code \x2d} is an escaped character. */
   private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9:_.\\\\@-]{1,255}");

@@ -169,7 +169,7 @@ public final class ChangeOptions {
               clusterWait,
               change.send(store, mode(false)),
               timeout,
-              outcome -> change.isAchieved(before, outcome.roles()));
+              outcome -> outcome.isCertain() && change.isAchieved(before, outcome.roles()));
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.drover.executor.compose;
 
+import dev.drover.executor.container.Container;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -37,10 +37,6 @@ record ComposeContainer(
   private static final int MAX_ATTEMPTS = 3;
   private static final int MAX_SHOWN_CHARACTERS = 80;
 
-  /** The states of docker and podman in which a container has no process. */
-  private static final Set<String> INACTIVE_STATES =
-      Set.of("configured", "created", "initialized", "stopped", "exited", "dead", "removing");
-
   /** Checks whether the container runs and its health check has not failed. */
   boolean isHealthy() {
     return state.equals("running") && !health.equals("unhealthy");
@@ -48,7 +44,7 @@ record ComposeContainer(
 
   /** Checks whether the container may have a process. */
   boolean isActive() {
-    return !INACTIVE_STATES.contains(state);
+    return Container.isActiveState(state);
   }
 
   /** Checks whether the engine may start the container by itself. */

@@ -1,10 +1,17 @@
 package dev.drover.executor.systemd;
 
 import dev.drover.executor.systemd.SystemdService.UnitProcess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.freedesktop.dbus.types.Variant;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>systemd completes a stop job with {@code done} whatever the stop commands did. A unit whose
  * stop command has failed is {@code failed}, but so is one whose process has exited with 143.
  *
- * @param properties those of {@link SystemdService}; none for other types of unit
+ * @param properties those of any unit, and for a service also those of {@link SystemdService}
  */
 record ServiceState(
     UnitStatus status, Map<String, Variant<?>> properties, List<UnitProcess> processes) {
@@ -30,22 +37,44 @@ record ServiceState(
   /** Programs add the number of the signal that has terminated them to this exit code. */
   private static final int SIGNAL_BASE = 128;
 
-  /** The positions of the fields in the structure that describes a command. */
-  private static final int ARGUMENTS = 1;
+  /** The exit codes of a process that systemd could not set up, see {@code systemd.exec(5)}. */
+  private static final int FIRST_SETUP_ERROR = 200;
 
-  private static final int IGNORES_FAILURE = 2;
-  private static final int STARTED_AT = 4;
-  private static final int EXIT_STATUS = 9;
+  private static final int LAST_SETUP_ERROR = 245;
+  private static final int EXEC_ERROR = 203;
 
-  /** Returns why the service may still run, although its unit does not. */
-  Optional<String> findDoubt() {
-    if (!processes.isEmpty()) {
-      return Optional.of(
-          "%s, but its process %s still runs".formatted(status.describe(), processes.get(0).id));
-    }
-    return status.isFailed() && dependsOnStopCommands()
-        ? Optional.of(describeUnconfirmedStop())
-        : Optional.empty();
+  private static final String[] START_COMMANDS = {
+    "ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost"
+  };
+
+  /** The position of the prefixes in a structure of {@code ExecStartEx}. */
+  private static final int PREFIXES = 2;
+
+  boolean isService() {
+    return status.name.endsWith(".service");
+  }
+
+  /**
+   * Describes a process that is left in the control group.
+   *
+   * @param allowsLeftovers whether only the main process counts if {@code KillMode} spares others
+   */
+  Optional<String> findProcess(boolean allowsLeftovers) {
+    boolean areOthersSpared = List.of("process", "none").contains(text("KillMode"));
+    return processes.stream()
+        .filter(
+            process ->
+                !(allowsLeftovers && areOthersSpared)
+                    || process.id.longValue() == number("ExecMainPID"))
+        .findFirst()
+        .map(
+            process ->
+                "%s, but its process %s still runs".formatted(status.describe(), process.id));
+  }
+
+  /** Checks whether only stop commands can show that the service is gone, and have not. */
+  boolean lacksConfirmation() {
+    return status.isFailed() && dependsOnStopCommands();
   }
 
   String describeUnconfirmedStop() {
@@ -66,43 +95,186 @@ record ServiceState(
 
   /** Returns all commands that a start runs, each as its words with spaces between them. */
   List<String> startCommands() {
-    return commands("ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost")
-        .map(ServiceState::commandLine)
-        .toList();
+    return commands(START_COMMANDS).map(UnitCommand::line).toList();
+  }
+
+  /** Returns the id of the latest start. */
+  Optional<String> invocation() {
+    Object id = property("InvocationID");
+    String text =
+        id instanceof byte[] bytes
+            ? HexFormat.of().formatHex(bytes)
+            : elements(id)
+                .map(each -> HexFormat.of().toHexDigits(((Number) each).byteValue()))
+                .collect(Collectors.joining());
+    return Optional.of(text).filter(digits -> !digits.isEmpty());
+  }
+
+  /** Returns a time before the first process of the latest start. Conditions are tested first. */
+  Instant startTime() {
+    long micros = Math.min(number("ConditionTimestamp"), number("InactiveExitTimestamp"));
+    return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+  }
+
+  /** Checks whether any start has succeeded since systemd loaded the unit. */
+  boolean hasBeenActive() {
+    return number("ActiveEnterTimestampMonotonic") > 0;
+  }
+
+  /**
+   * Checks whether the latest start failed before its first process, as without its {@code
+   * EnvironmentFile}. The unit then becomes {@code failed} without having been {@code activating}.
+   */
+  boolean hasSpawnedNothing() {
+    return status.isFailed()
+        && text("Result").equals("resources")
+        && number("ExecMainStartTimestampMonotonic") == 0
+        && number("StateChangeTimestampMonotonic") > number("InactiveEnterTimestampMonotonic");
+  }
+
+  /**
+   * Returns the exit code with which systemd seems to have given up each command of a failed start,
+   * as for a missing directory or user. A program may exit with the same code, so only {@link
+   * #confirmsSetupError} makes this evidence.
+   */
+  Optional<Integer> findSetupError() {
+    List<UnitCommand> commands = commands(START_COMMANDS).toList();
+    if (!(status.isFailed() || status.activeState.equals("deactivating")) || commands.isEmpty()) {
+      return Optional.empty();
+    }
+    // Only the exit code of the main process survives when systemd reads its units again.
+    int code = commands.size() == 1 ? (int) number("ExecMainStatus") : 0;
+    int first = commands.get(0).hasRun() ? commands.get(0).exitCode() : code;
+    boolean isUniform =
+        commands.stream().filter(UnitCommand::hasRun).allMatch(each -> each.exitCode() == first);
+    return Optional.of(first).filter(found -> isUniform && isSetupError(found));
+  }
+
+  /**
+   * Checks whether systemd cannot run the start commands, after a start with {@link
+   * UnitDropIns#EMPTY_COMMAND} and its stop.
+   */
+  boolean confirmsSetupError(int code) {
+    if (code != EXEC_ERROR) {
+      return isSetupError(code) && number("ExecMainStatus") == code;
+    }
+    return commands(START_COMMANDS)
+            .limit(1)
+            .map(command -> Path.of(command.path()))
+            .anyMatch(program -> program.isAbsolute() && !Files.isExecutable(program))
+        || commands("ExecStop", "ExecStopPost").anyMatch(command -> command.exitCode() == code);
+  }
+
+  /** Checks whether the latest start failed before the program of its main command could run. */
+  boolean hasMainCommandNotRun() {
+    return status.isFailed()
+        && !text("Type").equals("forking")
+        && (number("ExecMainStartTimestampMonotonic") == 0
+            || isSetupError(number("ExecMainStatus")));
+  }
+
+  /** Checks whether the main process exited by itself after systemd had begun to stop it. */
+  boolean hasEndedAsAsked() {
+    long askedAt = number("ActiveExitTimestampMonotonic");
+    return number("ExecMainCode") == EXITED
+        && number("ExecMainStartTimestampMonotonic") < askedAt
+        && askedAt < number("ExecMainExitTimestampMonotonic")
+        && !wasContainerAbandoned();
+  }
+
+  /** Returns the condition or assertion that has kept systemd from starting the unit. */
+  Optional<String> findFailedCondition() {
+    if (!status.isInactive()) {
+      return Optional.empty();
+    }
+    return Stream.of("Conditions", "Asserts")
+        .flatMap(name -> elements(property(name)))
+        .map(fields -> Condition.of((Object[]) fields))
+        .filter(Condition::hasFailed)
+        .map(Condition::setting)
+        .findFirst()
+        .or(
+            () ->
+                commands("ExecCondition")
+                    .filter(command -> command.exitCode() != 0)
+                    .map(command -> "ExecCondition=" + command.path())
+                    .findFirst());
+  }
+
+  private record Condition(String setting, boolean hasFailed) {
+    /** Reads the fields name, whether it triggers, whether it is negated, argument and result. */
+    static Condition of(Object[] fields) {
+      String negation = Boolean.TRUE.equals(fields[2]) ? "!" : "";
+      return new Condition(
+          fields[0] + "=" + negation + fields[3], ((Number) fields[4]).intValue() < 0);
+    }
+  }
+
+  /** Checks whether systemd would forget that the unit has failed. */
+  boolean forgetsFailure() {
+    return text("CollectMode").equals("inactive-or-failed");
+  }
+
+  boolean remainsAfterExit() {
+    return Boolean.TRUE.equals(property("RemainAfterExit"));
+  }
+
+  /** Checks whether the prefix {@code +} or {@code !} exempts the main command from its user. */
+  boolean startsAsSuperuser() {
+    return elements(property("ExecStartEx"))
+        .flatMap(fields -> elements(((Object[]) fields)[PREFIXES]))
+        .anyMatch(List.of("privileged", "no-setuid")::contains);
+  }
+
+  /** Checks whether the failure of a stop command would leave the unit failed. */
+  boolean hasStopCommandThatCanFail() {
+    return commands("ExecStop", "ExecStopPost").anyMatch(command -> !command.ignoresFailure());
+  }
+
+  private static boolean isSetupError(long exitCode) {
+    return exitCode >= FIRST_SETUP_ERROR && exitCode <= LAST_SETUP_ERROR;
   }
 
   /** A main process that a signal has ended was the service itself, and not its launcher. */
   private boolean outlivesItsProcesses() {
     boolean wasSignalled =
         number("ExecMainCode") > EXITED || number("ExecMainStatus") > SIGNAL_BASE;
-    return "oneshot".equals(property("Type"))
-        || (Boolean.TRUE.equals(property("RemainAfterExit")) && !wasSignalled);
+    return "oneshot".equals(property("Type")) || (remainsAfterExit() && !wasSignalled);
   }
 
   /** Checks whether systemd had to end the client of an engine, which leaves its container. */
-  private boolean wasContainerAbandoned() {
+  boolean wasContainerAbandoned() {
     long clientExitedAt = number("ExecMainExitTimestampMonotonic");
     return usesContainerEngine()
         && ("timeout".equals(property("Result"))
             || commands("ExecStop")
-                .filter(command -> Boolean.FALSE.equals(command[IGNORES_FAILURE]))
-                .filter(command -> toLong(command[EXIT_STATUS]) != 0)
-                .anyMatch(
-                    command ->
-                        clientExitedAt == 0 || toLong(command[STARTED_AT]) < clientExitedAt));
+                .filter(command -> !command.ignoresFailure() && command.exitCode() != 0)
+                .anyMatch(command -> clientExitedAt == 0 || command.startedAt() < clientExitedAt));
   }
 
   private boolean usesContainerEngine() {
     return commands("ExecStart", "ExecStop")
-        .anyMatch(command -> CONTAINER_ENGINE.matcher(commandLine(command)).find());
+        .anyMatch(command -> CONTAINER_ENGINE.matcher(command.line()).find());
   }
 
   private boolean hasStopCommands() {
     return commands("ExecStop", "ExecStopPost").findAny().isPresent();
   }
 
-  private Stream<Object[]> commands(String... names) {
-    return Stream.of(names).flatMap(name -> elements(property(name))).map(Object[].class::cast);
+  Stream<UnitCommand> commands(String... names) {
+    return Stream.of(names)
+        .flatMap(name -> elements(property(name)))
+        .map(fields -> UnitCommand.of((Object[]) fields));
+  }
+
+  /** Returns a property; empty if the unit does not have it. */
+  String text(String name) {
+    return Objects.toString(property(name), "");
+  }
+
+  /** Returns the elements of a property that is a list. */
+  Stream<String> texts(String name) {
+    return elements(property(name)).map(String::valueOf);
   }
 
   private @Nullable Object property(String name) {
@@ -114,15 +286,7 @@ record ServiceState(
     return property(name) instanceof Number number ? number.longValue() : 0;
   }
 
-  private static long toLong(Object field) {
-    return ((Number) field).longValue();
-  }
-
-  private static String commandLine(Object[] command) {
-    return String.join(" ", elements(command[ARGUMENTS]).map(String::valueOf).toList());
-  }
-
-  private static Stream<?> elements(@Nullable Object array) {
+  static Stream<?> elements(@Nullable Object array) {
     return array instanceof List<?> list ? list.stream() : Stream.empty();
   }
 }

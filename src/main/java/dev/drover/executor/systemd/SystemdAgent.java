@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A start, stop or reload is a systemd job. When systemd signals its end, the unit's state
  * decides the result. A monitor gives exit code 0 if the unit is active or reloading, and 7 if it
- * is inactive or failed, but 1 if its {@link ServiceState} leaves a doubt. It waits while the unit
+ * is inactive or failed, but 1 if its {@link UnitStopCheck} leaves a doubt. It waits while the unit
  * is activating or deactivating. A missing unit gives exit code 5 with status 7 (not installed),
  * but can be stopped.
  *
@@ -76,13 +76,16 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
     agentThread.setRemoveOnCancelPolicy(true);
     PendingJobs jobs = new PendingJobs();
     bus = new BusConnector(address, task -> onAgentThread(task), jobs::jobRemoved);
+    UnitDropIns dropIns = new UnitDropIns(dropInFolder);
     sharedState =
         new UnitOperation.SharedState(
             bus,
             jobs,
             agentThread,
             reconnectTimeout,
-            new UnitDropIns(dropInFolder),
+            dropIns,
+            new UnitRuns(dropIns),
+            this,
             runningOperations::remove);
   }
 
@@ -157,7 +160,7 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   private @Nullable UnitOperation createOperation(
       AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
     return switch (call.task().known()) {
-      case START -> new UnitJobOperation(sharedState, call, UnitJobType.START, unit, whenEnded);
+      case START -> new UnitStartOperation(sharedState, call, unit, whenEnded);
       case STOP -> new UnitStopOperation(sharedState, call, unit, whenEnded);
       case RELOAD -> new UnitJobOperation(sharedState, call, UnitJobType.RELOAD, unit, whenEnded);
       case MONITOR, STATUS -> new UnitMonitorOperation(sharedState, call, unit, whenEnded);
@@ -182,16 +185,27 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
     void handleStatus(SystemdConnection connection, UnitStatus status) {
       if (status.isChanging()) {
         checkLater();
-      } else if (status.isRunning()) {
+      } else if (status.isRunning() && shared.runs().isRecordedAsStarted(unit)) {
         handleRunningUnit(connection);
       } else {
-        handleResponse(connection, connection.requestServiceState(status), this::handleStoppedUnit);
+        handleResponse(
+            connection,
+            connection.requestServiceState(status),
+            service -> handleService(connection, service));
       }
     }
 
-    private void handleStoppedUnit(ServiceState service) {
-      UnitStatus status = service.status();
-      Optional<String> doubt = service.findDoubt();
+    private void handleService(SystemdConnection connection, ServiceState service) {
+      if (service.status().isRunning()) {
+        shared.runs().observe(unit, service);
+        handleRunningUnit(connection);
+      } else {
+        new UnitStopCheck(this, service)
+            .findDoubt(connection, doubt -> handleStoppedUnit(service.status(), doubt));
+      }
+    }
+
+    private void handleStoppedUnit(UnitStatus status, Optional<String> doubt) {
       if (doubt.isPresent()) {
         finishWithExitCode(OcfExitCode.GENERIC_ERROR, doubt.get());
       } else if (status.isMissing()) {

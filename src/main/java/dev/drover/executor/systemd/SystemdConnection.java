@@ -1,5 +1,6 @@
 package dev.drover.executor.systemd;
 
+import dev.drover.executor.systemd.SystemdManager.UnitProperty;
 import dev.drover.executor.systemd.SystemdService.UnitProcess;
 import java.util.List;
 import java.util.Locale;
@@ -54,6 +55,9 @@ final class SystemdConnection {
     }
   }
 
+  private static final String UNIT_INTERFACE = "org.freedesktop.systemd1.Unit";
+  private static final String ALL_INTERFACES = "";
+
   private final DBusConnection connection;
   private final SystemdManager manager;
   private final Executor agentThread;
@@ -101,16 +105,17 @@ final class SystemdConnection {
   }
 
   CompletableFuture<ServiceState> requestServiceState(UnitStatus status) {
-    if (!status.name.endsWith(".service")) {
-      return CompletableFuture.completedFuture(new ServiceState(status, Map.of(), List.of()));
-    }
+    boolean isService = status.name.endsWith(".service");
     try {
       String path = status.path.getPath();
       CompletableFuture<Map<String, Variant<?>>> properties =
           call(
               connection.getRemoteObject(SystemdManager.BUS_NAME, path, Properties.class),
               "GetAll",
-              SystemdService.NAME);
+              isService ? ALL_INTERFACES : UNIT_INTERFACE);
+      if (!isService) {
+        return properties.thenApply(values -> new ServiceState(status, values, List.of()));
+      }
       CompletableFuture<List<UnitProcess>> processes =
           call(
               connection.getRemoteObject(SystemdManager.BUS_NAME, path, SystemdService.class),
@@ -125,6 +130,20 @@ final class SystemdConnection {
   /** Queues a job and returns its path. */
   CompletableFuture<DBusPath> queueJob(UnitJobType jobType, String unit) {
     return call(manager, jobType.method, unit, jobType.mode);
+  }
+
+  /** Creates and starts a unit without a file, and returns the path of its job. */
+  CompletableFuture<DBusPath> startTransientUnit(String unit, List<UnitProperty> properties) {
+    return call(manager, "startTransientUnit", unit, "fail", properties, List.of());
+  }
+
+  /** Keeps systemd from unloading a unit, and with it its state, until {@link #releaseUnit}. */
+  void keepUnit(String unit) {
+    call(manager, "refUnit", unit).exceptionally(ignored -> null);
+  }
+
+  void releaseUnit(String unit) {
+    call(manager, "unrefUnit", unit).exceptionally(ignored -> null);
   }
 
   /** Makes systemd read the files of all units again. */

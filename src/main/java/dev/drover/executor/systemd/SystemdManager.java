@@ -2,12 +2,15 @@ package dev.drover.executor.systemd;
 
 import java.util.List;
 import org.freedesktop.dbus.DBusPath;
+import org.freedesktop.dbus.Struct;
 import org.freedesktop.dbus.annotations.DBusInterfaceName;
 import org.freedesktop.dbus.annotations.DBusMemberName;
+import org.freedesktop.dbus.annotations.Position;
 import org.freedesktop.dbus.exceptions.DBusException;
 import org.freedesktop.dbus.interfaces.DBusInterface;
 import org.freedesktop.dbus.messages.DBusSignal;
 import org.freedesktop.dbus.types.UInt32;
+import org.freedesktop.dbus.types.Variant;
 
 /**
  * The D-Bus interface of systemd's manager object, see {@code org.freedesktop.systemd1(5)}.
@@ -43,6 +46,23 @@ public interface SystemdManager extends DBusInterface {
   @DBusMemberName("ReloadUnit")
   DBusPath reloadUnit(String unit, String mode);
 
+  /**
+   * Creates a unit without a file, and queues a job that starts it.
+   *
+   * @param others must be empty
+   */
+  @DBusMemberName("StartTransientUnit")
+  DBusPath startTransientUnit(
+      String unit, String mode, List<UnitProperty> properties, List<TransientUnit> others);
+
+  /** Keeps a unit loaded until {@link #unrefUnit}, or until the connection ends. */
+  @DBusMemberName("RefUnit")
+  void refUnit(String unit);
+
+  /** Lets systemd unload a unit again. */
+  @DBusMemberName("UnrefUnit")
+  void unrefUnit(String unit);
+
   /** Reads the files of all units again, and returns when this is done. */
   @DBusMemberName("Reload")
   void reload();
@@ -58,6 +78,36 @@ public interface SystemdManager extends DBusInterface {
   /** Returns the units that are in one of some states. */
   @DBusMemberName("ListUnitsFiltered")
   List<UnitStatus> listUnitsFiltered(List<String> states);
+
+  /** A setting of a transient unit. */
+  final class UnitProperty extends Struct {
+    @Position(0)
+    public final String name;
+
+    @Position(1)
+    public final Variant<?> value;
+
+    /** Creates a setting from its transmitted fields. */
+    public UnitProperty(String name, Variant<?> value) {
+      this.name = name;
+      this.value = value;
+    }
+  }
+
+  /** A further unit that is created together with a transient one. */
+  final class TransientUnit extends Struct {
+    @Position(0)
+    public final String name;
+
+    @Position(1)
+    public final List<UnitProperty> properties;
+
+    /** Creates a unit from its transmitted fields. */
+    public TransientUnit(String name, List<UnitProperty> properties) {
+      this.name = name;
+      this.properties = properties;
+    }
+  }
 
   /** Signals that a job has completed. */
   @DBusMemberName("JobRemoved")

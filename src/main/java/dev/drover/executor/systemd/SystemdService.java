@@ -15,7 +15,7 @@ import org.freedesktop.dbus.types.UInt32;
  */
 @DBusInterfaceName(SystemdService.NAME)
 public interface SystemdService extends DBusInterface {
-  /** The name of the interface, by which its properties are requested. */
+  /** The name of the interface. */
   String NAME = "org.freedesktop.systemd1.Service";
 
   /** Returns the processes in the unit's control group and in those below it. */

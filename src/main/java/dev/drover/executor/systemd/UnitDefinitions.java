@@ -59,7 +59,7 @@ public final class UnitDefinitions {
     show(
         runner,
         select(units, MAX_UNITS),
-        "Names,LoadState,Type,RemainAfterExit,TimeoutStopUSec,ExecStartPre,ExecStart,ExecStartPost,ExecStop,ExecStopPost",
+        "Names,LoadState,Type,RemainAfterExit,KillMode,TimeoutStopUSec,ExecStartPre,ExecStart,ExecStartPost,ExecStop,ExecStopPost",
         whenAnswered);
   }
 
@@ -118,7 +118,9 @@ public final class UnitDefinitions {
                                     ? 0
                                     : DurationParser.parseMillisOrZero(part))
                         .sum(),
-                    ignoresFailures(value(values, "ExecStop") + value(values, "ExecStopPost"))));
+                    ignoresFailures(value(values, "ExecStop") + value(values, "ExecStopPost")),
+ value(values, "KillMode"),
+ commands(values, "ExecStart")));
   }
 
   private static boolean ignoresFailures(String commands) {

@@ -3,13 +3,14 @@ package dev.drover.executor.systemd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes drop-ins that change how systemd treats a unit while Drover runs it, see {@code
  * systemd.unit(5)}.
  *
- * <p>systemd does not restart the unit, because this would hide a failure. At shutdown it stops the
+ * <p>systemd neither restarts nor forgets the unit, because this would hide a failure. At shutdown it stops the
  * unit after Drover, which has stopped or moved the unit by then. A reboot removes the drop-ins.
  */
 final class UnitDropIns {
@@ -19,6 +20,9 @@ final class UnitDropIns {
   static final String EMPTY_COMMAND = "/bin/true";
 
   private static final String FILE_NAME = "50-drover.conf";
+
+  /** Drop-ins apply in the order of their names, and a tilde follows all letters and digits. */
+  private static final String SERVICE_FILE_NAME = "~drover.conf";
 
   /** Drop-ins apply in the order of their names, and this one must follow {@code override.conf}. */
   private static final String EMPTY_START_FILE_NAME = "zzz-drover-stop.conf";
@@ -46,10 +50,14 @@ final class UnitDropIns {
       Before=drover.service
       """;
 
-  private static final String SERVICE_SECTION =
+  private static final String SERVICE_SETTINGS =
       """
+      # Made by Drover, which runs this service, and removed when it has confirmed its stop.
+      [Unit]
+      CollectMode=inactive
       [Service]
       Restart=no
+      RestartForceExitStatus=
       """;
 
   private final @Nullable Path folder;
@@ -64,14 +72,28 @@ final class UnitDropIns {
   }
 
   /**
-   * Writes the drop-in of a unit. If this fails, the unit runs without it.
+   * Writes the drop-ins of a unit. If this fails, the unit runs without them.
    *
    * @return whether systemd must read its units again
    */
   boolean write(String unit) {
-    String text = unit.endsWith(".service") ? ORDERING_SECTION + SERVICE_SECTION : ORDERING_SECTION;
     boolean hadEmptyStart = removeEmptyStart(unit);
-    return writeFile(fileOf(unit, FILE_NAME), text) || hadEmptyStart;
+    boolean hasNewSettings = writeServiceSettings(unit);
+    return writeFile(fileOf(unit, FILE_NAME), ORDERING_SECTION) || hasNewSettings || hadEmptyStart;
+  }
+
+  /**
+   * Writes the drop-in with which a service stays failed, and is neither restarted nor forgotten.
+   *
+   * @return whether systemd must read its units again
+   */
+  boolean writeServiceSettings(String unit) {
+    return unit.endsWith(".service") && writeFile(fileOf(unit, SERVICE_FILE_NAME), SERVICE_SETTINGS);
+  }
+
+  /** Deletes the drop-in of {@link #writeServiceSettings}, and returns whether it existed. */
+  boolean removeServiceSettings(String unit) {
+    return deleteFile(fileOf(unit, SERVICE_FILE_NAME));
   }
 
   /**
@@ -84,11 +106,11 @@ final class UnitDropIns {
   }
 
   /**
-   * Deletes the drop-ins of a unit.
+   * Deletes the drop-ins that would get in the way of a stop.
    *
    * @return whether systemd must read its units again
    */
-  boolean remove(String unit) {
+  boolean prepareStop(String unit) {
     boolean hadEmptyStart = removeEmptyStart(unit);
     return deleteFile(fileOf(unit, FILE_NAME)) || hadEmptyStart;
   }
@@ -96,6 +118,28 @@ final class UnitDropIns {
   /** Deletes the drop-in of {@link #writeEmptyStart}, and returns whether it existed. */
   boolean removeEmptyStart(String unit) {
     return deleteFile(fileOf(unit, EMPTY_START_FILE_NAME));
+  }
+
+  /** Reads a file that Drover keeps beside the drop-ins of a unit. */
+  Optional<String> readNote(String unit, String name) {
+    try {
+      Path file = fileOf(unit, name);
+      return file == null ? Optional.empty() : Optional.of(Files.readString(file));
+    } catch (IOException missing) {
+      return Optional.empty();
+    }
+  }
+
+  void writeNote(String unit, String name, String text) {
+    writeFile(fileOf(unit, name), text);
+  }
+
+  /** Returns the directory of all drop-ins. */
+  Path requireFolder() throws IOException {
+    if (folder == null) {
+      throw new IOException("units must not be changed");
+    }
+    return folder;
   }
 
   private static boolean writeFile(@Nullable Path file, String text) {

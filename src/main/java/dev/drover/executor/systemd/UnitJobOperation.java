@@ -64,12 +64,12 @@ class UnitJobOperation extends UnitOperation {
   }
 
   /**
-   * Writes the drop-in before a start and deletes it before a stop. Returns whether it has changed.
+   * Prepares the drop-ins for the job. Returns whether they have changed.
    */
   private boolean updateDropIn() {
     return switch (jobType) {
       case START -> shared.dropIns().write(unit);
-      case STOP, UNORDERED_STOP -> shared.dropIns().remove(unit);
+      case STOP, UNORDERED_STOP -> shared.dropIns().prepareStop(unit);
       case EMPTY_START -> shared.dropIns().writeEmptyStart(unit);
       case RELOAD -> false;
     };
@@ -188,16 +188,7 @@ class UnitJobOperation extends UnitOperation {
     if (status.isRunning()) {
       finishWithExitCode(OcfExitCode.OK, "");
     } else {
-      finish(
-          AgentResult.error(
-              "%s after its %s%s".formatted(status.describe(), jobType, findHint(status)),
-              elapsed()));
+      finish(AgentResult.error("%s after its %s".formatted(status.describe(), jobType), elapsed()));
     }
-  }
-
-  private String findHint(UnitStatus status) {
-    return jobType == UnitJobType.START && status.activeState.equals("inactive")
-        ? "; hint: set `RemainAfterExit=yes` if its process exits after the start"
-        : "";
   }
 }

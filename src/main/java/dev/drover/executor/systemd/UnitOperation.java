@@ -2,6 +2,8 @@ package dev.drover.executor.systemd;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.model.config.StopWaiver;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -50,6 +52,7 @@ abstract class UnitOperation {
    * The objects that all operations of an agent share.
    *
    * @param reconnectTimeout how long the bus may be unreachable before an operation fails
+   * @param agent runs operations on other units
    * @param removeOperation is called once for each operation, before its result is reported
    */
   record SharedState(
@@ -58,6 +61,8 @@ abstract class UnitOperation {
       ScheduledExecutorService agentThread,
       Duration reconnectTimeout,
       UnitDropIns dropIns,
+      UnitRuns runs,
+      ResourceAgent agent,
       Consumer<UnitOperation> removeOperation) {}
 
   final void start() {
@@ -81,6 +86,13 @@ abstract class UnitOperation {
 
   /** Cancels the operation's job, because its result is not needed any more. */
   abstract void cancelJob();
+
+  /** Frees what the operation holds, before its result is reported. */
+  void release() {}
+
+  final boolean isWaived(StopWaiver waiver) {
+    return waiver.isGrantedBy(call.metaAttributes());
+  }
 
   final void requestStatus(SystemdConnection connection) {
     handleResponse(
@@ -158,6 +170,10 @@ abstract class UnitOperation {
     return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
+  final Duration remainingTime() {
+    return Duration.ofMillis(Math.max(1, call.timeout().minus(elapsed()).toMillis()));
+  }
+
   final void finishWithExitCode(int exitCode, String reason) {
     finish(AgentResult.completed(exitCode, reason, elapsed()));
   }
@@ -173,6 +189,7 @@ abstract class UnitOperation {
     if (nextTask != null) {
       nextTask.cancel(false);
     }
+    release();
     shared.removeOperation.accept(this);
     whenEnded.accept(result);
   }
@@ -193,7 +210,8 @@ abstract class UnitOperation {
         });
   }
 
-  private <T> void handleOnAgentThread(
+  /** Handles a result or a failure, unless the operation has ended or begun another step. */
+  final <T> void handleOnAgentThread(
       CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> whenSucceeded) {
     int requestStep = step;
     future.whenCompleteAsync(

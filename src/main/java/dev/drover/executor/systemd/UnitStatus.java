@@ -81,6 +81,10 @@ public final class UnitStatus extends Struct {
     return loadState.equals("loaded");
   }
 
+  boolean isInactive() {
+    return activeState.equals("inactive");
+  }
+
   boolean isFailed() {
     return activeState.equals("failed");
   }

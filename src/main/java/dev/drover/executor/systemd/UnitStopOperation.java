@@ -2,9 +2,14 @@ package dev.drover.executor.systemd;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
+import dev.drover.executor.container.ContainerClient;
+import dev.drover.executor.container.ContainerSearch.Leftover;
 import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
+import dev.drover.executor.systemd.UnitContainers.Answer;
+import dev.drover.model.config.StopWaiver;
 import dev.drover.model.status.OcfExitCode;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -13,6 +18,8 @@ import java.util.function.Consumer;
  * <p>systemd runs {@code ExecStop} only for an active unit, and so not after a failed or
  * interrupted start. If something may be left, this operation makes the unit active without its
  * start commands, and stops it again.
+ *
+ * <p>A container outlives its client, so the engine is asked, and stops it if necessary.
  */
 final class UnitStopOperation extends UnitJobOperation {
   /** Whether the unit was active before the latest stop job, so that its stop commands ran. */
@@ -21,6 +28,17 @@ final class UnitStopOperation extends UnitJobOperation {
   private boolean wasInactive;
   private boolean isRepeated;
   private boolean mustRepetitionSucceed;
+
+  /** The run of the service before the repetition, which systemd counts as another start. */
+  private UnitRun run = UnitRun.NONE;
+
+  /** Whether the main process ran when this operation began, so that it was asked to end. */
+  private boolean wasMainProcessRunning;
+
+  /** Whether a container may be left unless the engine says otherwise. */
+  private boolean needsEngineAnswer;
+
+  private boolean hasSeenContainer;
 
   UnitStopOperation(
       SharedState sharedState, AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
@@ -38,8 +56,19 @@ final class UnitStopOperation extends UnitJobOperation {
   private void queueJob(SystemdConnection connection, ServiceState service) {
     UnitStatus status = service.status();
     wasActive = status.activeState.equals("active");
-    wasInactive = status.activeState.equals("inactive");
-    if (jobType() == UnitJobType.EMPTY_START
+    wasInactive = status.isInactive();
+    UnitRun observed = shared.runs().observe(unit, service);
+    if (!isRepeated) {
+      run = observed;
+      wasMainProcessRunning |= status.isRunning() && !status.subState.equals("exited");
+    }
+    if (!wasInactive && service.forgetsFailure() && shared.dropIns().writeServiceSettings(unit)) {
+      handleResponse(
+          connection,
+          connection.reloadUnitFiles(),
+          done -> queueJob(connection),
+          cause -> queueJob(connection));
+    } else if (jobType() == UnitJobType.EMPTY_START
         && !service.startCommands().equals(List.of(UnitDropIns.EMPTY_COMMAND))) {
       // The drop-in is not in force, so the job would start the service.
       continueWith(UnitJobType.STOP);
@@ -89,26 +118,128 @@ final class UnitStopOperation extends UnitJobOperation {
     } else if (status.isRunning()) {
       fail(status.describe() + " after its stop");
     } else {
-      handleResponse(connection, connection.requestServiceState(status), this::checkService);
+      handleResponse(
+          connection,
+          connection.requestServiceState(status),
+          service -> checkService(connection, service));
     }
   }
 
-  private void checkService(ServiceState service) {
-    boolean wereCommandsSkipped = !wasActive && !wasInactive;
+  private void checkService(SystemdConnection connection, ServiceState service) {
+    if (!service.isService()) {
+      stopMembers(service);
+      return;
+    }
+    if (!isRepeated) {
+      boolean hasLeftNothing =
+          (wasMainProcessRunning && !service.wasContainerAbandoned())
+              || service.hasEndedAsAsked()
+              || (run.isSameStart(service) && service.hasMainCommandNotRun());
+      needsEngineAnswer = !hasLeftNothing;
+    }
+    boolean wereCommandsSkipped = !wasActive && !wasInactive && !run.isStopped();
     if (wereCommandsSkipped && !isRepeated && service.mayHaveLeftovers()) {
       isRepeated = true;
       mustRepetitionSucceed = service.dependsOnStopCommands();
       continueWith(UnitJobType.EMPTY_START);
-    } else if (!service.processes().isEmpty()) {
-      // With `KillMode=none` or `process`, systemd does not wait for them.
-      service.findDoubt().ifPresent(this::noteProgress);
-      checkLater();
-    } else if (service.findDoubt().isPresent()
-        || (mustRepetitionSucceed && (!wasActive || service.status().isFailed()))) {
-      fail(service.describeUnconfirmedStop());
+    } else if (run.isStopped() || UnitContainers.clientsOf(service).isEmpty()) {
+      checkProcesses(connection, service, run.isStopped());
     } else {
-      finishWithExitCode(OcfExitCode.OK, "");
+      askEngine(connection, service);
     }
+  }
+
+  private void stopMembers(ServiceState target) {
+    handleOnAgentThread(
+        TargetMembers.of(this, target).stop(),
+        (failure, cause) ->
+            failure.ifPresentOrElse(this::fail, () -> finishWithExitCode(OcfExitCode.OK, "")));
+  }
+
+  /**
+   * Asks the engine what the clients have left. After an ordinary stop, it is not asked about a
+   * container without a name that has received the signal: the answer could be about another one.
+   */
+  private void askEngine(SystemdConnection connection, ServiceState service) {
+    UnitContainers containers = new UnitContainers(this, connection, service, run);
+    handleOnAgentThread(
+        containers.find(
+            client -> needsEngineAnswer || client.isIdentified() || !client.forwardsSignals()),
+        (answer, cause) -> {
+          if (cause == null) {
+            endContainers(connection, service, containers, answer);
+          } else {
+            handleSilentEngine(connection, service, containers.describeSilence(cause));
+          }
+        });
+  }
+
+  private void endContainers(
+      SystemdConnection connection,
+      ServiceState service,
+      UnitContainers containers,
+      Answer answer) {
+    Optional<Leftover> active = answer.leftovers().stream().filter(Leftover::isActive).findFirst();
+    active.ifPresent(
+        leftover -> noteProgress(service.status().describe() + ", but " + leftover.describe()));
+    hasSeenContainer = active.isPresent();
+    // A stopped container only keeps its name from the next start, so its removal may fail.
+    boolean hasTimeToRemove = remainingTime().compareTo(call.timeout().dividedBy(4)) > 0;
+    if (active.isPresent() || (!answer.leftovers().isEmpty() && hasTimeToRemove)) {
+      handleOnAgentThread(containers.end(answer.leftovers()), (done, cause) -> checkLater());
+    } else {
+      checkProcesses(connection, service, answer.isComplete());
+    }
+  }
+
+  /** Asks again until the timeout, because a restart of the engine may have ended the client. */
+  private void handleSilentEngine(
+      SystemdConnection connection, ServiceState service, String problem) {
+    if (!hasSeenContainer && (!needsEngineAnswer || isWaived(StopWaiver.UNCONFIRMED_STOP))) {
+      checkProcesses(connection, service, false);
+    } else if (service.hasStopCommandThatCanFail()
+        && isRepeated
+        && !UnitContainers.clientsOf(service).stream().allMatch(ContainerClient::canAskEngine)) {
+      // The stop commands know how to reach the engine.
+      mustRepetitionSucceed = true;
+      checkProcesses(connection, service, false);
+    } else {
+      noteProgress(problem);
+      checkLater();
+    }
+  }
+
+  /**
+   * Completes the stop when no process is left.
+   *
+   * @param isConfirmed whether the result of the stop commands does not matter
+   */
+  private void checkProcesses(
+      SystemdConnection connection, ServiceState service, boolean isConfirmed) {
+    Optional<String> process = service.findProcess(isWaived(StopWaiver.LEFTOVER_PROCESSES));
+    if (process.isPresent()) {
+      // With `KillMode=none` or `process`, systemd does not wait for it.
+      noteProgress(process.get());
+      checkLater();
+    } else if (isConfirmed || !lacksConfirmation(service)) {
+      shared.runs().confirmStop(unit, service);
+      if (shared.dropIns().removeServiceSettings(unit)) {
+        connection.reloadUnitFiles().exceptionally(ignored -> null);
+      }
+      finishWithExitCode(OcfExitCode.OK, "");
+    } else {
+      fail(service.describeUnconfirmedStop());
+    }
+  }
+
+  private boolean lacksConfirmation(ServiceState service) {
+    boolean hasLaunchedNothing =
+        isRepeated && wasActive && service.confirmsSetupError(run.setupError());
+    boolean hasRepetitionFailed =
+        mustRepetitionSucceed && (!wasActive || service.status().isFailed());
+    return (service.lacksConfirmation() || hasRepetitionFailed)
+        && !hasLaunchedNothing
+        && !isWaived(StopWaiver.UNCONFIRMED_STOP);
   }
 
   private void fail(String reason) {

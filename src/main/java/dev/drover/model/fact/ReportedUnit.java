@@ -14,6 +14,8 @@ import dev.drover.model.contract.Stage;
  * @param stopCommands the commands of its stop, likewise
  * @param stopTimeoutMs its {@code TimeoutStopSec} in milliseconds; 0 if there is no limit
  * @param ignoresStopFailures whether it has stop commands, and each has the prefix {@code -}
+ * @param killMode its {@code KillMode}; empty if the node's release does not report it
+ * @param mainCommands the commands of its {@code ExecStart} alone
  */
 @InputFact(from = Stage.VERIFY)
 public record ReportedUnit(
@@ -24,7 +26,32 @@ public record ReportedUnit(
     String startCommands,
     String stopCommands,
     long stopTimeoutMs,
-    boolean ignoresStopFailures) {
+    boolean ignoresStopFailures,
+    String killMode,
+    String mainCommands) {
+
+  /** Describes a unit that has only main commands, and whose {@code KillMode} is unknown. */
+  public ReportedUnit(
+      String resource,
+      String nodeName,
+      String type,
+      boolean remainsAfterExit,
+      String startCommands,
+      String stopCommands,
+      long stopTimeoutMs,
+      boolean ignoresStopFailures) {
+    this(
+        resource,
+        nodeName,
+        type,
+        remainsAfterExit,
+        startCommands,
+        stopCommands,
+        stopTimeoutMs,
+        ignoresStopFailures,
+        "",
+        startCommands);
+  }
 
   /** Describes a unit whose stop commands may fail. */
   public ReportedUnit(

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.actions;
 
+import dev.drover.model.config.StopWaiver;
 import dev.drover.model.config.ImpliedResourceOptions;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.plan.Action;
@@ -138,6 +139,10 @@ public final class PlannedAgentCallBuilder {
       ScheduledResource resource, NodeTable.NodeEntry node, Action action) {
     Map<String, String> meta = new LinkedHashMap<>(resource.options());
     meta.put("on_node_uuid", node.id());
+    if (action.task() == Task.STOP && !resource.isRemoved()) {
+      // A stop inherits the options of its start, which must not revive a withdrawn waiver.
+      StopWaiver.denyUnlessSet(resource.agent(), meta);
+    }
     ScheduledResource clone = resource.enclosingClone();
     CloneOptions cloneOptions = clone == null ? null : clone.cloneOptions();
     if (cloneOptions != null) {

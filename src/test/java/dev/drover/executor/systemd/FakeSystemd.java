@@ -1,6 +1,7 @@
 package dev.drover.executor.systemd;
 
 import dev.drover.executor.systemd.SystemdService.UnitProcess;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -8,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.freedesktop.dbus.DBusPath;
 import org.freedesktop.dbus.connections.impl.DBusConnection;
@@ -52,6 +54,10 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
   /** Is called with each request, before it has an effect. */
   volatile Consumer<String> whenRequested = request -> {};
 
+  /** Is called with the command and settings of a transient unit, and says whether it succeeds. */
+  volatile BiPredicate<List<String>, Map<String, Object>> whenCommandRuns =
+      (command, settings) -> false;
+
   final List<String> requests = new CopyOnWriteArrayList<>();
 
   private final Map<String, String> states = new ConcurrentHashMap<>();
@@ -85,6 +91,15 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
     }
   }
 
+  /** Waits until there have been so many requests. */
+  void awaitRequests(int count) throws InterruptedException {
+    synchronized (requests) {
+      while (requests.size() < count) {
+        requests.wait(40_000);
+      }
+    }
+  }
+
   private void recordRequest(String request) {
     whenRequested.accept(request);
     synchronized (requests) {
@@ -106,6 +121,17 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
     properties.put("ExecStart", command(start));
     properties.put("ExecStop", command(stop));
     return this;
+  }
+
+  /** Sets any property of each unit. */
+  FakeSystemd set(String property, Variant<?> value) {
+    properties.put(property, value);
+    return this;
+  }
+
+  /** Gives each service the id of another start. */
+  FakeSystemd beginInvocation(int number) {
+    return set("InvocationID", new Variant<>(new byte[] {(byte) number}));
   }
 
   /** Sets the result of each service, and the exit code of its main process. */
@@ -141,6 +167,36 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
   @Override
   public DBusPath reloadUnit(String unit, String mode) {
     return queueJob("reload", unit, mode);
+  }
+
+  /** Runs the command of a transient unit through {@link #whenCommandRuns}. */
+  @Override
+  public DBusPath startTransientUnit(
+      String unit, String mode, List<UnitProperty> settings, List<TransientUnit> others) {
+    Map<String, Object> values = new HashMap<>();
+    settings.forEach(setting -> values.put(setting.name, setting.value.getValue()));
+    Object[] command = (Object[]) ((List<?>) values.get("ExecStart")).get(0);
+    List<String> words = ((List<?>) command[1]).stream().skip(1).map(String::valueOf).toList();
+    boolean hasSucceeded = whenCommandRuns.test(words, values);
+    int id = lastJob.incrementAndGet();
+    DBusPath path = new DBusPath("/org/freedesktop/systemd1/job/" + id);
+    try {
+      connection.sendMessage(
+          new JobRemoved(PATH, new UInt32(id), path, unit, hasSucceeded ? "done" : "failed"));
+    } catch (DBusException e) {
+      throw new IllegalStateException(e);
+    }
+    return path;
+  }
+
+  @Override
+  public void refUnit(String unit) {
+    // No unit is ever unloaded.
+  }
+
+  @Override
+  public void unrefUnit(String unit) {
+    // No unit is ever unloaded.
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.executor.systemd.SystemdService.UnitProcess;
 import dev.drover.model.AgentId;
+import dev.drover.model.config.StopWaiver;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.TaskName;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.freedesktop.dbus.types.UInt32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,7 +68,8 @@ class SystemdAgentTest {
     systemd.addUnit("a.service", "inactive dead");
     runTask("a", "start");
     String dropIn = Files.readString(dropInFolder.resolve("a.service.d/50-drover.conf"));
-    assertTrue(dropIn.contains("Restart=no"), dropIn);
+    String settings = Files.readString(dropInFolder.resolve("a.service.d/~drover.conf"));
+    assertTrue(settings.contains("Restart=no"), settings);
     assertTrue(dropIn.contains("Before=drover.service"), dropIn);
     runTask("a", "start");
     assertEquals(1, systemd.requests.stream().filter("Reload"::equals).count());
@@ -104,9 +107,10 @@ class SystemdAgentTest {
     systemd.stateAfterJob = "inactive dead";
     runTask("a", "stop");
     assertTrue(Files.notExists(dropInFolder.resolve("a.service.d/50-drover.conf")));
-    List<String> stop =
-        systemd.requests.subList(systemd.requests.size() - 2, systemd.requests.size());
-    assertEquals(List.of("Reload", "stop a.service replace"), stop);
+    assertTrue(Files.notExists(dropInFolder.resolve("a.service.d/~drover.conf")));
+    systemd.awaitRequests(6);
+    assertEquals(
+        List.of("Reload", "stop a.service replace", "Reload"), systemd.requests.subList(3, 6));
   }
 
   @Test
@@ -151,7 +155,8 @@ class SystemdAgentTest {
     systemd
         .defineService("simple", false, "/usr/bin/docker run a", "halt")
         .endService("timeout", 0);
-    assertEquals(1, runTask("a", "stop").exitCode());
+    assertEquals(
+        1, TestPrograms.await(startTask("a", "stop", SHORT_TIMEOUT)).operationResult().exitCode());
   }
 
   @Test
@@ -385,7 +390,7 @@ class SystemdAgentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a.socket", "a.mount", "a.timer", "a.path", "a@1.service"})
+  @ValueSource(strings = {"a.socket", "a.mount", "a.timer", "a.path", "a.target", "a.swap", "a.automount", "a@1.service"})
   void keepsSuffixOfOtherUnitTypes(String name) {
     systemd.addUnit(name, "inactive dead");
     runTask(name, "start");
@@ -430,6 +435,18 @@ class SystemdAgentTest {
 
   static AgentCall createCall(String type, String task, Duration timeout) {
     return createCall(type, task, Duration.ZERO, timeout);
+  }
+
+  static AgentCall createCall(
+      String type, String task, Duration timeout, List<StopWaiver> waivers) {
+    return new AgentCall(
+        new AgentId("systemd", null, type),
+        "web",
+        TaskName.of(task),
+        Duration.ZERO,
+        timeout,
+        Map.of(),
+        waivers.stream().collect(Collectors.toMap(StopWaiver::option, waiver -> "true")));
   }
 
   private static AgentCall createCall(

@@ -1,16 +1,19 @@
 package dev.drover.executor.systemd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.LsbAgent;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
+import dev.drover.model.config.StopWaiver;
 import dev.drover.model.status.OperationResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,17 +32,19 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Stops many kinds of unit under a real systemd in namespaces of its own. Needs root and {@code
  * -Ddrover.lab}.
  *
  * <p>A file stands for a service outside the unit, which {@code UP} creates and {@code DOWN}
- * removes.
+ * removes. {@code NEEDED} is a directory that exists only after the step {@code need}.
  */
 @EnabledIfSystemProperty(named = "drover.lab", matches = ".*")
 class UnitStopLabTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
+  private static final Duration PATIENT_TIMEOUT = Duration.ofSeconds(20);
 
   private static Process systemd;
   private static String pid;
@@ -49,6 +54,8 @@ class UnitStopLabTest {
 
   private String unit;
   private ResourceAgent testedAgent = agent;
+  private Duration timeout = TIMEOUT;
+  private List<StopWaiver> waivers = List.of();
 
   @BeforeAll
   static void startSystemd() throws IOException {
@@ -56,7 +63,8 @@ class UnitStopLabTest {
     pid = systemd.inputReader(UTF_8).readLine();
     assumeFalse(pid.startsWith("skipped"), pid);
     run = Path.of("/proc", pid, "root/run");
-    Files.createSymbolicLink(run.resolve("docker"), Path.of("/usr/bin/env"));
+    Files.createDirectory(run.resolve("fake"));
+    Files.createSymbolicLink(run.resolve("fake/docker"), Path.of("/usr/bin/env"));
     agent =
         new SystemdAgent(
             "unix:path=" + run.resolve("dbus/system_bus_socket"),
@@ -97,7 +105,20 @@ class UnitStopLabTest {
           start      | KillMode=process, ExecStart=sh -c 'sleep 99 & exec sleep 98'
           start kill | KillMode=process, ExecStart=sh -c 'sleep 99 & exec sleep 98'
           start      | SendSIGKILL=no, ExecStart=sh -c 'trap "" TERM; sleep 99'
-          start      | ExecStart=/run/docker sh -c 'trap "" TERM; sleep 99'
+          start      | ExecStart=/run/fake/docker sh -c 'trap "" TERM; sleep 99'
+          start      | ONESHOT, ExecStart=UP, ExecStop=false, [Unit], CollectMode=inactive-or-failed
+          foreign    | ONESHOT, ExecStart=UP, ExecStop=false, [Unit], CollectMode=inactive-or-failed
+          start      | ONESHOT, ExecStart=UP, ExecStart=false, ExecStop=false, [Unit], CollectMode=inactive-or-failed
+          start      | ONESHOT, ExecStart=sh -c 'UP; exit 200', ExecStop=sh -c 'exit 200'
+          start      | ONESHOT, ExecStart=/bin/sh -c 'UP; exit 203', ExecStop=false
+          start      | ONESHOT, ExecStart=UP, ExecStart=/missing, ExecStop=/missing
+          need start lose         | ONESHOT, WorkingDirectory=NEEDED, ExecStart=UP, ExecStop=DOWN
+          need start lose         | ONESHOT, EnvironmentFile=NEEDED/file, ExecStart=UP, ExecStop=DOWN
+          need start lose restart | ONESHOT, WorkingDirectory=NEEDED, ExecStart=UP, ExecStop=DOWN
+          need start lose restart | ONESHOT, EnvironmentFile=NEEDED/file, ExecStart=UP, ExecStop=DOWN
+          need foreign lose restart | ONESHOT, EnvironmentFile=NEEDED/file, ExecStart=UP, ExecStop=DOWN
+          need start | ONESHOT, WorkingDirectory=NEEDED, ExecStart=UP, ExecStart=rm -r NEEDED, ExecStart=true, ExecStop=DOWN
+          need start | ONESHOT, EnvironmentFile=NEEDED/file, ExecStartPre=UP, ExecStartPre=rm -r NEEDED, ExecStart=true, ExecStop=DOWN
           """)
   void stopAndLaterProbeFail(String steps, String settings) throws Exception {
     prepare(steps, settings);
@@ -139,10 +160,28 @@ class UnitStopLabTest {
           start        | Type=notify, ExecStart=false, ExecStop=kill $MAINPID
           start        | Type=notify, ExecStart=sleep 99, ExecStop=kill $MAINPID
           start        | KillMode=none, ExecStart=sh -c 'trap "sleep 1; exit" TERM; while sleep 0.1; do :; done', ExecStop=kill $MAINPID
-          start kill   | ExecStart=/run/docker sh -c 'UP; exec sleep 99', ExecStop=DOWN
-          start kill   | ExecStart=/run/docker sh -c 'UP; exec sleep 99', ExecStop=DOWN, Restart=always, RestartSec=0
-          start kill   | ExecStart=/run/docker sleep 99, ExecStop=false
-          start        | ExecStart=/run/docker sh -c 'trap "exit 143" TERM; sleep 99 & wait', ExecStop=true
+          start kill   | ExecStart=/run/fake/docker sh -c 'UP; exec sleep 99', ExecStop=DOWN
+          start kill   | ExecStart=/run/fake/docker sh -c 'UP; exec sleep 99', ExecStop=DOWN, Restart=always, RestartSec=0
+          start kill   | ExecStart=/run/fake/docker sleep 99, ExecStop=false
+          start        | ExecStart=/run/fake/docker sh -c 'trap "exit 143" TERM; sleep 99 & wait', ExecStop=true
+          start        | ONESHOT, WorkingDirectory=NEEDED, ExecStart=UP, ExecStop=DOWN
+          start        | ONESHOT, EnvironmentFile=NEEDED/file, ExecStart=UP, ExecStop=DOWN
+          start        | ONESHOT, User=missing, ExecStart=UP, ExecStop=DOWN
+          start        | ONESHOT, Group=missing, ExecStart=UP, ExecStopPost=DOWN
+          start        | ONESHOT, ReadWritePaths=NEEDED, ExecStart=UP, ExecStop=DOWN
+          start        | ONESHOT, StandardOutput=append:NEEDED/log, ExecStart=UP, ExecStop=DOWN
+          start        | ONESHOT, ExecStart=/missing start, ExecStop=/missing stop
+          start        | ONESHOT, ExecStart=/missing, ExecStop=false
+          start reread | ONESHOT, User=missing, ExecStartPre=-true, ExecStartPre=UP, ExecStart=UP, ExecStop=DOWN
+          start        | Type=forking, RemainAfterExit=yes, WorkingDirectory=NEEDED, ExecStart=UP, ExecStop=DOWN
+          start        | RemainAfterExit=yes, EnvironmentFile=NEEDED/file, ExecStart=UP, ExecStop=DOWN
+          start        | ONESHOT, User=missing, ExecStart=UP, ExecStop=DOWN, [Unit], CollectMode=inactive-or-failed
+          foreign reread | ONESHOT, WorkingDirectory=NEEDED, ExecStart=UP, ExecStop=DOWN
+          foreign      | ONESHOT, EnvironmentFile=NEEDED/file, ExecStart=UP, ExecStop=DOWN
+          start stop start | ONESHOT, WorkingDirectory=NEEDED, ExecStart=UP, ExecStop=DOWN
+          need start stop lose start | ONESHOT, EnvironmentFile=NEEDED/file, ExecStart=UP, ExecStop=DOWN
+          start        | ExecStart=/missing/docker run --name a busybox
+          start        | ExecStartPre=false, ExecStart=/run/fake/docker run --name a busybox
           """)
   void stopSucceedsAndLeavesNothing(String steps, String settings) throws Exception {
     prepare(steps, settings);
@@ -154,7 +193,7 @@ class UnitStopLabTest {
 
   @Test
   void failsIfContainerOfForegroundClientWasNotStopped() throws Exception {
-    prepare("start", "ExecStart=/run/docker sleep 99, ExecStop=false");
+    prepare("start", "ExecStart=/run/fake/docker sleep 99, ExecStop=false");
     assertFalse(succeeds("stop"));
     assertEquals(1, runTask("monitor").exitCode());
   }
@@ -267,12 +306,237 @@ class UnitStopLabTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "override.conf,Restart=always",
+    "zzzz.conf,Restart=on-failure",
+    "override.conf,RestartForceExitStatus=SIGKILL"
+  })
+  void monitorFindsCrashDespiteLaterDropIn(String file, String setting) throws Exception {
+    write(unit + ".service.d/" + file, setting + ", RestartSec=0");
+    prepare("start kill", "ExecStart=sleep 99");
+    assertEquals(7, runTask("monitor").exitCode());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          [Unit], ConditionPathExists=/missing | `ConditionPathExists=/missing` is not met
+          [Unit], ConditionPathExists=!/run    | `ConditionPathExists=!/run` is not met
+          [Unit], AssertPathExists=/missing    | `AssertPathExists=/missing` is not met
+          ExecCondition=/bin/false             | `ExecCondition=/bin/false` is not met
+          [Unit], ConditionPathExists=/run     | set `RemainAfterExit=yes`
+          """)
+  void startSaysWhyUnitIsInactive(String settings, String reason) throws Exception {
+    prepare("none", "Type=oneshot, ExecStart=true, " + settings);
+    assertThat(runTask("start").reason()).contains(reason);
+    assertTrue(succeeds("stop"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sleep 1,true", "false,false"})
+  void targetIsStoppedOnlyWithItsParts(String firstStopCommand, boolean isStopped)
+      throws Exception {
+    String service = unit;
+    Files.writeString(
+        run.resolve("systemd/system/" + unit + ".target"), "[Unit]\nWants=" + unit + ".service\n");
+    prepare(
+        "none",
+        "ONESHOT, TimeoutStopSec=3, ExecStart=UP, ExecStop=%s, ExecStop=DOWN, [Unit], PartOf=NAME.target"
+            .formatted(firstStopCommand));
+    unit = service + ".target";
+    assertTrue(succeeds("start"));
+    assertEquals(0, runTask("monitor").exitCode());
+    assertEquals(isStopped, succeeds("stop"));
+    assertEquals(isStopped, Files.notExists(run.resolve(service)));
+    assertEquals(isStopped ? 7 : 1, runTask("monitor").exitCode());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "KillMode=none, ExecStart=sleep 99",
+        "SendSIGKILL=no, ExecStart=sh -c '(trap \"\" TERM; sleep 99) & exec sleep 98'",
+        "ONESHOT, ExecStart=UP, ExecStop=false"
+      })
+  void waiverForLeftoversCoversNothingElse(String settings) throws Exception {
+    waivers = List.of(StopWaiver.LEFTOVER_PROCESSES);
+    prepare("start", settings);
+    assertFalse(succeeds("stop"));
+  }
+
+  @Test
+  void cronWithRunningJobStopsOnlyWithWaiver() throws Exception {
+    install("cron.service");
+    unit = "cron";
+    runInside(
+        "sh", "-c", "rm -f /etc/crontab /etc/cron.d/*; echo '@reboot root sleep 777' >/etc/cron.d/job");
+    assertTrue(succeeds("start"));
+    awaitInside("pgrep -fx 'sleep 777'");
+    assertThat(runTask("stop").reason()).contains("still runs");
+    assertEquals(1, runTask("monitor").exitCode());
+
+    waivers = List.of(StopWaiver.LEFTOVER_PROCESSES);
+    assertEquals(7, runTask("monitor").exitCode());
+    assertTrue(succeeds("stop"));
+    assertTrue(succeeds("start"));
+    assertTrue(succeeds("stop"));
+    runInside("sh", "-c", "pgrep -fx 'sleep 777' && ! pgrep -fx '/usr/sbin/cron -f'");
+  }
+
+  @Test
+  void sshWithOpenConnectionStopsOnlyWithWaiver() throws Exception {
+    install("ssh.service");
+    unit = "ssh";
+    runInside("ip", "link", "set", "lo", "up");
+    assertTrue(succeeds("start"));
+    assertTrue(succeeds("stop"));
+    assertTrue(succeeds("start"));
+    runInside("systemd-run", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/22; sleep 99");
+    awaitInside("pgrep -f '^sshd: .accepted'");
+    assertFalse(succeeds("stop"));
+    waivers = List.of(StopWaiver.LEFTOVER_PROCESSES);
+    assertTrue(succeeds("stop"));
+
+    runInside("touch", "/etc/ssh/sshd_not_to_be_run");
+    assertThat(runTask("start").reason()).contains("sshd_not_to_be_run` is not met");
+  }
+
+  @Test
+  void nginxStopsAfterStartAndAfterInvalidConfiguration() throws Exception {
+    install("nginx.service");
+    unit = "nginx";
+    timeout = PATIENT_TIMEOUT;
+    runInside("mkdir", "/var/log/nginx", "/var/lib/nginx");
+    assertTrue(succeeds("start"));
+    assertTrue(succeeds("stop"));
+    runInside("sh", "-c", "! pgrep nginx && echo invalid >>/etc/nginx/nginx.conf");
+    assertFalse(succeeds("start"));
+    assertTrue(succeeds("stop"));
+    assertEquals(7, runTask("monitor").exitCode());
+  }
+
+  /** Its stop command fails if the interface is absent. */
+  @Test
+  void wireGuardStopsAfterFailedStartOnlyWithWaiver() throws Exception {
+    install("wg-quick@.service");
+    unit = "wg-quick@missing";
+    assertFalse(succeeds("start"));
+    assertFalse(succeeds("stop"));
+    waivers = List.of(StopWaiver.UNCONFIRMED_STOP);
+    assertEquals(7, runTask("monitor").exitCode());
+    assertTrue(succeeds("stop"));
+    assertFalse(succeeds("start"));
+    assertTrue(succeeds("stop"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ExecStart=docker run --name NAME busybox serve NAME",
+        "ExecStart=/usr/bin/docker container run --rm --name=NAME busybox serve NAME",
+        "ExecStart=docker run --rm -t --name NAME busybox serve NAME, ExecStop=-docker stop other",
+        "ExecStartPre=-docker create --name NAME busybox serve NAME, ExecStart=docker start -a NAME",
+        "ExecStart=sh -c 'docker start -a NAME || exec docker run --name NAME busybox serve NAME'",
+        "ExecStart=sh -c 'n=NAME; exec docker run --name \"$n\" busybox serve NAME 2>&1'",
+        "EnvironmentFile=/run/NAME.env, ExecStart=docker run $OPTIONS busybox serve NAME",
+        "User=nobody, Group=docker, ExecStart=docker run --name %N busybox serve NAME",
+        "WorkingDirectory=/run/NAME.project, ExecStart=/usr/bin/docker-compose up",
+        "ExecStart=sh -c 'cd /run/NAME.project && exec docker-compose up app'",
+        "ExecStart=podman run --name NAME busybox serve NAME",
+        "ExecStart=podman run --rm --name NAME busybox sleep 99NUMBER",
+        "KillMode=process, ExecStartPre=-podman create --name NAME busybox serve NAME, ExecStart=podman start -a NAME"
+      })
+  void stopEndsContainerOfKilledClientAndServiceRunsAgain(String settings) throws Exception {
+    startEngines();
+    Files.writeString(run.resolve(unit + ".env"), "OPTIONS=\"--name " + unit + "\"\n");
+    Files.writeString(
+        Files.createDirectory(run.resolve(unit + ".project")).resolve("docker-compose.yml"),
+        "services: {app: {image: busybox, network_mode: none, command: serve %s}}".formatted(unit));
+    startContainer(settings.replace("NUMBER", unit.substring(1)));
+    killClient("KILL");
+    // Podman passes the signal that systemd sends to its monitor on to the container.
+    if (!settings.startsWith("ExecStart=podman run --name")) {
+      assertThat(runTask("monitor").reason()).containsPattern("container `.*` is|still runs");
+    }
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    assertNoContainer();
+    assertEquals(7, runTask("monitor").exitCode());
+
+    assertTrue(succeeds("start"));
+    awaitContainer();
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    assertNoContainer();
+  }
+
+  /** For systemd, such an end is no failure, and it forgets the unit. */
+  @ParameterizedTest
+  @ValueSource(strings = {"-t", "-d"})
+  void stopEndsContainerOfClientThatEndedCleanly(String option) throws Exception {
+    startEngines();
+    prepare("start", "ExecStart=docker run " + option + " --name NAME busybox serve NAME");
+    awaitContainer();
+    runInside("sh", "-c", "systemctl kill --kill-who=main $0 || true", unit);
+    awaitInside("! systemctl is-active " + unit);
+    assertEquals(1, runTask("monitor").exitCode());
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    assertNoContainer();
+  }
+
+  @Test
+  void doubtStaysWhileEngineDoesNotAnswer() throws Exception {
+    startEngines();
+    startContainer("ExecStart=docker run --name NAME busybox serve NAME");
+    killClient("KILL");
+    runInside("mv", "/run/docker.sock", "/run/hidden.sock");
+    try {
+      timeout = TIMEOUT;
+      assertThat(runTask("stop").reason()).contains("engine has not confirmed");
+      assertEquals(1, runTask("monitor").exitCode());
+    } finally {
+      runInside("mv", "/run/hidden.sock", "/run/docker.sock");
+    }
+    timeout = PATIENT_TIMEOUT;
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    assertNoContainer();
+  }
+
+  @Test
+  void containerWithoutNameKeepsDoubtUntilItIsGone() throws Exception {
+    startEngines();
+    runInside("docker", "run", "-d", "--name", "older", "busybox", "serve", "older");
+    startContainer("ExecStart=docker run --label NAME busybox serve NAME");
+    killClient("KILL");
+    timeout = Duration.ofSeconds(8);
+    assertThat(runTask("stop").reason()).contains("name the unit's container with `--name`");
+    awaitContainer();
+    runInside("sh", "-c", "docker stop $(docker ps -q --filter label=$0)", unit);
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    runInside("docker", "kill", "older");
+  }
+
+  @Test
+  void dockerItselfStops() throws Exception {
+    startEngines();
+    unit = "docker";
+    assertEquals(0, runTask("monitor").exitCode());
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    assertEquals(OperationResult.exited(0), runTask("start"));
+  }
+
   private void prepare(String steps, String settings) throws Exception {
     write(unit + ".service", settings);
     systemctl("daemon-reload");
     for (String step : steps.split(" ", -1)) {
       switch (step) {
         case "start" -> runTask("start");
+        case "stop" -> assertTrue(succeeds("stop"));
+        case "foreign", "restart" -> runInside("sh", "-c", "systemctl restart $0 || true", unit);
+        case "reread" -> systemctl("daemon-reload");
+        case "need" -> runInside("sh", "-c", "mkdir $0; touch $0/file", neededFolder());
+        case "lose" -> runInside("rm", "-r", neededFolder());
         case "kill" -> systemctl("kill", "--kill-who=main", "--signal=KILL", unit);
         case "reload" -> systemctl("reload", "--no-block", unit);
         default -> {}
@@ -291,7 +555,62 @@ class UnitStopLabTest {
             .replace("ONESHOT", "Type=oneshot, RemainAfterExit=yes")
             .replace("UP", "touch /run/" + unit)
             .replace("DOWN", "rm -f /run/" + unit)
+            .replace("NEEDED", neededFolder())
+            .replace("NAME", unit)
             .replace(", ", "\n"));
+  }
+
+  private String neededFolder() {
+    return "/run/" + unit + ".needed";
+  }
+
+  /** Copies a unit of a Debian package, and skips the test if that is not installed. */
+  private static void install(String name) throws Exception {
+    Path file = Path.of("/lib/systemd/system", name);
+    assumeTrue(Files.exists(file), name + " is not installed");
+    Files.copy(file, run.resolve("systemd/system").resolve(name));
+    systemctl("daemon-reload");
+  }
+
+  private void startEngines() throws Exception {
+    assumeTrue(
+        Stream.of("/usr/sbin/dockerd", "/usr/bin/podman", "/usr/bin/docker-compose", "/bin/busybox")
+            .allMatch(program -> Files.exists(Path.of(program))),
+        "the engines are not installed");
+    if (!Files.exists(run.resolve("image"))) {
+      runInside(Path.of("src/test/lab/bin/container-engines").toAbsolutePath().toString());
+    }
+    systemctl("start", "docker");
+    timeout = PATIENT_TIMEOUT;
+  }
+
+  private void startContainer(String settings) throws Exception {
+    write(unit + ".service", settings);
+    systemctl("daemon-reload");
+    assertEquals(OperationResult.exited(0), runTask("start"));
+    awaitContainer();
+  }
+
+  private void awaitContainer() throws Exception {
+    awaitInside("pgrep -f '%s'".formatted(containerProcess()));
+  }
+
+  private void assertNoContainer() throws Exception {
+    runInside("sh", "-c", "! pgrep -fa '%s'".formatted(containerProcess()));
+  }
+
+  private String containerProcess() {
+    return "^(/bin/sh /bin/serve %s|sleep 99%s)$".formatted(unit, unit.substring(1));
+  }
+
+  private void killClient(String signal) throws Exception {
+    systemctl("kill", "--kill-who=main", "--signal=" + signal, unit);
+    awaitInside("! systemctl is-active " + unit);
+  }
+
+  private static void awaitInside(String condition) throws Exception {
+    runInside(
+        "timeout", "60", "sh", "-c", "until %s; do sleep 0.2; done >/dev/null".formatted(condition));
   }
 
   private boolean isUp() {
@@ -303,7 +622,7 @@ class UnitStopLabTest {
   }
 
   private static void runInside(String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of("nsenter", "-t", pid, "-m", "-p"));
+    List<String> command = new ArrayList<>(List.of("nsenter", "-t", pid, "--all"));
     command.addAll(List.of(arguments));
     assertEquals(0, new ProcessBuilder(command).inheritIO().start().waitFor());
   }
@@ -314,7 +633,7 @@ class UnitStopLabTest {
 
   private OperationResult runTask(String task) {
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
-    testedAgent.start(SystemdAgentTest.createCall(unit, task, TIMEOUT), result::complete);
+    testedAgent.start(SystemdAgentTest.createCall(unit, task, timeout, waivers), result::complete);
     return TestPrograms.await(result).operationResult();
   }
 }

@@ -1,0 +1,194 @@
+package dev.drover.executor.container;
+
+import dev.drover.executor.container.ContainerClient.Named;
+import dev.drover.executor.container.ContainerClient.Project;
+import dev.drover.executor.container.ContainerClient.Selector;
+import dev.drover.executor.container.ContainerClient.Unnamed;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the command line of docker, podman, nerdctl or Compose. */
+final class EngineCommand {
+  static final Pattern PROGRAM = Pattern.compile("(.*/)?(docker|podman|nerdctl)(-compose)?");
+
+  private static final Set<String> FOLLOWING_VERBS = Set.of("attach", "logs", "wait");
+  private static final Set<String> KNOWN_VERBS =
+      Set.of("attach", "compose", "container", "logs", "run", "start", "up", "wait");
+
+  /** The options of {@code run} that take no value; all others take one. */
+  private static final Pattern RUN_SWITCH =
+      Pattern.compile(
+          "-[ditPqT]+|--(detach|disable-content-trust|env-host|http-proxy|init|insecure-registry"
+              + "|interactive|no-[a-zA-Z-]+|oom-kill-disable|passwd|privileged|publish-all|quiet"
+              + "|read-only|read-only-tmpfs|replace|rm|rmi|rootfs|service-ports|sig-proxy"
+              + "|tls-verify|tty|unsetenv-all|use-aliases|use-api-socket)");
+
+  /** The options of {@code start} and {@code up} that take a value; all others take none. */
+  private static final Pattern START_VALUE = Pattern.compile("--(checkpoint.*|detach-keys)");
+
+  private static final Pattern UP_VALUE =
+      Pattern.compile("-t|--(attach|exit-code-from|no-attach|pull|scale|(wait-)?timeout)");
+
+  private final List<String> words;
+  private final @Nullable List<String> wrappers;
+  private final List<String> engine;
+  private final @Nullable List<String> compose;
+  private final String verb;
+  private final Map<String, String> options = new HashMap<>();
+  private final List<String> operands = new ArrayList<>();
+
+  /**
+   * Reads a command.
+   *
+   * @param wrappers what must precede another command for the same engine; null if it is unknown
+   * @param words the program and its arguments
+   */
+  EngineCommand(@Nullable List<String> wrappers, List<String> words) {
+    this.wrappers = wrappers;
+    this.words = words;
+    int position = findVerb(1);
+    boolean isComposeProgram = words.get(0).endsWith("-compose");
+    engine = isComposeProgram ? engineOfCompose(position) : words.subList(0, position);
+    boolean isCompose = isComposeProgram || word(position).equals("compose");
+    if (word(position).equals("compose") || word(position).equals("container")) {
+      position = findVerb(position + 1);
+    }
+    compose = isCompose ? words.subList(0, position) : null;
+    verb = word(position);
+    readArguments(position + 1);
+  }
+
+  /** Checks whether the command only waits for a container that another command has started. */
+  boolean followsContainer() {
+    return FOLLOWING_VERBS.contains(verb);
+  }
+
+  /** Checks whether the command starts, removes or renames an existing container of a name. */
+  boolean reusesName(String name) {
+    return Set.of("start", "rm", "rename").contains(verb) && operands.contains(name);
+  }
+
+  /** Returns a client for each container or project that the command starts. */
+  List<ContainerClient> toClients() {
+    boolean isDetached =
+        verb.equals("start")
+            ? !(isSet("--attach", 'a') || isSet("--interactive", 'i'))
+            : isSet("--detach", 'd') || options.containsKey("--wait");
+    boolean forwardsSignals =
+        !isDetached && !isSet("--tty", 't') && !"false".equals(options.get("--sig-proxy"));
+    List<String> command = wrap(engine).filter(any -> isReachable()).orElse(List.of());
+    return selectors().stream()
+        .map(selector -> new ContainerClient(command, selector, isDetached, forwardsSignals))
+        .toList();
+  }
+
+  private boolean isReachable() {
+    boolean isKnownByName = verb.equals("start") && compose == null;
+    return Stream.of(engine, compose, wrappers, isKnownByName ? operands : null)
+            .flatMap(part -> part == null ? Stream.empty() : part.stream())
+            .noneMatch(ShellScript::isUnresolved)
+        && !(isKnownByName && operands.isEmpty());
+  }
+
+  private List<Selector> selectors() {
+    if (verb.equals("run")) {
+      String name = options.getOrDefault("--name", "");
+      return List.of(
+          name.isEmpty() || ShellScript.isUnresolved(name)
+              ? new Unnamed(compose == null ? words : List.of())
+              : new Named(name, true));
+    }
+    if (compose != null && (verb.equals("up") || verb.equals("start"))) {
+      boolean areServicesKnown = operands.stream().noneMatch(ShellScript::isUnresolved);
+      List<String> list = concat(compose, List.of("ps", "-q"));
+      return List.of(
+          new Project(wrap(list).orElse(List.of()), areServicesKnown ? operands : List.of()));
+    }
+    if (!verb.equals("start")) {
+      return List.of();
+    }
+    return operands.isEmpty()
+        ? List.of(new Unnamed(List.of()))
+        : operands.stream().<Selector>map(name -> new Named(name, false)).toList();
+  }
+
+  private Optional<List<String>> wrap(List<String> command) {
+    return Optional.ofNullable(wrappers).map(prefix -> concat(prefix, command));
+  }
+
+  /** The program {@code docker-compose} may have the address of its engine as an option. */
+  private List<String> engineOfCompose(int verbPosition) {
+    List<String> command = new ArrayList<>();
+    command.add(words.get(0).replaceFirst("(.*/)?(\\w+)-compose", "$2"));
+    for (int i = 1; i < verbPosition; i++) {
+      if (word(i).matches("--(host|context)=.*")) {
+        command.add(word(i));
+      } else if (word(i).matches("-H|--host|--context")) {
+        command.addAll(List.of(word(i), word(i + 1)));
+      }
+    }
+    return command;
+  }
+
+  /** Skips global options and their values. */
+  private int findVerb(int from) {
+    int position = from;
+    while (word(position).startsWith("-") || word(position).startsWith("$")) {
+      String next = word(position + 1);
+      boolean hasValue =
+          word(position).matches("-\\w|--[^=]+")
+              && !next.startsWith("-")
+              && !KNOWN_VERBS.contains(next);
+      position += hasValue ? 2 : 1;
+    }
+    return Math.min(position, words.size());
+  }
+
+  /** The words after the image of {@code run} are for the container, even {@code --name}. */
+  private void readArguments(int from) {
+    int position = from;
+    while (position < words.size() && (operands.isEmpty() || !verb.equals("run"))) {
+      String word = word(position++);
+      int equalsSign = word.indexOf('=');
+      if (!word.startsWith("-")) {
+        operands.add(word);
+      } else if (equalsSign > 0) {
+        options.put(word.substring(0, equalsSign), word.substring(equalsSign + 1));
+      } else if (takesValue(word) && !word(position).startsWith("--")) {
+        options.put(word, word(position++));
+      } else {
+        options.put(word, "");
+      }
+    }
+  }
+
+  private boolean takesValue(String option) {
+    return switch (verb) {
+      case "run" -> !RUN_SWITCH.matcher(option).matches() && option.matches("--.+|-[ditPq]*\\w");
+      case "start" -> START_VALUE.matcher(option).matches();
+      case "up" -> UP_VALUE.matcher(option).matches();
+      default -> false;
+    };
+  }
+
+  private boolean isSet(String name, char letter) {
+    return !options.getOrDefault(name, "false").equals("false")
+        || options.keySet().stream()
+            .anyMatch(option -> option.matches("-[aditPqT]*" + letter + "[a-zA-Z]*"));
+  }
+
+  private String word(int position) {
+    return position < words.size() ? words.get(position) : "";
+  }
+
+  static List<String> concat(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}

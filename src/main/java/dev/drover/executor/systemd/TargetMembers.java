@@ -1,0 +1,81 @@
+package dev.drover.executor.systemd;
+
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
+import dev.drover.model.AgentId;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.task.Task;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The units that stop with a target because of {@code PartOf=}. A target is inactive before they
+ * are, and whatever their stops do, so each needs its own evidence.
+ */
+record TargetMembers(UnitOperation operation, List<String> units) {
+  /** Returns the members of a unit; none unless it is a target. Nested targets may form a cycle. */
+  static TargetMembers of(UnitOperation operation, ServiceState state) {
+    return new TargetMembers(
+        operation,
+        isTarget(operation.unit)
+            ? state.texts("ConsistsOf").filter(unit -> !isTarget(unit)).sorted().toList()
+            : List.of());
+  }
+
+  private static boolean isTarget(String unit) {
+    return unit.endsWith(".target");
+  }
+
+  /** Returns why a member may still run. */
+  CompletableFuture<Optional<String>> findDoubt() {
+    CompletableFuture<Optional<String>> doubt = CompletableFuture.completedFuture(Optional.empty());
+    for (String unit : units) {
+      doubt =
+          doubt.thenCombine(
+              run(unit, Task.MONITOR), (first, result) -> first.or(() -> toDoubt(unit, result)));
+    }
+    return doubt;
+  }
+
+  /** Waits for the stops that systemd has begun, completes them, and returns why one has failed. */
+  CompletableFuture<Optional<String>> stop() {
+    CompletableFuture<Optional<String>> failure =
+        CompletableFuture.completedFuture(Optional.empty());
+    for (String unit : units) {
+      failure =
+          failure.thenCombine(
+              run(unit, Task.MONITOR).thenCompose(settled -> run(unit, Task.STOP)),
+              (first, result) -> first.or(() -> toFailure(result)));
+    }
+    return failure;
+  }
+
+  private Optional<String> toDoubt(String unit, AgentResult monitor) {
+    return switch (monitor.operationResult().exitCode()) {
+      case OcfExitCode.NOT_RUNNING, OcfExitCode.NOT_INSTALLED -> Optional.empty();
+      case OcfExitCode.OK ->
+          Optional.of("`%s` is stopped, but `%s` still runs".formatted(operation.unit, unit));
+      default -> Optional.of(monitor.operationResult().reason());
+    };
+  }
+
+  private static Optional<String> toFailure(AgentResult stop) {
+    return stop.operationResult().exitCode() == OcfExitCode.OK
+        ? Optional.empty()
+        : Optional.of(stop.operationResult().reason());
+  }
+
+  private CompletableFuture<AgentResult> run(String unit, Task task) {
+    CompletableFuture<AgentResult> result = new CompletableFuture<>();
+    if (!operation.hasEnded()) {
+      AgentCall call =
+          operation
+              .call
+              .followUp(task, operation.elapsed())
+              .withAgent(new AgentId("systemd", null, unit));
+      operation.shared.agent().start(call, result::complete);
+    }
+    return result;
+  }
+}

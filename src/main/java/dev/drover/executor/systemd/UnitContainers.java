@@ -1,0 +1,104 @@
+package dev.drover.executor.systemd;
+
+import dev.drover.executor.container.ClientFinder;
+import dev.drover.executor.container.ContainerClient;
+import dev.drover.executor.container.ContainerSearch;
+import dev.drover.executor.container.ContainerSearch.Leftover;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The containers of a service whose main process is the client of an engine. */
+final class UnitContainers {
+  private final UnitOperation operation;
+  private final ServiceState service;
+  private final TransientCommands commands;
+  private final ContainerSearch search;
+
+  UnitContainers(
+      UnitOperation operation, SystemdConnection connection, ServiceState service, UnitRun run) {
+    this.operation = operation;
+    this.service = service;
+    commands = new TransientCommands(operation, connection, service);
+    search = new ContainerSearch(commands, run.since());
+  }
+
+  /** Returns the clients of a service, as far as its files of variables need not be read. */
+  static List<ContainerClient> clientsOf(ServiceState service) {
+    return findClients(service, toVariables(service.texts("Environment")), false);
+  }
+
+  /**
+   * What the engines have answered.
+   *
+   * @param isComplete whether they were asked about all clients
+   */
+  record Answer(List<Leftover> leftovers, boolean isComplete) {}
+
+  /** Asks for what some of the clients have left. */
+  CompletableFuture<Answer> find(Predicate<ContainerClient> isWanted) {
+    return resolveClients()
+        .thenCompose(
+            clients -> {
+              List<ContainerClient> wanted = clients.stream().filter(isWanted).toList();
+              boolean isComplete = !wanted.isEmpty() && wanted.equals(clients);
+              return search.find(wanted, queryTimeout()).thenApply(l -> new Answer(l, isComplete));
+            });
+  }
+
+  CompletableFuture<Void> end(List<Leftover> leftovers) {
+    return search.end(leftovers, operation.remainingTime());
+  }
+
+  String describeSilence(Throwable cause) {
+    return "%s, and its container engine has not confirmed that the container is gone: %s"
+        .formatted(service.status().describe(), SystemdConnection.errorMessage(cause));
+  }
+
+  /** Lets systemd print the environment if the commands contain variables. */
+  private CompletableFuture<List<ContainerClient>> resolveClients() {
+    if (service.commands("ExecStartPre", "ExecStart").noneMatch(c -> c.line().contains("$"))) {
+      return CompletableFuture.completedFuture(clientsOf(service));
+    }
+    return commands
+        .run(List.of("--null"), queryTimeout())
+        .thenApply(text -> findClients(service, toVariables(Stream.of(text.split("\0"))), true));
+  }
+
+  /** Leaves time to act on a missing answer. */
+  private Duration queryTimeout() {
+    return operation.remainingTime().dividedBy(2);
+  }
+
+  /** A unit that only launches its container depends on its stop commands instead. */
+  private static List<ContainerClient> findClients(
+      ServiceState service, Map<String, String> variables, boolean areVariablesComplete) {
+    List<UnitCommand> main = service.commands("ExecStart").toList();
+    if (main.size() != 1 || service.text("Type").equals("oneshot")) {
+      return List.of();
+    }
+    List<List<String>> preparations =
+        service
+            .commands("ExecStartPre")
+            .map(command -> command.expand(variables, areVariablesComplete))
+            .toList();
+    return ClientFinder.find(
+            preparations, main.get(0).expand(variables, areVariablesComplete), variables)
+        .stream()
+        .filter(client -> !(client.isDetached() && service.remainsAfterExit()))
+        .toList();
+  }
+
+  private static Map<String, String> toVariables(Stream<String> assignments) {
+    Map<String, String> variables = new HashMap<>();
+    assignments
+        .map(assignment -> assignment.split("=", 2))
+        .filter(parts -> parts.length == 2)
+        .forEach(parts -> variables.put(parts[0], parts[1]));
+    return variables;
+  }
+}
