@@ -69,6 +69,25 @@ class AgentCallParametersTest {
     assertEquals("10000", monitor.meta().getOrDefault("interval", "10000"));
   }
 
+  /** A node adds the options of the start to a stop that lacks them. */
+  @Test
+  void stopOfUnitDeniesWithdrawnWaiver() throws Exception {
+    String waiver = "x-drover-allow-unconfirmed-stop";
+    String units = CLUSTER.replace("ocf:test:service", "systemd:web");
+    ControllerFixture fixture =
+        new ControllerFixture(
+            cluster(units.replace("resource-stickiness: 7", waiver + ": true")),
+            new LeaderToken(1, 1, 0));
+    fixture.startNodes("a", "b");
+    fixture.finishOperations();
+    assertEquals("true", fixture.lastAssignment("start web a").call().meta().get(waiver));
+    fixture.controller.configurationChanged(
+        cluster(units.replace("resource-stickiness: 7", "target-role: Stopped")).configuration(),
+        ControllerFixture.NOW);
+    fixture.finishOperations();
+    assertEquals("false", fixture.lastAssignment("stop web a").call().meta().get(waiver));
+  }
+
   @Test
   void cloneInstanceGetsOptionsOfClone() throws Exception {
     Map<String, String> meta = startedCluster().lastAssignment("start replica a").call().meta();

@@ -110,6 +110,11 @@ class BuiltInChecksTest {
         "web", "a", type, false, " " + start + " ;", " " + stop + " ;", stopTimeoutMs);
   }
 
+  private static ReportedUnit mainUnit(String killMode, String command) {
+    String commands = " " + command + " ;";
+    return new ReportedUnit("web", "a", "simple", false, commands, "", 0, false, killMode, commands);
+  }
+
   private static final List<Case> CASES =
       List.of(
           reports("fencing-disabled", "", NO_FENCING).fixed(),
@@ -464,6 +469,21 @@ class BuiltInChecksTest {
                   "web",
                   new ReportedUnit("web", "a", "oneshot", true, " up ;", " down ;", 0, true))
               .butNot(unit("oneshot", "up", "down", 0)),
+          reports("unit-abandons-container", "web", mainUnit("mixed", "docker run --name web img"))
+              .butNot(unit("simple", "docker run --name web img", "docker stop web", 0))
+              .butNot(mainUnit("mixed", "docker exec web run now"))
+              .butNot(mainUnit("mixed", "/usr/sbin/dockerd")),
+          reports("unit-abandons-container", "web", mainUnit("", "sh -c exec podman start -a web"))
+              .butNot(),
+          reports("unit-abandons-container", "web", mainUnit("", "/bin/docker compose -f x.yml up"))
+              .butNot(),
+          reports("unit-leaves-processes", "web", mainUnit("process", "cron -f"))
+              .butNot(mainUnit("mixed", "cron -f"))
+              .butNot(
+                  mainUnit("process", "cron -f"), ofWeb("x-drover-allow-leftover-processes: true")),
+          reports("unit-stop-waived", "web", ofWeb("x-drover-allow-unconfirmed-stop: true"))
+              .butNot(ofWeb("x-drover-allow-unconfirmed-stop: false")),
+          reports("unit-is-target", "web", "systemd:web => systemd:web.target").butNot(),
           reports(
                   "unit-changes-cluster",
                   "web",

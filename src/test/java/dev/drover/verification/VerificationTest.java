@@ -218,6 +218,7 @@ class VerificationTest {
         Type=oneshot
         TimeoutStopUSec=1min 30s
         RemainAfterExit=yes
+        KillMode=process
         ExecStart={ path=/bin/up ; argv[]=/bin/up -d ; ignore_errors=no ; start_time=[n/a] ; pid=0 }
         ExecStop={ path=/bin/one ; argv[]=/bin/one x ; ignore_errors=no ; pid=0 }
         ExecStop={ path=/bin/two ; argv[]=/bin/two ; ignore_errors=yes ; pid=0 }
@@ -234,7 +235,7 @@ class VerificationTest {
     assertThat(units.describe("alias.service", "web", "a"))
         .contains(
             new ReportedUnit(
-                "web", "a", "oneshot", true, " /bin/up -d ;", " /bin/one x ; /bin/two ;", 90_000));
+                "web", "a", "oneshot", true, " /bin/up -d ;", " /bin/one x ; /bin/two ;", 90_000, false, "process", " /bin/up -d ;"));
     assertThat(units.describe("lenient.service", "web", "a").map(ReportedUnit::ignoresStopFailures))
         .contains(true);
     assertThat(units.describe("gone.service", "gone", "a")).isEmpty();

@@ -70,9 +70,9 @@ final class EngineCommand {
     return FOLLOWING_VERBS.contains(verb);
   }
 
-  /** Checks whether the command starts, removes or renames an existing container of a name. */
+  /** Checks whether the command starts or renames an existing container of a name. */
   boolean reusesName(String name) {
-    return Set.of("start", "rm", "rename").contains(verb) && operands.contains(name);
+    return Set.of("start", "rename").contains(verb) && operands.contains(name);
   }
 
   /** Returns a client for each container or project that the command starts. */

@@ -146,7 +146,7 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
     List<String> words = List.of(line.split(" "));
     UInt64 never = new UInt64(0);
     Object[] fields = {words.get(0), words, false, never, never, never, never, new UInt32(0), 0, 0};
-    return new Variant<>(List.<Object[]>of(fields), "a(sasbttttuii)");
+    return new Variant<>(line.isEmpty() ? List.of() : List.<Object[]>of(fields), "a(sasbttttuii)");
   }
 
   @Override

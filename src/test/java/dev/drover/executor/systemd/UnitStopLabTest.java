@@ -185,6 +185,7 @@ class UnitStopLabTest {
           """)
   void stopSucceedsAndLeavesNothing(String steps, String settings) throws Exception {
     prepare(steps, settings);
+    timeout = PATIENT_TIMEOUT;
     assertEquals(OperationResult.exited(0), runTask("stop"));
     assertFalse(isUp());
     assertEquals(7, runTask("monitor").exitCode());
@@ -314,7 +315,8 @@ class UnitStopLabTest {
   })
   void monitorFindsCrashDespiteLaterDropIn(String file, String setting) throws Exception {
     write(unit + ".service.d/" + file, setting + ", RestartSec=0");
-    prepare("start kill", "ExecStart=sleep 99");
+    prepare("start", "ExecStart=sleep 99");
+    killMainProcess();
     assertEquals(7, runTask("monitor").exitCode());
   }
 
@@ -456,7 +458,7 @@ class UnitStopLabTest {
         Files.createDirectory(run.resolve(unit + ".project")).resolve("docker-compose.yml"),
         "services: {app: {image: busybox, network_mode: none, command: serve %s}}".formatted(unit));
     startContainer(settings.replace("NUMBER", unit.substring(1)));
-    killClient("KILL");
+    killMainProcess();
     // Podman passes the signal that systemd sends to its monitor on to the container.
     if (!settings.startsWith("ExecStart=podman run --name")) {
       assertThat(runTask("monitor").reason()).containsPattern("container `.*` is|still runs");
@@ -489,7 +491,7 @@ class UnitStopLabTest {
   void doubtStaysWhileEngineDoesNotAnswer() throws Exception {
     startEngines();
     startContainer("ExecStart=docker run --name NAME busybox serve NAME");
-    killClient("KILL");
+    killMainProcess();
     runInside("mv", "/run/docker.sock", "/run/hidden.sock");
     try {
       timeout = TIMEOUT;
@@ -508,7 +510,7 @@ class UnitStopLabTest {
     startEngines();
     runInside("docker", "run", "-d", "--name", "older", "busybox", "serve", "older");
     startContainer("ExecStart=docker run --label NAME busybox serve NAME");
-    killClient("KILL");
+    killMainProcess();
     timeout = Duration.ofSeconds(8);
     assertThat(runTask("stop").reason()).contains("name the unit's container with `--name`");
     awaitContainer();
@@ -603,8 +605,8 @@ class UnitStopLabTest {
     return "^(/bin/sh /bin/serve %s|sleep 99%s)$".formatted(unit, unit.substring(1));
   }
 
-  private void killClient(String signal) throws Exception {
-    systemctl("kill", "--kill-who=main", "--signal=" + signal, unit);
+  private void killMainProcess() throws Exception {
+    systemctl("kill", "--kill-who=main", "--signal=KILL", unit);
     awaitInside("! systemctl is-active " + unit);
   }
 

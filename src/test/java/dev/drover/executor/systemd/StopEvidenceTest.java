@@ -1,0 +1,268 @@
+package dev.drover.executor.systemd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.executor.AgentResult;
+import dev.drover.executor.process.TestPrograms;
+import dev.drover.executor.systemd.SystemdService.UnitProcess;
+import dev.drover.model.config.StopWaiver;
+import dev.drover.model.status.OperationResult;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.freedesktop.dbus.types.UInt32;
+import org.freedesktop.dbus.types.UInt64;
+import org.freedesktop.dbus.types.Variant;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests which evidence and waivers let a stop succeed. {@link UnitStopLabTest} shows that a real
+ * systemd and real engines report these states.
+ */
+class StopEvidenceTest {
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
+  private static final long STARTED_AT_SECONDS = 1000;
+
+  @TempDir Path folder;
+
+  private PrivateBus bus;
+  private FakeSystemd systemd;
+  private SystemdAgent agent;
+  private Path dropIns;
+  private String unit = "a.service";
+  private List<StopWaiver> waivers = List.of();
+
+  /** The state of the engine's only container; null if there is none. */
+  private volatile @Nullable String container;
+
+  private volatile long createdAtSeconds = STARTED_AT_SECONDS + 1;
+  private volatile boolean doesEngineAnswer = true;
+  private final List<Object> usersOfQueries = new CopyOnWriteArrayList<>();
+
+  @BeforeEach
+  void start() throws Exception {
+    bus = PrivateBus.start(folder);
+    systemd = new FakeSystemd(bus.address()).addUnit(unit, "inactive dead").beginInvocation(1);
+    systemd.whenCommandRuns = this::runEngine;
+    dropIns = Files.createDirectory(folder.resolve("drop-ins"));
+    agent = new SystemdAgent(bus.address(), SystemdAgent.DEFAULT_RECONNECT_TIMEOUT, dropIns);
+  }
+
+  @AfterEach
+  void close() {
+    if (agent != null) {
+      agent.close();
+      systemd.close();
+      bus.close();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200,200,0", "217,217,0", "200,0,1", "1,1,1"})
+  void failedStartNeedsNoStopCommandIfSystemdCanRunNoCommand(
+      int codeOfStart, int codeOfEmptyStart, int codeOfStop) {
+    systemd.defineService("oneshot", true, "launch", "halt").endService("exit-code", codeOfStart);
+    failStart();
+    systemd.whenRequested =
+        request -> {
+          boolean isEmpty = Files.exists(dropIns.resolve("a.service.d/zzz-drover-stop.conf"));
+          systemd.defineService("oneshot", true, isEmpty ? "/bin/true" : "launch", "halt");
+          systemd.stateAfterJob = isEmpty ? "active exited" : "failed failed";
+          if (request.startsWith("start")) {
+            systemd.beginInvocation(2).endService("exit-code", codeOfEmptyStart);
+          }
+        };
+    assertThat(run("stop").exitCode()).isEqualTo(codeOfStop);
+    assertThat(run("monitor").exitCode()).isEqualTo(codeOfStop == 0 ? 7 : 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,0", "true,1"})
+  void startWithoutProcessIsEvidenceUnlessServiceRanBefore(boolean ranBefore, int codeOfStop) {
+    systemd.defineService("oneshot", true, "launch", "halt");
+    if (ranBefore) {
+      assertThat(run("start").exitCode()).isZero();
+    }
+    systemd.beginInvocation(2).set("Result", new Variant<>("resources"));
+    systemd.set("StateChangeTimestampMonotonic", new Variant<>(new UInt64(5)));
+    failStart();
+    assertThat(run("stop").exitCode()).isEqualTo(codeOfStop);
+  }
+
+  @Test
+  void waiverAcceptsFailedStopCommand() {
+    systemd.defineService("oneshot", true, "launch", "halt").endService("exit-code", 1);
+    failStart();
+    assertThat(run("stop").exitCode()).isEqualTo(1);
+    waivers = List.of(StopWaiver.UNCONFIRMED_STOP);
+    assertThat(run("monitor").exitCode()).isEqualTo(7);
+    assertThat(run("stop").exitCode()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"process,58,7", "none,58,7", "none,57,1", "control-group,58,1"})
+  void waiverAcceptsSparedProcessExceptTheMainOne(String killMode, int process, int codeOfProbe) {
+    systemd.set("KillMode", new Variant<>(killMode));
+    systemd.set("ExecMainPID", new Variant<>(new UInt32(57)));
+    systemd.processes.add(new UnitProcess("/a.service", new UInt32(process), "job"));
+    systemd.stateAfterJob = "inactive dead";
+    assertThat(run("monitor").exitCode()).isEqualTo(1);
+    waivers = List.of(StopWaiver.LEFTOVER_PROCESSES);
+    assertThat(run("monitor").exitCode()).isEqualTo(codeOfProbe);
+    assertThat((codeOfProbe == 7 ? run("stop") : runBriefly("stop")).exitCode())
+        .isEqualTo(codeOfProbe == 7 ? 0 : 1);
+  }
+
+  @Test
+  void unitIsKeptFromForgettingItsFailureUntilItsStopIsConfirmed() throws IOException {
+    systemd.addUnit(unit, "active exited").defineService("oneshot", true, "launch", "halt");
+    systemd.set("CollectMode", new Variant<>("inactive-or-failed")).stateAfterJob = "failed failed";
+    assertThat(run("stop").exitCode()).isEqualTo(1);
+    assertThat(systemd.requests).containsExactly("Subscribe", "Reload", "stop a.service replace");
+    assertThat(Files.readAllLines(dropIns.resolve("a.service.d/~drover.conf")))
+        .contains("CollectMode=inactive");
+  }
+
+  @Test
+  void skippedStartNamesItsCondition() {
+    Object[] condition = {"ConditionPathExists", false, true, "/etc/off", -1};
+    systemd.set("Conditions", new Variant<>(List.<Object[]>of(condition), "a(sbbsi)"));
+    systemd.stateAfterJob = "inactive dead";
+    assertThat(run("start").reason()).contains("`ConditionPathExists=!/etc/off` is not met");
+  }
+
+  @Test
+  void targetIsNotStoppedWhileItsPartRuns() {
+    systemd.addUnit(unit, "active running").addUnit("all.target", "inactive dead");
+    systemd.set("ConsistsOf", new Variant<>(List.of(unit), "as")).stateAfterJob = "inactive dead";
+    unit = "all.target";
+    assertThat(run("monitor").reason()).contains("`a.service` still runs");
+    assertThat(run("stop").exitCode()).isZero();
+    assertThat(run("monitor").exitCode()).isEqualTo(7);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "docker run --name peer img,failed failed,",
+    "docker run --name peer img,inactive dead,",
+    "podman start -a peer,failed failed,exited",
+    "docker compose up,failed failed,exited"
+  })
+  void stopEndsContainerOfDeadClient(String command, String state, @Nullable String left) {
+    systemd.set("User", new Variant<>("app"));
+    loseClient(command, state);
+    assertThat(run("monitor").reason()).contains("the container `peer` is `running`");
+    assertThat(run("stop").exitCode()).isZero();
+    assertThat(container).isEqualTo(left);
+    assertThat(usersOfQueries).containsOnly("app");
+    doesEngineAnswer = false;
+    assertThat(run("monitor").exitCode()).isEqualTo(7);
+  }
+
+  @Test
+  void olderContainerOfTheSameNameIsStoppedButKept() {
+    createdAtSeconds = STARTED_AT_SECONDS - 1;
+    loseClient("docker run --name peer img", "failed failed");
+    assertThat(run("stop").exitCode()).isZero();
+    assertThat(container).isEqualTo("exited");
+  }
+
+  @Test
+  void doubtStaysUntilEngineAnswersOrOperatorConfirms() {
+    loseClient("docker run --name peer img", "failed failed");
+    doesEngineAnswer = false;
+    assertThat(runBriefly("stop").exitCode()).isEqualTo(1);
+    assertThat(run("monitor").reason()).contains("engine has not confirmed");
+    systemd.addUnit(unit, "inactive dead");
+    assertThat(run("monitor").exitCode()).isEqualTo(7);
+  }
+
+  @Test
+  void containerWithoutNameIsNeverStopped() {
+    loseClient("docker run img", "failed failed");
+    assertThat(runBriefly("stop").exitCode()).isEqualTo(1);
+    assertThat(run("monitor").reason()).contains("--name");
+    assertThat(container).isEqualTo("running");
+    container = "exited";
+    assertThat(run("stop").exitCode()).isZero();
+  }
+
+  @Test
+  void probeOfUnitThatHasNotRunAsksNoEngine() {
+    systemd.defineService("simple", false, "docker run --name peer img", "");
+    container = "running";
+    assertThat(run("monitor").exitCode()).isEqualTo(7);
+    assertThat(usersOfQueries).isEmpty();
+  }
+
+  private void failStart() {
+    systemd.jobResult = "failed";
+    systemd.stateAfterJob = "failed failed";
+    assertThat(run("start").exitCode()).isEqualTo(1);
+    systemd.jobResult = "done";
+  }
+
+  private void loseClient(String command, String state) {
+    systemd.defineService("simple", false, command, "");
+    for (String time :
+        List.of("ConditionTimestamp", "InactiveExitTimestamp", "ExecMainStartTimestampMonotonic")) {
+      systemd.set(time, new Variant<>(new UInt64(STARTED_AT_SECONDS * 1_000_000)));
+    }
+    assertThat(run("start").exitCode()).isZero();
+    container = "running";
+    systemd.addUnit(unit, state).stateAfterJob = state;
+  }
+
+  private boolean runEngine(List<String> command, Map<String, Object> settings) {
+    usersOfQueries.add(settings.getOrDefault("User", "root"));
+    if (!doesEngineAnswer) {
+      return false;
+    }
+    String output = "";
+    if (command.contains("ps") && container != null) {
+      output = "ab12\n";
+    } else if (command.contains("inspect")) {
+      output =
+          "ab12|/peer|%s|\"%s\"|localhost/img:latest|web\n"
+              .formatted(container, Instant.ofEpochSecond(createdAtSeconds));
+    } else if (command.contains("stop")) {
+      container = "exited";
+    } else if (command.contains("rm")) {
+      container = null;
+    }
+    try {
+      Path file = Path.of(String.valueOf(settings.get("StandardOutputFile")));
+      Files.writeString(dropIns.resolve(file.getFileName()), output);
+      return true;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private OperationResult run(String task) {
+    return run(task, TestPrograms.LONG_TIMEOUT);
+  }
+
+  private OperationResult runBriefly(String task) {
+    return run(task, SHORT_TIMEOUT);
+  }
+
+  private OperationResult run(String task, Duration timeout) {
+    CompletableFuture<AgentResult> result = new CompletableFuture<>();
+    agent.start(SystemdAgentTest.createCall(unit, task, timeout, waivers), result::complete);
+    return TestPrograms.await(result).operationResult();
+  }
+}
