@@ -2,7 +2,6 @@ package dev.drover.daemon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.raft.AppendHistory;
@@ -16,7 +15,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -24,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * may be lost, and their order must stay.
  */
 class ConfigurationDurabilityTest {
-  private static final String LONG_TEST_PROPERTY = "drover.fire";
   private static final List<String> NAMES = List.of("a", "b", "c");
 
   /**
@@ -42,33 +39,27 @@ class ConfigurationDurabilityTest {
   /** After this time, members that do not come together are waiting for something else. */
   private static final Duration MAX_RECOVERY_TIME = Duration.ofMinutes(4);
 
+  /** After this time, a cluster that has acknowledged too few changes is broken, not slow. */
+  private static final Duration MAX_TIME = Duration.ofMinutes(30);
+
   /** The time from a member's death to its restart. */
   private static final Duration DOWNTIME = Duration.ofSeconds(2);
 
   @TempDir Path folder;
 
   @Test
-  @EnabledIfSystemProperty(named = "drover.exhaustive", matches = "true")
   void noChangeIsLostInTwentySeconds() throws Exception {
-    // The minimum is low because a busy machine makes fewer changes.
     run(Duration.ofSeconds(20), Duration.ofSeconds(3), MIN_CHANGES_PER_MINUTE / 20);
   }
 
   @Test
   void noChangeIsLostInFiveMinutes() throws Exception {
-    boolean isRequested = Boolean.getBoolean(LONG_TEST_PROPERTY);
-    if (!isRequested) {
-      System.out.println(
-          "the test of five minutes is skipped: mvn -Dfast test -D"
-              + LONG_TEST_PROPERTY
-              + " -Dtest=ConfigurationDurabilityTest");
-    }
-    assumeTrue(isRequested, "-D" + LONG_TEST_PROPERTY + " is not given");
     run(Duration.ofMinutes(5), Duration.ofSeconds(8), 5 * MIN_CHANGES_PER_MINUTE);
   }
 
   /**
-   * Kills members for the given time, each after a pause since the previous one is back.
+   * Kills members, each after a pause since the previous one is back. On a busy machine that takes
+   * longer than the given time, because the test also needs enough kills and changes.
    *
    * @param minChanges the number of changes that must be acknowledged for the test to be valid
    */
@@ -95,8 +86,11 @@ class ConfigurationDurabilityTest {
             clock.scheduleAtFixedRate(editor::addChange, 0, each, TimeUnit.NANOSECONDS);
           });
       int kills = 0;
-      // On a busy machine a single restart may take the whole time.
-      while (System.nanoTime() - begin < time.toNanos() || kills < MIN_KILLS) {
+      while (System.nanoTime() - begin < time.toNanos()
+          || kills < MIN_KILLS
+          || history.size() < minChanges) {
+        assertTrue(
+            System.nanoTime() - begin < MAX_TIME.toNanos(), "too few changes: " + history.size());
         String victim = NAMES.get(kills % NAMES.size());
         pause(pauseAfterRecovery);
         processes.kill(victim);
@@ -114,7 +108,6 @@ class ConfigurationDurabilityTest {
       System.out.printf(
           "changes for %.1f minutes: %d kills, %d changes acknowledged (%.0f a minute), %d unsure, 0 lost%n",
           minutes, kills, history.size(), history.size() / minutes, unsure);
-      assertTrue(history.size() >= minChanges, "too few changes: " + history.size());
     } finally {
       clock.shutdownNow();
     }

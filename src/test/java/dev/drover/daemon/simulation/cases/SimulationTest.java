@@ -2,11 +2,9 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.daemon.simulation.Mix;
 import dev.drover.daemon.simulation.Search;
-import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Shrinker;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Story;
@@ -54,16 +52,8 @@ class SimulationTest {
   @MethodSource("stories")
   void storyKeepsAllGuarantees(Path file) throws IOException {
     Story story = Story.parse(Files.readString(file));
-    assumeTrue(isTypical(story.setup()) || Sweeps.includes(file), "needs -Ddrover.exhaustive");
 
     assertEquals(Optional.empty(), story.run(line -> {}));
-  }
-
-  private static boolean isTypical(Setup setup) {
-    return setup.has(Setup.Feature.VALIDATOR)
-        || (setup.nodeNames().size() <= 3
-            && !setup.has(Setup.Feature.REMOTE_NODE)
-            && !setup.has(Setup.Feature.GUEST_NODE));
   }
 
   @Test
