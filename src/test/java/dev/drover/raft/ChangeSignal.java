@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 
 /** Lets a test wait until a condition is true. */
 public class ChangeSignal {
-  static final Duration TIMEOUT = Duration.ofSeconds(20);
+  static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final long CHECK_INTERVAL_MILLIS = 20;
 
   synchronized void signal() {

@@ -52,8 +52,7 @@ class MemberCatchUpTest {
   void memberFarBehindReceivesSnapshot() throws Exception {
     TestCluster cluster = new TestCluster(root, 90);
     for (int i = 0; i < 3; i++) {
-      // The leader must outlast pauses of the collector while it appends 10 MB.
-      cluster.add(false).electionTimeout = Duration.ofMillis(1500);
+      cluster.add(false);
     }
     try (cluster) {
       cluster.createCluster();
@@ -165,7 +164,8 @@ class MemberCatchUpTest {
       cluster.forEachInParallel(TestNode::stop);
       loseEntriesAfter(joined, addition);
 
-      other.electionTimeout = Duration.ofMinutes(1);
+      other.minElectionTimeout = Duration.ofMinutes(1);
+      other.maxElectionTimeout = Duration.ofMinutes(2);
       other.open();
       joined.open();
 

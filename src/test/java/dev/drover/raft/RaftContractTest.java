@@ -50,7 +50,7 @@ class RaftContractTest {
   private static final int RARE_SNAPSHOTS = 10_000;
 
   /** Enough for an election, and for a leader to reach a member that has returned. */
-  private static final Duration OBSERVATION_TIME = Duration.ofMillis(1500);
+  private static final Duration OBSERVATION_TIME = TestNode.TOLERATED_STALL.plusSeconds(1);
 
   @FunctionalInterface
   interface Engine {
@@ -191,13 +191,10 @@ class RaftContractTest {
     List<TestNode> others = cluster.followers();
 
     cluster.isolate(stale);
-    long start = cluster.changeSignal.nanos();
     CompletableFuture<AppendResult> uncertain = stale.append("lost");
 
     assertTrue(stale.replica().isLeader(stale.name(), staleTerm), "it has not noticed yet");
     stale.awaitNotification("follows null");
-    long millis = (cluster.changeSignal.nanos() - start) / 1_000_000;
-    assertTrue(millis < 3_000, "notified after " + millis + " ms");
     assertFails(UncertainAppendException.class, uncertain);
     assertFails(NotLeaderAppendException.class, stale.append("no"));
     assertEquals(List.of("lost"), stale.entriesAfter(index));

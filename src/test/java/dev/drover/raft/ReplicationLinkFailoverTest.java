@@ -53,7 +53,7 @@ class ReplicationLinkFailoverTest {
 
   private static void assertEntryReachesAll(TestCluster cluster, String line) {
     await()
-        .atMost(20, SECONDS)
+        .atMost(ChangeSignal.TIMEOUT)
         .until(
             () -> {
               try {
@@ -102,15 +102,19 @@ class ReplicationLinkFailoverTest {
   @Test
   void commitsLastEntryAfterLostResponse() throws Exception {
     try (TestCluster cluster = createTwoMembersBehindRelays()) {
-      cluster.nodes.forEach(node -> node.electionPauseAfterStepDown = Duration.ofMinutes(1));
+      for (TestNode node : cluster.nodes) {
+        // The leader must not step down while it gets no responses.
+        node.maxElectionTimeout = Duration.ofSeconds(12);
+        node.electionPauseAfterStepDown = Duration.ofMinutes(1);
+      }
       cluster.createCluster();
       cluster.leader().appendAndWait("one");
       TestNode follower = cluster.followers().get(0);
       relays.forEach(TcpRelay::dropResponses);
       CompletableFuture<AppendResult> two = cluster.leader().append("two");
-      await().atMost(20, SECONDS).until(() -> follower.hasOnDisk("two"));
+      await().atMost(ChangeSignal.TIMEOUT).until(() -> follower.hasOnDisk("two"));
       relays.forEach(TcpRelay::restoreConnections);
-      two.get(10, SECONDS);
+      cluster.changeSignal.result(two);
       assertEquals(List.of("one", "two"), cluster.leader().stateMachine.entries());
     }
   }

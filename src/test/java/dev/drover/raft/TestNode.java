@@ -23,6 +23,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A member of a test cluster: its files, and its replica if it is running. */
 public final class TestNode {
+  /**
+   * A leader steps down if its process stands still, or no majority responds, for this time. Tests
+   * count on the leader that they have found, and share their process and its collector with
+   * others.
+   */
+  static final Duration TOLERATED_STALL = Duration.ofSeconds(3);
+
   public final RaftMember member;
   final Path folder;
   public final SiteConfiguration.TlsFiles tlsFiles;
@@ -31,8 +38,9 @@ public final class TestNode {
   private final TestCluster cluster;
   public RecordingStateMachine stateMachine;
   public RecordingLeadershipListener leadershipListener;
-  Duration electionTimeout = Duration.ofMillis(300);
-  Duration electionPauseAfterStepDown = Duration.ofSeconds(1);
+  Duration minElectionTimeout = Duration.ofMillis(500);
+  Duration maxElectionTimeout = TOLERATED_STALL;
+  Duration electionPauseAfterStepDown = TOLERATED_STALL;
 
   private @Nullable RaftReplica replica;
   private final Map<RaftMember, List<String>> additionalHosts = new LinkedHashMap<>();
@@ -59,8 +67,8 @@ public final class TestNode {
     RaftSettings settings =
         new RaftSettings(
             folder,
-            electionTimeout,
-            electionTimeout.multipliedBy(2),
+            minElectionTimeout,
+            maxElectionTimeout,
             electionPauseAfterStepDown,
             entriesPerSnapshot,
             1 << 20,

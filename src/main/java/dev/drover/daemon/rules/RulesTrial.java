@@ -33,6 +33,8 @@ public final class RulesTrial {
   /** Less than the minute that a member has to check rules. */
   private static final Duration TIMEOUT = Duration.ofSeconds(50);
 
+  private static final Duration MAX_PROCESSOR_TIME = TIMEOUT.multipliedBy(2);
+
   /** The maximum size of the findings of {@link IsolatedChecks}, in bytes. */
   static final int MAX_RESULT_SIZE = 4 << 20;
 
@@ -194,16 +196,22 @@ public final class RulesTrial {
     return MessageCodec.decodeSnapshot(json.getBytes(StandardCharsets.UTF_8));
   }
 
+  private static Duration processorTime() {
+    return ProcessHandle.current().info().totalCpuDuration().orElse(MAX_PROCESSOR_TIME);
+  }
+
   /**
-   * Limits this process if the daemon that would end it no longer runs. If memory runs out, the
-   * kernel ends this process before the daemon.
+   * Limits the processor time of this process, in case the daemon that would end it no longer runs.
+   * If memory runs out, the kernel ends this process before the daemon.
    */
   private static void limitThisProcess() {
     DaemonThreads.start(
         "end",
         () -> {
           try {
-            Thread.sleep(TIMEOUT.multipliedBy(2).toMillis());
+            do {
+              Thread.sleep(TIMEOUT.toMillis());
+            } while (processorTime().compareTo(MAX_PROCESSOR_TIME) < 0);
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
           }

@@ -1,16 +1,18 @@
 package dev.drover.cli.common;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.NodeLossRehearsal;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
+import dev.drover.daemon.rules.RulesTrial;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.status.ClusterState;
@@ -25,10 +27,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RulesTrialProcessTest {
+  private static final int HARMFUL = 3;
+
+  /** Far more than a daemon allows, so that a busy machine fails no test. */
+  private static final Duration LIMIT = Duration.ofMinutes(15);
+
   @Test
   void acceptsValidRulesAndNamesARuleThatNeverEnds() throws Exception {
     Map<String, String> rules = ShippedRules.files();
@@ -63,24 +71,50 @@ class RulesTrialProcessTest {
             List.of(),
             null,
             null);
-    PlannerLoader loader =
-        new PlannerLoader(
-            Path.of("rules"),
-            new TransitionPlannerLoader(SiteConfiguration.Timeouts.DEFAULT.restart()),
-            new DaemonLogger(new PrintWriter(Writer.nullWriter())));
-    Map<String, String> rules = ShippedRules.files();
-    NodeLossRehearsal losses = new NodeLossRehearsal(List.of("pcmk1", "pcmk2"), List.of());
+    List<String> losses = List.of("pcmk1", "pcmk2");
 
-    RulesChanges none = loader.compareRules(snapshot, rules, state, losses, Instant.EPOCH);
+    TimeLimitedProgram.Result none =
+        runTrial(losses, snapshot, RulesTrial.withRules(snapshot, ShippedRules.files()));
     assertEquals(
         "These rules make the same decisions as the current ones, now and if a node fails",
-        none.text());
-    assertFalse(none.isHarmful());
+        none.output().strip());
+    assertEquals(0, none.exitCode());
 
-    rules = AddedRules.withShippedRules();
-    RulesChanges changes = loader.compareRules(snapshot, rules, state, losses, Instant.EPOCH);
-    assertTrue(changes.isHarmful(), changes::text);
-    assertTrue(changes.text().contains("\n  now: ctzservice does not run"), changes::text);
+    TimeLimitedProgram.Result changes =
+        runTrial(losses, snapshot, RulesTrial.withRules(snapshot, AddedRules.withShippedRules()));
+    assertEquals(HARMFUL, changes.exitCode(), changes::output);
+    assertTrue(changes.output().contains("\n  now: ctzservice does not run"), changes::output);
+  }
+
+  @Test
+  void daemonSendsBothSnapshotsAndReadsTheVerdict() throws Exception {
+    PlannerLoader.RuleLoader countsLines =
+        new PlannerLoader.RuleLoader() {
+          @Override
+          public TransitionPlanner load(Path folder) {
+            throw new AssertionError("the rules must be tried in the other process");
+          }
+
+          @Override
+          public List<String> trialCommand() {
+            return List.of("sh", "-c", "grep -c '^{'; exit " + HARMFUL);
+          }
+        };
+    PlannerLoader loader =
+        new PlannerLoader(
+            Path.of("rules"), countsLines, new DaemonLogger(new PrintWriter(Writer.nullWriter())));
+    ClusterStateSnapshot empty = ClusterStateSnapshot.empty();
+
+    RulesChanges changes =
+        loader.compareRules(
+            empty,
+            Map.of(),
+            RulesTrial.readState(empty),
+            new NodeLossRehearsal(List.of("a"), List.of()),
+            Instant.EPOCH);
+
+    assertEquals("2", changes.text().strip());
+    assertTrue(changes.isHarmful());
   }
 
   private static TimeLimitedProgram.Result runTrial(Map<String, String> rules) throws Exception {
@@ -99,12 +133,18 @@ class RulesTrialProcessTest {
             List.of(),
             null,
             null);
-    Duration limit = Duration.ofSeconds(100);
+    return runTrial(List.of("a", "b"), snapshot);
+  }
+
+  private static TimeLimitedProgram.Result runTrial(
+      List<String> arguments, ClusterStateSnapshot... snapshots) throws Exception {
     List<String> command =
         new TransitionPlannerLoader(SiteConfiguration.Timeouts.DEFAULT.restart()).trialCommand();
+    String input =
+        Stream.of(snapshots)
+            .map(each -> new String(MessageCodec.encode(each), UTF_8))
+            .collect(Collectors.joining("\n"));
     return TimeLimitedProgram.run(
-        Stream.concat(command.stream(), Stream.of("a", "b")).toList(),
-        MessageCodec.encode(snapshot),
-        limit);
+        Stream.concat(command.stream(), arguments.stream()).toList(), input.getBytes(UTF_8), LIMIT);
   }
 }
