@@ -24,6 +24,14 @@ Feature: A failed resource is restarted, and moved if it keeps failing
       | ignore  | was not stopped                                     |
       | standby | was stopped on "a" before "web" was started on "b"  |
 
+  Scenario: A citizen that cannot start leaves the validator alone
+    Given the cluster in "scenarios/validator-pair/cluster.yaml"
+    When the start of "ctzservice" fails on "pcmk2" every time
+    And node "pcmk2" loses power
+    And node "pcmk2" comes up
+    Then "Peer" was not stopped
+    And "Peer" runs on "pcmk1"
+
   Scenario: A resource that reaches its migration threshold moves, and does not fail back
     Given the cluster in "scenarios/validator-pair/cluster.yaml"
     When the monitor of "peerservice" fails on "pcmk1"

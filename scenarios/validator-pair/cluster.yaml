@@ -52,7 +52,8 @@ resources:
 
 constraints:
   # Peer is placed first. Ctz runs on the other node, or nowhere if only one node is available.
-  - {colocate: Ctz, with: Peer, score: -INFINITY}
+  # Without influence, a citizen that keeps failing never makes a running peer give up its machine.
+  - {colocate: Ctz, with: Peer, score: -INFINITY, influence: false}
   # If one group must make room for the other, it stops before the other one starts.
   - {order: [stop Ctz, start Peer], symmetrical: false}
   - {order: [stop Peer, start Ctz], symmetrical: false}

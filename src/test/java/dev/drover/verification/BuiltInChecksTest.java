@@ -45,6 +45,9 @@ class BuiltInChecksTest {
       "resource: {primitive: ping, agent: \"ocf:pacemaker:ping\", parameters: {host_list: x y}}";
   private static final String SECOND_GROUP =
       "resource: {group: g, members: [{primitive: p, agent: \"lsb:p\"}]}";
+  private static final String MOVES_IMPORTANT = "moves-important-service";
+  private static final String HELPER =
+      "resource: {primitive: helper, agent: \"lsb:p\", options: {priority: 1}, operations: {monitor: 5s}}";
   private static final String ORDER = "{order: [promote db-clone, start site]} => ";
   private static final String NO_ORDER = ORDER + "{order: [db-clone, site]}";
   private static final String PROXY =
@@ -244,6 +247,22 @@ class BuiltInChecksTest {
           reports("colocated-with-any-instance", "site", "with-role: Promoted,  => ")
               .fixed()
               .butNot("with-role: Promoted => with-role: Unpromoted"),
+          reports(
+                  MOVES_IMPORTANT,
+                  "helper",
+                  HELPER,
+                  "{colocate: helper, with: site, score: -INFINITY}")
+              .fixed()
+              .unless("score: -INFINITY => score: -INFINITY, influence: false")
+              .unless("score: -INFINITY => score: -50")
+              .unless("priority: 1} => priority: 10}"),
+          reports(MOVES_IMPORTANT, "helper", HELPER, "{colocate: helper, with: web, score: 500}")
+              .fixed()
+              .unless("score: 500 => score: 50")
+              .unless("with: web => with: db-clone"),
+          reports(MOVES_IMPORTANT, "web", ofWeb("priority: 1"))
+              .fixed()
+              .butNot(ofWeb("priority: 10")),
           reports(
                   "groups-share-node",
                   "",
