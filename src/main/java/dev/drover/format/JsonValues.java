@@ -26,11 +26,19 @@ public final class JsonValues {
 
   /** Returns the text, number or boolean at a JSON pointer; empty if there is none, or no JSON. */
   public static Optional<String> find(String json, String pointer) {
+    return findNode(json, pointer).filter(JsonNode::isValueNode).map(JsonNode::asText);
+  }
+
+  /** Returns whether anything but null is at a JSON pointer. */
+  public static boolean contains(String json, String pointer) {
+    return findNode(json, pointer).isPresent();
+  }
+
+  /** Skips everything else, which can be megabytes of transactions. */
+  private static Optional<JsonNode> findNode(String json, String pointer) {
     try {
-      JsonNode value = JSON.readTree(json).at(pointer);
-      return value.isValueNode() && !value.isNull()
-          ? Optional.of(value.asText())
-          : Optional.empty();
+      JsonNode value = JSON.reader().at(pointer).readTree(json);
+      return value.isMissingNode() || value.isNull() ? Optional.empty() : Optional.of(value);
     } catch (JsonProcessingException invalid) {
       return Optional.empty();
     }

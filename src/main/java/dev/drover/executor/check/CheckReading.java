@@ -3,11 +3,13 @@ package dev.drover.executor.check;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.format.JsonRpc;
 import dev.drover.format.JsonValues;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.task.Task;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +41,22 @@ public record CheckReading(@Nullable String problem, @Nullable BigDecimal value)
 
   private static CheckReading of(CheckConfig check, AgentResult result) {
     String problem = RequestAgent.findProblem(result);
+    return problem != null ? failed(problem) : ofResponse(check, result.output());
+  }
+
+  private static CheckReading ofResponse(CheckConfig check, String response) {
     String pointer = check.settings().get("value");
-    if (problem != null || pointer == null) {
-      return problem != null ? failed(problem) : ofValue(check, result.output().strip());
+    if (pointer == null) {
+      Optional<String> error =
+          JsonRpc.isRequest(check.requestBody()) ? JsonRpc.findError(response) : Optional.empty();
+      return error.map(CheckReading::failed).orElseGet(() -> ofValue(check, response.strip()));
     }
-    return JsonValues.find(result.output(), pointer)
-        .map(value -> ofValue(check, value))
-        .orElseGet(() -> failed("the response has no JSON value at " + pointer));
+    Optional<String> value = JsonValues.find(response, pointer);
+    if (value.isPresent()) {
+      return ofValue(check, value.get());
+    }
+    return failed(
+        JsonRpc.findError(response).orElse("the response has no JSON value at " + pointer));
   }
 
   /** Evaluates the value that was taken from a response. */

@@ -2,6 +2,7 @@ package dev.drover.model.config;
 
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
+import dev.drover.model.ResourceKind;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.fact.Resource;
 import java.time.Duration;
@@ -56,6 +57,24 @@ public record CheckConfig(String name, Map<String, String> settings) {
     return configuration.allResources().flatMap(r -> in(SettingSet.combine(r.meta())).stream());
   }
 
+  /**
+   * Whether checks can set an attribute on several nodes: those of a clone, or of two resources.
+   */
+  public static boolean isShared(String attribute, Configuration configuration) {
+    long publishers = configuration.allResources().filter(each -> sets(each, attribute)).count();
+    return publishers > 1
+        || configuration
+            .allResources()
+            .filter(each -> each.kind() == ResourceKind.CLONE)
+            .flatMap(ResourceConfig::selfAndDescendants)
+            .anyMatch(each -> sets(each, attribute));
+  }
+
+  private static boolean sets(ResourceConfig resource, String attribute) {
+    return in(SettingSet.combine(resource.meta())).stream()
+        .anyMatch(check -> attribute.equals(check.attribute()));
+  }
+
   /** Whether a resource option belongs to a check, or to {@link RoleCommand role commands}. */
   public static boolean isCheckOrRoleOption(String option) {
     return option.startsWith(PREFIX) || option.startsWith(RoleCommand.PREFIX);
@@ -93,6 +112,11 @@ public record CheckConfig(String name, Map<String, String> settings) {
 
   public @Nullable String attribute() {
     return settings.get("attribute");
+  }
+
+  /** Returns the JSON that an HTTP check sends; empty if it sends none. */
+  public String requestBody() {
+    return settings.getOrDefault("post", "");
   }
 
   public boolean needsNumber() {

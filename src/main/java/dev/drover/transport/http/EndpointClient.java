@@ -1,6 +1,7 @@
 package dev.drover.transport.http;
 
 import dev.drover.format.DaemonThreads;
+import dev.drover.format.JsonRpc;
 import dev.drover.model.config.CheckConfig;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufUtil;
@@ -44,7 +45,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends each request over a new connection, with limits on time and size. Follows no redirect. */
 public final class EndpointClient implements AutoCloseable {
-  private static final int MAX_BODY_BYTES = 64 * 1024;
+  /** A block with a megabyte of transactions takes several as JSON. */
+  private static final int MAX_BODY_BYTES = 8 << 20;
+
   private static final int MAX_WAITING_LOOKUPS = 1000;
 
   private final EventLoopGroup loop =
@@ -106,10 +109,12 @@ public final class EndpointClient implements AutoCloseable {
     private final URI url;
     private final CompletableFuture<Outcome> result = new CompletableFuture<>();
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+    private final boolean needsBody;
     private int status;
 
     Exchange(CheckConfig check) {
       this.check = check;
+      needsBody = check.readsResponse() || JsonRpc.isRequest(check.requestBody());
       url =
           URI.create(check.settings().getOrDefault("http", "tcp://" + check.settings().get("tcp")));
     }
@@ -178,7 +183,7 @@ public final class EndpointClient implements AutoCloseable {
         fail("HTTP status " + status);
       } else if (body.size() > MAX_BODY_BYTES) {
         fail("the response exceeds " + MAX_BODY_BYTES + " bytes");
-      } else if (status >= 200 && (!check.readsResponse() || part instanceof LastHttpContent)) {
+      } else if (status >= 200 && (!needsBody || part instanceof LastHttpContent)) {
         result.complete(new Outcome(true, body.toString(StandardCharsets.UTF_8)));
       }
     }

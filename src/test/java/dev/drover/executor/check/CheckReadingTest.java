@@ -3,6 +3,7 @@ package dev.drover.executor.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.executor.process.LocalProgramRunner;
+import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.transport.http.EndpointClient;
 import java.io.IOException;
@@ -10,17 +11,22 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Runs single checks against real sockets and shells. */
 class CheckReadingTest {
+  private static final String OK = "HTTP/1.1 200 OK\r\n\r\n";
+
   private final LocalProgramRunner programs =
       new LocalProgramRunner(LocalProgramRunner.ProcessLimits.defaults(1));
   private final EndpointClient endpoints = new EndpointClient();
@@ -57,19 +63,14 @@ class CheckReadingTest {
   }
 
   private String answer(String response) throws IOException {
+    return answer(response, "post", "{}", "token", "t0", "value", "/result", "attribute", "height");
+  }
+
+  private String answer(String response, String... settings) throws IOException {
     try (ServerSocket server = listen()) {
+      String url = "http://localhost:" + server.getLocalPort() + "/rpc?a=1";
       var result =
-          take(
-              "http",
-              "http://localhost:" + server.getLocalPort() + "/rpc?a=1",
-              "post",
-              "{}",
-              "token",
-              "t0",
-              "value",
-              "/result",
-              "attribute",
-              "height");
+          take(Stream.concat(Stream.of(settings), Stream.of("http", url)).toArray(String[]::new));
       try (Socket client = server.accept()) {
         request =
             new Scanner(client.getInputStream(), StandardCharsets.UTF_8).useDelimiter("}").next();
@@ -81,22 +82,74 @@ class CheckReadingTest {
 
   @Test
   void takesOnlyANumberFromAResponse() throws IOException {
-    String ok = "HTTP/1.1 200 OK\r\n\r\n";
-    assertThat(answer(ok + "{\"result\": \"0x1388\"}")).isEqualTo("5000");
+    assertThat(answer(OK + "{\"result\": \"0x1388\"}")).isEqualTo("5000");
     assertThat(request).contains("POST /rpc?a=1 ", "application/json", "Bearer t0");
-    assertThat(answer("HTTP/1.1 103 Early Hints\r\n\r\n" + ok + "{\"result\": 1.5}"))
+    assertThat(answer("HTTP/1.1 103 Early Hints\r\n\r\n" + OK + "{\"result\": 1.5}"))
         .isEqualTo("1.5");
-    assertThat(answer(ok + "{\"result\": \"n/a\"}")).isEqualTo("the value is not a number");
-    assertThat(answer(ok + "{\"result\": \"1e999999999\"}")).isEqualTo("the value is not a number");
-    assertThat(answer(ok + "{\"error\": {}}"))
+    assertThat(answer(OK + "{\"result\": \"n/a\"}")).isEqualTo("the value is not a number");
+    assertThat(answer(OK + "{\"result\": \"1e999999999\"}")).isEqualTo("the value is not a number");
+    assertThat(answer(OK + "{\"other\": {}}"))
         .isEqualTo("the response has no JSON value at /result");
-    assertThat(answer(ok + "[".repeat(50_000)))
+    assertThat(answer(OK + "[".repeat(50_000)))
         .isEqualTo("the response has no JSON value at /result");
-    assertThat(answer(ok + " ".repeat(65_537))).isEqualTo("the response exceeds 65536 bytes");
+    assertThat(answer(OK + " ".repeat((8 << 20) + 1)))
+        .isEqualTo("the response exceeds 8388608 bytes");
     assertThat(answer("HTTP/1.1 302 Found\r\nLocation: /\r\n\r\n")).isEqualTo("HTTP status 302");
     assertThat(answer("HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{\"result\": 1}"))
         .contains("without a complete response");
     assertThat(answer("one two three\r\n")).isEqualTo("the response is not valid HTTP");
+  }
+
+  /** The node lists all transactions of the block before its height. */
+  @Test
+  void checkOfTheManualReadsTheHeightOfAFullIconBlock() throws Exception {
+    String example =
+        Stream.of(Files.readString(Path.of("docs/validator.md")).split("```(yaml)?"))
+            .filter(block -> block.contains("\"method\": \"icx_getLastBlock\""))
+            .findFirst()
+            .orElseThrow();
+    String cluster =
+        "nodes: [a]\nresources:\n  - primitive: peer\n    agent: systemd:peer\n"
+            + example.indent(4);
+    CheckConfig check =
+        CheckConfig.in(ClusterFileReader.read(cluster, "cluster.yaml").configuration())
+            .findFirst()
+            .orElseThrow();
+    String[] settings =
+        check.settings().entrySet().stream()
+            .filter(setting -> !setting.getKey().equals("timeout"))
+            .flatMap(setting -> Stream.of(setting.getKey(), setting.getValue()))
+            .toArray(String[]::new);
+    String transaction =
+        "{\"data\": {\"content\": \"0x%s\", \"height\": \"0x1\"}, \"dataType\": \"deploy\"}"
+            .formatted("ab".repeat(512 << 10));
+    String block =
+        """
+        {"jsonrpc": "2.0", "result": {"block_hash": "5e", "confirmed_transaction_list": [%s, %<s],
+        "height": 81234567, "peer_id": "hx01", "time_stamp": 1767225600000000, "version": "2.0"}, "id": 1}
+        """
+            .formatted(transaction);
+
+    assertThat(answer(OK + block, settings)).isEqualTo("81234567");
+  }
+
+  @Test
+  void errorOfJsonRpcFailsDespiteStatus200() throws IOException {
+    String call = "{\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"getHealth\"}";
+    String error = "{\"error\": {\"code\": -32005, \"message\": \"Node is behind\"}, \"id\": 1}";
+    String success = "{\"result\": \"ok\", \"error\": null, \"id\": 1}";
+    String reason = "the response is the JSON-RPC error -32005";
+
+    assertThat(answer(OK + error, "post", call)).isEqualTo(reason);
+    assertThat(answer(OK + error, "post", call, "value", "/result")).isEqualTo(reason);
+    assertThat(answer(OK + "[" + success + ", " + error + "]", "post", "[" + call + "]"))
+        .isEqualTo(reason);
+    assertThat(answer(OK + "{\"error\": {\"code\": \"a secret\"}}", "post", call))
+        .isEqualTo("the response is a JSON-RPC error");
+    assertThat(answer(OK + success, "post", call)).isEqualTo("passed");
+    assertThat(answer(OK + error, "post", call, "value", "/error/code", "expect", "-32005"))
+        .isEqualTo("passed");
+    assertThat(answer(OK + error, "post", "{}")).isEqualTo("passed");
   }
 
   @Test
