@@ -90,7 +90,7 @@ class MemoryRecorderTest {
     assertThat(memory().locations().get("db").role()).isEqualTo(Role.PROMOTED);
     assertThat(memory().locations()).doesNotContainKey("ntp");
     assertThat(memory().attributes().get("a").values())
-        .containsEntry("master-db", new Value("10", now, now));
+        .containsEntry("master-db", Value.of("10", now, now));
   }
 
   @ParameterizedTest

@@ -157,7 +157,7 @@ class RecipePoliciesTest {
 
     assertThat(
             memory.attributes().get("ash").values().get("height").toPresentClock(memory.clockLag()))
-        .isEqualTo(new Value("7", wrong.minusSeconds(60).toEpochMilli(), wrong.toEpochMilli()));
+        .isEqualTo(Value.of("7", wrong.minusSeconds(60).toEpochMilli(), wrong.toEpochMilli()));
   }
 
   @Test

@@ -141,6 +141,15 @@ public final class RecordingMask {
     return masked.equals(Secrets.MASK) ? maskFor(value) : masked;
   }
 
+  private RememberedAttributes.Value maskRemembered(String name, RememberedAttributes.Value value) {
+    String earlier = value.earlierPositive();
+    return new RememberedAttributes.Value(
+        maskReportedValue(name, value.text()),
+        value.changedAt(),
+        value.erasedAt(),
+        earlier == null ? null : maskReportedValue(name, earlier));
+  }
+
   private Map<String, String> maskAttributes(Map<String, String> attributes) {
     // The cluster's own attributes hold counts, times and digests.
     return replaceValues(
@@ -211,13 +220,7 @@ public final class RecordingMask {
                 memory.attributes(),
                 (node, remembered) ->
                     new RememberedAttributes(
-                        replaceValues(
-                            remembered.values(),
-                            (name, old) ->
-                                new RememberedAttributes.Value(
-                                    maskReportedValue(name, old.text()),
-                                    old.changedAt(),
-                                    old.erasedAt())))),
+                        replaceValues(remembered.values(), this::maskRemembered))),
             memory.skippedWaits(),
             memory.reboots(),
             memory.clockLag(),

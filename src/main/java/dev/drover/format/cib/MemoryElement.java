@@ -66,7 +66,8 @@ final class MemoryElement {
             .with("attribute", last.getKey())
             .with("last", last.getValue().text())
             .with("at-ms", last.getValue().changedAt())
-            .with("erased-ms", last.getValue().erasedAt());
+            .with("erased-ms", last.getValue().erasedAt())
+            .with("earlier-positive", last.getValue().earlierPositive());
       }
     }
     for (var skipped : memory.skippedWaits().entrySet()) {
@@ -136,7 +137,11 @@ final class MemoryElement {
                 .computeIfAbsent(node, first -> new TreeMap<>())
                 .put(
                     child.get("attribute", ""),
-                    new Value(child.get("last", ""), time, document.number(child, "erased-ms", 0)));
+                    new Value(
+                        child.get("last", ""),
+                        time,
+                        document.number(child, "erased-ms", 0),
+                        child.get("earlier-positive")));
         case "tracked" -> {
           List<Long> starts = new ArrayList<>();
           for (XmlElement start : child.children()) {

@@ -111,7 +111,7 @@ final class MemoryReader {
         attributes.computeIfAbsent(node(map, "node"), first -> new TreeMap<>());
     values.put(
         name,
-        new RememberedAttributes.Value(
+        RememberedAttributes.Value.of(
             value, entry.time, map.hasKey("erased") ? time(map, "erased") : 0));
     if (!RememberedAttributes.isKept(name, value)
         || values.size() > RememberedAttributes.MAX_COUNT) {

@@ -15,10 +15,17 @@ import dev.drover.model.contract.Stage;
  * @param age the seconds since then
  * @param erasedAt when it was erased or its node was lost, in seconds since 1970; 0 if it is still
  *     valid
+ * @param lastPositiveNumber the last of its values that was a positive whole number; 0 if none was
  */
 @InputFact(from = Stage.ASSESS)
 public record LastNodeAttribute(
-    String node, String name, String value, long changedAt, long age, long erasedAt) {
+    String node,
+    String name,
+    String value,
+    long changedAt,
+    long age,
+    long erasedAt,
+    long lastPositiveNumber) {
   /** The value as a whole number; 0 if it is not a number. */
   public long number() {
     return ValueParser.parseLong(value, 0);

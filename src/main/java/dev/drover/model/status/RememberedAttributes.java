@@ -1,10 +1,12 @@
 package dev.drover.model.status;
 
 import dev.drover.model.config.Secrets;
+import dev.drover.model.fact.ValueParser;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the last values of one node's transient attributes, including erased ones. Secrets and the
@@ -26,8 +28,29 @@ public record RememberedAttributes(Map<String, Value> values) {
    *
    * @param changedAt when the attribute got this value, in milliseconds since 1970
    * @param erasedAt when it was erased or its node was lost, likewise; 0 if it is still valid
+   * @param earlierPositive the last positive whole number before this value; null if there was
+   *     none, or if this value is one
    */
-  public record Value(String text, long changedAt, long erasedAt) {
+  public record Value(
+      String text, long changedAt, long erasedAt, @Nullable String earlierPositive) {
+    /** Creates a value that has no predecessor. */
+    public static Value of(String text, long changedAt, long erasedAt) {
+      return new Value(text, changedAt, erasedAt, null);
+    }
+
+    /** Returns this value if it is a positive whole number, or else the last one that was. */
+    public @Nullable String lastPositive() {
+      return isPositive(text) ? text : earlierPositive;
+    }
+
+    private static boolean isPositive(String text) {
+      return ValueParser.parseLong(text, 0) > 0;
+    }
+
+    private Value followedBy(String next, long now) {
+      return new Value(next, now, 0, isPositive(next) ? null : lastPositive());
+    }
+
     long latestTime() {
       return Math.max(changedAt, erasedAt);
     }
@@ -35,7 +58,7 @@ public record RememberedAttributes(Map<String, Value> values) {
     /** Converts both times alike, so that the age at which the value was erased stays. */
     public Value toPresentClock(ClockLag clockLag) {
       long lag = clockLag.of(latestTime());
-      return new Value(text, changedAt - lag, erasedAt == 0 ? 0 : erasedAt - lag);
+      return new Value(text, changedAt - lag, erasedAt == 0 ? 0 : erasedAt - lag, earlierPositive);
     }
   }
 
@@ -49,7 +72,7 @@ public record RememberedAttributes(Map<String, Value> values) {
           boolean isValid = current.containsKey(name) && !node.wasLost();
           // Both times of a value count on the same clock.
           long erasedAt = last.erasedAt > 0 ? last.erasedAt : now + clockLag.of(last.changedAt);
-          return new Value(last.text, last.changedAt, isValid ? 0 : erasedAt);
+          return new Value(last.text, last.changedAt, isValid ? 0 : erasedAt, last.earlierPositive);
         });
     return updated.equals(values) ? this : new RememberedAttributes(updated);
   }
@@ -62,8 +85,10 @@ public record RememberedAttributes(Map<String, Value> values) {
     }
     if (!isKept(name, text)) {
       all.remove(name);
-    } else if (last != null || all.size() < MAX_COUNT || removeOldestErased(all, current)) {
-      all.put(name, new Value(text, now, 0));
+    } else if (last != null) {
+      all.put(name, last.followedBy(text, now));
+    } else if (all.size() < MAX_COUNT || removeOldestErased(all, current)) {
+      all.put(name, Value.of(text, now, 0));
     }
   }
 

@@ -7,6 +7,7 @@ import dev.drover.model.fact.LastNodeAttribute;
 import dev.drover.model.fact.LastUnexpectedReboot;
 import dev.drover.model.fact.PastMove;
 import dev.drover.model.fact.TrueSince;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /** Creates the facts about past fencings, reboots, moves and attribute values. */
@@ -109,9 +111,17 @@ public final class MemoryFacts {
               RememberedAttributes.Value last = value.toPresentClock(memory.clockLag());
               long changedAt = seconds(last.changedAt());
               long age = Math.max(0, now.getEpochSecond() - changedAt);
+              long lastPositive =
+                  ValueParser.parseLong(Objects.toString(last.lastPositive(), ""), 0);
               facts.add(
                   new LastNodeAttribute(
-                      node.id(), name, last.text(), changedAt, age, seconds(last.erasedAt())));
+                      node.id(),
+                      name,
+                      last.text(),
+                      changedAt,
+                      age,
+                      seconds(last.erasedAt()),
+                      lastPositive));
             });
   }
 

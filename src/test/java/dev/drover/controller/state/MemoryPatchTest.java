@@ -31,7 +31,7 @@ class MemoryPatchTest {
                       "web",
                       new Location(Role.STARTED, "a", 1, null, List.of())
                           .movedTo("b", MoveCause.STANDBY, 2)),
-                  Map.of("a", Map.of("height", new Value("7", 3, 4))))
+                  Map.of("a", Map.of("height", Value.of("7", 3, 4))))
               .withSkippedWait("web", 9)
               .withReboot("b", 900_000)
               .at(6));
