@@ -32,3 +32,72 @@ Feature: The validator fails over by its block height
     And check "height" returns "5001" on "pcmk1" and "pcmk2" and rises by 30 per minute
     And 1 minute passes
     Then nothing was done
+
+  Scenario: A chain that halts while the citizen is one block ahead moves nothing
+    When check "height" returns "5000" on "pcmk1"
+    And check "height" returns "5001" on "pcmk2"
+    And 30 minutes pass
+    Then nothing was done
+
+  Scenario: A late block on the backup does not end a halt
+    When check "height" returns "5000" on "pcmk1" and "pcmk2"
+    And 5 minutes pass
+    And check "height" returns "5002" on "pcmk2"
+    And 10 minutes pass
+    Then nothing was done
+
+  Scenario: A chain that halts while the backup is down leaves the peer alone
+    When check "height" returns "5000" on "pcmk1" and "pcmk2"
+    And node "pcmk2" loses power
+    And 30 minutes pass
+    Then "Peer" was not stopped
+    And "Peer" runs on "pcmk1"
+
+  Scenario: The backup takes over during a halt, although it lacks the last block
+    When check "height" returns "5001" on "pcmk1"
+    And check "height" returns "5000" on "pcmk2"
+    And 10 minutes pass
+    And node "pcmk1" loses power
+    Then "Peer" runs on "pcmk2"
+
+  Scenario: A peer that is far behind a halted chain fails over
+    When check "height" returns "4000" on "pcmk1"
+    And check "height" returns "5000" on "pcmk2"
+    And 5 minutes pass
+    Then "Peer" runs on "pcmk2"
+
+  Scenario: A peer that has lost its database fails over
+    When check "height" returns "5000" on "pcmk1" and "pcmk2" and rises by 30 per minute
+    And 1 minute passes
+    And check "height" returns "0x0" on "pcmk1"
+    And 5 minutes pass
+    Then "Peer" runs on "pcmk2"
+
+  Scenario: A peer that has lost its database keeps trying while the backup lags
+    When check "height" returns "5000" on "pcmk1" and rises by 30 per minute
+    And check "height" returns "1000" on "pcmk2" and rises by 30 per minute
+    And 1 minute passes
+    And check "height" returns "0x0" on "pcmk1"
+    And 6 minutes pass
+    Then "Peer" runs on "pcmk1"
+    When check "height" returns "5200" on "pcmk2" and rises by 30 per minute
+    And 3 minutes pass
+    Then "Peer" runs on "pcmk2"
+
+  Scenario: A backup that has lost its database does not take over
+    When check "height" returns "5000" on "pcmk1" and "pcmk2" and rises by 30 per minute
+    And 1 minute passes
+    And check "height" returns "0x0" on "pcmk2"
+    And 15 seconds pass
+    And node "pcmk1" loses power
+    Then "Peer" runs nowhere
+
+  Scenario: A citizen that keeps crashing leaves the peer alone
+    When check "height" returns "5000" on "pcmk1" and "pcmk2" and rises by 30 per minute
+    And 1 minute passes
+    And "ctzservice" dies on "pcmk2"
+    And 20 seconds pass
+    And "ctzservice" dies on "pcmk2"
+    And 20 seconds pass
+    Then "Peer" was not stopped
+    And "Peer" runs on "pcmk1"

@@ -9,6 +9,7 @@ import dev.drover.daemon.command.AgentToolRequests.AttributeName;
 import dev.drover.daemon.command.AgentToolRequests.AttributeScope;
 import dev.drover.daemon.command.AgentToolRequests.BanResource;
 import dev.drover.daemon.command.AgentToolRequests.ChangeAttribute;
+import dev.drover.daemon.command.AgentToolRequests.IsAttributeShared;
 import dev.drover.daemon.command.AgentToolRequests.ListAttributeValues;
 import dev.drover.daemon.command.AgentToolRequests.ReadAttribute;
 import dev.drover.daemon.command.AgentToolRequests.ReadMetaOption;
@@ -18,6 +19,7 @@ import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.model.Score;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
@@ -121,6 +123,11 @@ record AgentAttributeHandler(
             ? CommandResponse.of(
                 AgentToolResponse.NO_SUCH, "`" + name + "` has no value on any node")
             : CommandResponse.ok(lines));
+  }
+
+  void showWhetherShared(IsAttributeShared command, AgentQuery request) {
+    boolean isShared = CheckConfig.isShared(command.name(), request.state().configuration());
+    request.respond(CommandResponse.ok(Boolean.toString(isShared)));
   }
 
   /** Returns the context in which the leader answers a request that changes nothing. */

@@ -8,6 +8,7 @@ import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.command.AgentToolRequests.AttributeScope;
 import dev.drover.daemon.command.AgentToolRequests.BanResource;
 import dev.drover.daemon.command.AgentToolRequests.ChangeAttribute;
+import dev.drover.daemon.command.AgentToolRequests.IsAttributeShared;
 import dev.drover.daemon.command.AgentToolRequests.ListAttributeValues;
 import dev.drover.daemon.command.AgentToolRequests.ListNodes;
 import dev.drover.daemon.command.AgentToolRequests.ListOperations;
@@ -61,6 +62,7 @@ public final class AgentToolHandler {
     register("ban", bound(BanResource.class), attributes::ban);
     registerQuery("get", ReadAttribute::read, attributes::read);
     registerQuery("get-all", bound(ListAttributeValues.class), attributes::listValues);
+    registerQuery("is-shared", bound(IsAttributeShared.class), attributes::showWhetherShared);
     registerQuery("get-meta", bound(ReadMetaOption.class), attributes::readMetaOption);
     registerQuery("quorum", bound(ShowQuorum.class), queries::showQuorum);
     registerQuery("partition", bound(ListReachableNodes.class), queries::listReachableNodes);

@@ -144,6 +144,9 @@ final class AgentToolRequests {
   /** Asks for the values of a transient attribute on all nodes. */
   record ListAttributeValues(String name) {}
 
+  /** Asks whether health checks can set an attribute on several nodes at once. */
+  record IsAttributeShared(String name) {}
+
   /** Asks whether there is quorum. */
   record ShowQuorum() {}
 

@@ -7,6 +7,7 @@ import dev.drover.executor.MonitorChecks;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.check.CheckHost;
 import dev.drover.executor.check.CheckReading;
+import dev.drover.executor.check.OtherNodes;
 import dev.drover.executor.check.ResourceChecks;
 import dev.drover.executor.check.RoleOperation;
 import dev.drover.executor.process.TaskTimer;
@@ -111,15 +112,37 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
   }
 
   @Override
-  public void readOtherNodes(String attribute, Consumer<Optional<List<String>>> then) {
-    request(Map.of("do", "get-all", "name", attribute), answer -> then.accept(otherValues(answer)));
+  public void readOtherNodes(String attribute, Consumer<Optional<OtherNodes>> then) {
+    request(
+        Map.of("do", "get-all", "name", attribute),
+        response -> {
+          List<String> values = otherValues(response);
+          if (response.exitCode() != AgentToolResponse.OK) {
+            then.accept(Optional.empty());
+          } else if (values.isEmpty()) {
+            askWhetherShared(attribute, then);
+          } else {
+            then.accept(Optional.of(new OtherNodes(values, true)));
+          }
+        });
   }
 
-  private Optional<List<String>> otherValues(AgentToolResponse response) {
+  private List<String> otherValues(AgentToolResponse response) {
     Stream<MatchResult> lines = NODE_VALUE.matcher(response.text()).results();
-    List<String> values =
-        lines.filter(line -> !line.group(1).equals(context.node())).map(m -> m.group(2)).toList();
-    return response.exitCode() == AgentToolResponse.OK ? Optional.of(values) : Optional.empty();
+    return lines
+        .filter(line -> !line.group(1).equals(context.node()))
+        .map(m -> m.group(2))
+        .toList();
+  }
+
+  /** A leader of 0.4.0 rejects this request. The attribute then counts as shared. */
+  private void askWhetherShared(String attribute, Consumer<Optional<OtherNodes>> then) {
+    request(
+        Map.of("do", "is-shared", "name", attribute),
+        response -> {
+          boolean isShared = !response.text().strip().equals(Boolean.toString(false));
+          then.accept(Optional.of(new OtherNodes(List.of(), isShared)));
+        });
   }
 
   private void request(Map<String, String> fields, Consumer<AgentToolResponse> then) {

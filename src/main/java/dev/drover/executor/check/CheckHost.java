@@ -3,7 +3,6 @@ package dev.drover.executor.check;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.model.config.CheckConfig;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -19,7 +18,7 @@ public interface CheckHost {
   /**
    * Asks for the values of an attribute on all other nodes; empty if the cluster does not answer.
    */
-  void readOtherNodes(String attribute, Consumer<Optional<List<String>>> then);
+  void readOtherNodes(String attribute, Consumer<Optional<OtherNodes>> then);
 
   long currentTimeMillis();
 }

@@ -11,7 +11,6 @@ import dev.drover.model.task.Task;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,6 +132,7 @@ public final class ResourceChecks {
     private ResourceAgent.RunningCall running = () -> {};
     private @Nullable BigDecimal lastValue;
     private Duration advancedAt = startTime;
+    private Stall stall = new Stall();
     private int failures;
 
     /**
@@ -164,32 +164,24 @@ public final class ResourceChecks {
           check.advancesWithin().isZero() || (lastValue != null && value.compareTo(lastValue) > 0);
       if (passes || lastValue == null) {
         advancedAt = host.timer().now();
+        stall = new Stall();
       }
       lastValue = value;
       if (passes || !hasElapsed(advancedAt, check.advancesWithin())) {
         finishRun(null, passes);
         return;
       }
-      String stall = "the value has stopped at " + value.toPlainString();
+      String problem = "the value has stopped at " + value.toPlainString();
       if (attribute == null) {
-        finishRun(stall, false);
+        finishRun(problem, false);
       } else {
         host.readOtherNodes(
             attribute,
-            others ->
-                finishRun(
-                    others.filter(all -> isOwnStall(value, all)).isPresent() ? stall : null,
-                    false));
+            others -> {
+              boolean isOwn = others.isPresent() && stall.isOwn(value, others.get());
+              finishRun(isOwn ? problem : null, false);
+            });
       }
-    }
-
-    /** If other nodes have the value too, and none is ahead, its source has halted. */
-    private static boolean isOwnStall(BigDecimal value, List<String> others) {
-      return others.stream()
-          .flatMap(text -> Stream.ofNullable(CheckReading.parseNumber(text)))
-          .max(Comparator.naturalOrder())
-          .map(highest -> highest.compareTo(value) > 0)
-          .orElse(true);
     }
 
     private boolean hasFailed() {

@@ -59,6 +59,12 @@ public record Resource(
     return options.keySet().stream().anyMatch(name -> name.startsWith(CHECK_PREFIX));
   }
 
+  /** Whether one of its health checks requires a value to rise. */
+  public boolean hasProgressCheck() {
+    return options.keySet().stream()
+        .anyMatch(name -> name.startsWith(CHECK_PREFIX) && name.endsWith(".advances-within"));
+  }
+
   /** Whether commands promote and demote it, instead of its agent. */
   public boolean hasRoleCommands() {
     return has(RoleCommand.QUERY.option());

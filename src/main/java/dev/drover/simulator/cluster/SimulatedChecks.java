@@ -3,6 +3,7 @@ package dev.drover.simulator.cluster;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.check.CheckHost;
 import dev.drover.executor.check.CheckReading;
+import dev.drover.executor.check.OtherNodes;
 import dev.drover.executor.check.ResourceChecks;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.model.config.CheckConfig;
@@ -87,12 +88,15 @@ final class SimulatedChecks implements CheckHost, TaskTimer {
   }
 
   @Override
-  public void readOtherNodes(String attribute, Consumer<Optional<List<String>>> then) {
-    Stream<String> values =
+  public void readOtherNodes(String attribute, Consumer<Optional<OtherNodes>> then) {
+    List<String> values =
         monitor.partition().state().status().nodes().stream()
             .filter(node -> !node.name().equals(monitor.node()))
-            .flatMap(node -> Stream.ofNullable(node.attributes().get(attribute)));
-    then.accept(Optional.of(values.toList()));
+            .flatMap(node -> Stream.ofNullable(node.attributes().get(attribute)))
+            .toList();
+    Configuration configuration = monitor.partition().state().configuration();
+    boolean isShared = !values.isEmpty() || CheckConfig.isShared(attribute, configuration);
+    then.accept(Optional.of(new OtherNodes(values, isShared)));
   }
 
   @Override

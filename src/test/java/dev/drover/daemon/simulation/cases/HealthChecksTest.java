@@ -81,6 +81,28 @@ class HealthChecksTest {
   }
 
   @Test
+  void haltedChainChangesNothingIfTheCitizenIsAheadOrDown() {
+    try (ScriptedCluster cluster = validator("x-max-lag: 30")) {
+      long last = requests(cluster, "n2").height.getAsLong();
+      requests(cluster, "n1").height = () -> last;
+      requests(cluster, "n2").height = () -> last + 1;
+      cluster.runFor(MINUTE.multipliedBy(3));
+      cluster.succeed("amend", Operator.nodeAttribute("n2", "standby", "true"));
+      cluster.runFor(MINUTE.multipliedBy(3));
+      assertCalls(cluster, "stop web", 0);
+    }
+  }
+
+  @Test
+  void stalledValueThatNothingElseReportsRestartsTheService() {
+    try (ScriptedCluster cluster = pair()) {
+      cluster.start(cluster.configuration());
+      requests(cluster, "n1").height = () -> 5000;
+      cluster.awaitStatus("the value has stopped at 5000");
+    }
+  }
+
+  @Test
   void heightOfAStoppedCitizenOutlastsAWaitAfterFencing() {
     try (ScriptedCluster cluster = validator("x-max-lag: 30, x-wait-after-fencing: 3min")) {
       cluster.runFor(MINUTE);

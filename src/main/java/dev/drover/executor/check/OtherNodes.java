@@ -1,0 +1,21 @@
+package dev.drover.executor.check;
+
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the other nodes report in the attribute of a check.
+ *
+ * @param values the values on the nodes that have the attribute now
+ * @param isShared whether any other node has the attribute, or the configuration lets one have it
+ */
+public record OtherNodes(List<String> values, boolean isShared) {
+  Optional<BigDecimal> highest() {
+    return values.stream()
+        .flatMap(text -> Stream.ofNullable(CheckReading.parseNumber(text)))
+        .max(Comparator.naturalOrder());
+  }
+}

@@ -1,0 +1,33 @@
+package dev.drover.executor.check;
+
+import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a service that has stalled from a source that has halted for all nodes, such as a chain.
+ * One instance lasts until the value rises again.
+ *
+ * <p>A halt does not leave all nodes at the same value, so a small lead proves nothing. The stall
+ * is the service's own only if another node keeps advancing, or is far ahead.
+ */
+final class Stall {
+  /** A lead that is too large to be left by a halt. */
+  private static final BigDecimal FAR_AHEAD = BigDecimal.valueOf(100);
+
+  /** The first value of another node that was seen to be ahead. */
+  private @Nullable BigDecimal firstAhead;
+
+  boolean isOwn(BigDecimal value, OtherNodes others) {
+    if (!others.isShared()) {
+      return true;
+    }
+    BigDecimal highest = others.highest().orElse(value);
+    if (highest.compareTo(value) <= 0) {
+      return false;
+    }
+    if (firstAhead == null) {
+      firstAhead = highest;
+    }
+    return highest.compareTo(firstAhead) > 0 || highest.subtract(value).compareTo(FAR_AHEAD) > 0;
+  }
+}
