@@ -11,6 +11,7 @@ import dev.drover.model.status.OcfExitCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stops a unit, and succeeds only if its {@link ServiceState} shows that the service is gone.
@@ -39,6 +40,9 @@ final class UnitStopOperation extends UnitJobOperation {
   private boolean needsEngineAnswer;
 
   private boolean hasSeenContainer;
+
+  /** What this operation waits for after the unit has stopped. */
+  private @Nullable String obstacle;
 
   UnitStopOperation(
       SharedState sharedState, AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
@@ -118,6 +122,9 @@ final class UnitStopOperation extends UnitJobOperation {
     } else if (status.isRunning()) {
       fail(status.describe() + " after its stop");
     } else {
+      if (obstacle != null) {
+        noteProgress(obstacle);
+      }
       handleResponse(
           connection,
           connection.requestServiceState(status),
@@ -162,6 +169,9 @@ final class UnitStopOperation extends UnitJobOperation {
    */
   private void askEngine(SystemdConnection connection, ServiceState service) {
     UnitContainers containers = new UnitContainers(this, connection, service, run);
+    if (obstacle == null) {
+      noteProgress(service.status().describe() + ", and its container engine has not answered");
+    }
     handleOnAgentThread(
         containers.find(
             client -> needsEngineAnswer || client.isIdentified() || !client.forwardsSignals()),
@@ -181,7 +191,7 @@ final class UnitStopOperation extends UnitJobOperation {
       Answer answer) {
     Optional<Leftover> active = answer.leftovers().stream().filter(Leftover::isActive).findFirst();
     active.ifPresent(
-        leftover -> noteProgress(service.status().describe() + ", but " + leftover.describe()));
+        leftover -> waitFor(service.status().describe() + ", but " + leftover.describe()));
     hasSeenContainer = active.isPresent();
     // A stopped container only keeps its name from the next start, so its removal may fail.
     boolean hasTimeToRemove = remainingTime().compareTo(call.timeout().dividedBy(4)) > 0;
@@ -204,7 +214,7 @@ final class UnitStopOperation extends UnitJobOperation {
       mustRepetitionSucceed = true;
       checkProcesses(connection, service, false);
     } else {
-      noteProgress(problem);
+      waitFor(problem);
       checkLater();
     }
   }
@@ -219,7 +229,7 @@ final class UnitStopOperation extends UnitJobOperation {
     Optional<String> process = service.findProcess(isWaived(StopWaiver.LEFTOVER_PROCESSES));
     if (process.isPresent()) {
       // With `KillMode=none` or `process`, systemd does not wait for it.
-      noteProgress(process.get());
+      waitFor(process.get());
       checkLater();
     } else if (isConfirmed || !lacksConfirmation(service)) {
       shared.runs().confirmStop(unit, service);
@@ -240,6 +250,11 @@ final class UnitStopOperation extends UnitJobOperation {
     return (service.lacksConfirmation() || hasRepetitionFailed)
         && !hasLaunchedNothing
         && !isWaived(StopWaiver.UNCONFIRMED_STOP);
+  }
+
+  private void waitFor(String reason) {
+    obstacle = reason;
+    noteProgress(reason);
   }
 
   private void fail(String reason) {

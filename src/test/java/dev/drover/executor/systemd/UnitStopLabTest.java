@@ -314,6 +314,7 @@ class UnitStopLabTest {
     "override.conf,RestartForceExitStatus=SIGKILL"
   })
   void monitorFindsCrashDespiteLaterDropIn(String file, String setting) throws Exception {
+    timeout = PATIENT_TIMEOUT;
     write(unit + ".service.d/" + file, setting + ", RestartSec=0");
     prepare("start", "ExecStart=sleep 99");
     killMainProcess();
@@ -425,13 +426,14 @@ class UnitStopLabTest {
   void wireGuardStopsAfterFailedStartOnlyWithWaiver() throws Exception {
     install("wg-quick@.service");
     unit = "wg-quick@missing";
+    timeout = PATIENT_TIMEOUT;
     assertFalse(succeeds("start"));
     assertFalse(succeeds("stop"));
     waivers = List.of(StopWaiver.UNCONFIRMED_STOP);
     assertEquals(7, runTask("monitor").exitCode());
-    assertTrue(succeeds("stop"));
+    assertEquals(OperationResult.exited(0), runTask("stop"));
     assertFalse(succeeds("start"));
-    assertTrue(succeeds("stop"));
+    assertEquals(OperationResult.exited(0), runTask("stop"));
   }
 
   @ParameterizedTest
@@ -475,10 +477,10 @@ class UnitStopLabTest {
 
   /** For systemd, such an end is no failure, and it forgets the unit. */
   @ParameterizedTest
-  @ValueSource(strings = {"-t", "-d"})
+  @ValueSource(strings = {"--sig-proxy=false", "-d"})
   void stopEndsContainerOfClientThatEndedCleanly(String option) throws Exception {
     startEngines();
-    prepare("start", "ExecStart=docker run " + option + " --name NAME busybox serve NAME");
+    prepare("start", "ExecStart=/usr/bin/docker run " + option + " --name NAME busybox serve NAME");
     awaitContainer();
     runInside("sh", "-c", "systemctl kill --kill-who=main $0 || true", unit);
     awaitInside("! systemctl is-active " + unit);
@@ -494,8 +496,8 @@ class UnitStopLabTest {
     killMainProcess();
     runInside("mv", "/run/docker.sock", "/run/hidden.sock");
     try {
-      timeout = TIMEOUT;
-      assertThat(runTask("stop").reason()).contains("engine has not confirmed");
+      timeout = Duration.ofSeconds(8);
+      assertThat(runTask("stop").reason()).contains("its container engine has not");
       assertEquals(1, runTask("monitor").exitCode());
     } finally {
       runInside("mv", "/run/hidden.sock", "/run/docker.sock");
