@@ -29,7 +29,8 @@ public record ClusterWait(ClusterStore store) {
    * @param isCertain whether each that counts as active is known to run properly
    * @param roles the highest role of any of them on each node where one is active
    */
-  public record Outcome(List<String> lines, boolean isAsConfigured, boolean isCertain, Map<String, Role> roles) {}
+  public record Outcome(
+      List<String> lines, boolean isAsConfigured, boolean isCertain, Map<String, Role> roles) {}
 
   private static final String MONITORING = "Monitoring";
 
@@ -111,7 +112,8 @@ public record ClusterWait(ClusterStore store) {
                     hasOperation(resource) ? "is " + operation.toLowerCase(Locale.ROOT) : "runs",
                     String.join(", ", nodes.entries().keySet()),
                     isPromoted ? " (Promoted)" : "");
-        lines.add(problem.map(text -> name + " " + text + ": see `drover status`").orElse(activity));
+        lines.add(
+            problem.map(text -> name + " " + text + ": see `drover status`").orElse(activity));
       } else if (isDisabled) {
         lines.add(name + " is stopped");
       } else {

@@ -235,7 +235,16 @@ class VerificationTest {
     assertThat(units.describe("alias.service", "web", "a"))
         .contains(
             new ReportedUnit(
-                "web", "a", "oneshot", true, " /bin/up -d ;", " /bin/one x ; /bin/two ;", 90_000, false, "process", " /bin/up -d ;"));
+                "web",
+                "a",
+                "oneshot",
+                true,
+                " /bin/up -d ;",
+                " /bin/one x ; /bin/two ;",
+                90_000,
+                false,
+                "process",
+                " /bin/up -d ;"));
     assertThat(units.describe("lenient.service", "web", "a").map(ReportedUnit::ignoresStopFailures))
         .contains(true);
     assertThat(units.describe("gone.service", "gone", "a")).isEmpty();

@@ -21,7 +21,8 @@ public final class ClientFinder {
           "(.*/)?(chrt|flock|ionice|nice|nohup|setsid|stdbuf|systemd-cat|taskset|timeout)");
 
   /** Programs that set the user or the environment, and can run another command the same way. */
-  private static final Pattern REPEATED_WRAPPER = Pattern.compile("(.*/)?(env|runuser|setpriv|sudo)");
+  private static final Pattern REPEATED_WRAPPER =
+      Pattern.compile("(.*/)?(env|runuser|setpriv|sudo)");
 
   private static final Pattern SHELL = Pattern.compile("(.*/)?(a|ba|da|k|z)?sh");
   private static final Pattern SCRIPT_OPTION = Pattern.compile("-[a-z]*c[a-z]*");
@@ -59,8 +60,7 @@ public final class ClientFinder {
   }
 
   private List<ContainerClient> selectClients(int firstOfMain) {
-    boolean isFollowed =
-        found.stream().skip(firstOfMain).anyMatch(EngineCommand::followsContainer);
+    boolean isFollowed = found.stream().skip(firstOfMain).anyMatch(EngineCommand::followsContainer);
     List<ContainerClient> clients = new ArrayList<>();
     for (int i = 0; i < found.size(); i++) {
       boolean isLast = endsWithEngine && i == found.size() - 1;

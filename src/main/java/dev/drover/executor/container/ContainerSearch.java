@@ -127,7 +127,8 @@ public record ContainerSearch(CommandRunner commands, Instant since) {
       return completedFuture(List.of());
     }
     if (ids.size() > MAX_CONTAINERS || !ids.stream().allMatch(id -> id.matches("[0-9a-f]+"))) {
-      throw invalidAnswer("`ps` did not print the ids of at most " + MAX_CONTAINERS + " containers");
+      throw invalidAnswer(
+          "`ps` did not print the ids of at most " + MAX_CONTAINERS + " containers");
     }
     List<String> arguments =
         concat(List.of("container", "inspect", "--format", Container.FORMAT), ids);

@@ -119,8 +119,8 @@ public final class UnitDefinitions {
                                     : DurationParser.parseMillisOrZero(part))
                         .sum(),
                     ignoresFailures(value(values, "ExecStop") + value(values, "ExecStopPost")),
- value(values, "KillMode"),
- commands(values, "ExecStart")));
+                    value(values, "KillMode"),
+                    commands(values, "ExecStart")));
   }
 
   private static boolean ignoresFailures(String commands) {

@@ -63,9 +63,7 @@ class UnitJobOperation extends UnitOperation {
     }
   }
 
-  /**
-   * Prepares the drop-ins for the job. Returns whether they have changed.
-   */
+  /** Prepares the drop-ins for the job. Returns whether they have changed. */
   private boolean updateDropIn() {
     return switch (jobType) {
       case START -> shared.dropIns().write(unit);

@@ -20,9 +20,13 @@ record UnitRuns(UnitDropIns files) {
     return run;
   }
 
-  /** Records the state after a start job that has run the commands, which may have ended already. */
+  /**
+   * Records the state after a start job that has run the commands, which may have ended already.
+   */
   void observeStart(String unit, ServiceState service) {
-    if (observe(unit, service).isStopped() && service.isService() && service.status().isInactive()) {
+    if (observe(unit, service).isStopped()
+        && service.isService()
+        && service.status().isInactive()) {
       write(unit, UnitRun.begin(service, true));
     }
   }

@@ -1,7 +1,7 @@
 package dev.drover.scheduler.actions;
 
-import dev.drover.model.config.StopWaiver;
 import dev.drover.model.config.ImpliedResourceOptions;
+import dev.drover.model.config.StopWaiver;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;

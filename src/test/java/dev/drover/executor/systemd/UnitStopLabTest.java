@@ -70,6 +70,10 @@ class UnitStopLabTest {
             "unix:path=" + run.resolve("dbus/system_bus_socket"),
             SystemdAgent.DEFAULT_RECONNECT_TIMEOUT,
             run.resolve("systemd/system"));
+    // The first call loads classes and connects, which must not use up the timeout of a test.
+    CompletableFuture<AgentResult> result = new CompletableFuture<>();
+    agent.start(SystemdAgentTest.createCall("dbus", "monitor", PATIENT_TIMEOUT), result::complete);
+    TestPrograms.await(result);
   }
 
   @AfterAll
@@ -122,6 +126,8 @@ class UnitStopLabTest {
           """)
   void stopAndLaterProbeFail(String steps, String settings) throws Exception {
     prepare(steps, settings);
+    // A stop waits for a process until its timeout.
+    timeout = settings.matches("(KillMode|SendSIGKILL)=.*") ? TIMEOUT : PATIENT_TIMEOUT;
     assertFalse(succeeds("stop"));
     systemctl("daemon-reload");
     assertEquals(1, runTask("monitor").exitCode());
@@ -375,7 +381,9 @@ class UnitStopLabTest {
     install("cron.service");
     unit = "cron";
     runInside(
-        "sh", "-c", "rm -f /etc/crontab /etc/cron.d/*; echo '@reboot root sleep 777' >/etc/cron.d/job");
+        "sh",
+        "-c",
+        "rm -f /etc/crontab /etc/cron.d/*; echo '@reboot root sleep 777' >/etc/cron.d/job");
     assertTrue(succeeds("start"));
     awaitInside("pgrep -fx 'sleep 777'");
     assertThat(runTask("stop").reason()).contains("still runs");
@@ -459,6 +467,8 @@ class UnitStopLabTest {
     Files.writeString(
         Files.createDirectory(run.resolve(unit + ".project")).resolve("docker-compose.yml"),
         "services: {app: {image: busybox, network_mode: none, command: serve %s}}".formatted(unit));
+    // Compose 1 is slow to start.
+    timeout = PATIENT_TIMEOUT.multipliedBy(settings.contains("compose") ? 5 : 1);
     startContainer(settings.replace("NUMBER", unit.substring(1)));
     killMainProcess();
     // Podman passes the signal that systemd sends to its monitor on to the container.
@@ -614,7 +624,11 @@ class UnitStopLabTest {
 
   private static void awaitInside(String condition) throws Exception {
     runInside(
-        "timeout", "60", "sh", "-c", "until %s; do sleep 0.2; done >/dev/null".formatted(condition));
+        "timeout",
+        "60",
+        "sh",
+        "-c",
+        "until %s; do sleep 0.2; done >/dev/null".formatted(condition));
   }
 
   private boolean isUp() {
@@ -638,6 +652,6 @@ class UnitStopLabTest {
   private OperationResult runTask(String task) {
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
     testedAgent.start(SystemdAgentTest.createCall(unit, task, timeout, waivers), result::complete);
-    return TestPrograms.await(result).operationResult();
+    return result.orTimeout(timeout.toSeconds() * 2, TimeUnit.SECONDS).join().operationResult();
   }
 }
