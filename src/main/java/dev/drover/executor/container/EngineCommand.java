@@ -7,6 +7,7 @@ import dev.drover.executor.container.ContainerClient.Unnamed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,9 +19,26 @@ import org.jspecify.annotations.Nullable;
 final class EngineCommand {
   static final Pattern PROGRAM = Pattern.compile("(.*/)?(docker|podman|nerdctl)(-compose)?");
 
-  private static final Set<String> FOLLOWING_VERBS = Set.of("attach", "logs", "wait");
-  private static final Set<String> KNOWN_VERBS =
-      Set.of("attach", "compose", "container", "logs", "run", "start", "up", "wait");
+  /** A subcommand of an engine or of Compose. */
+  private enum Verb {
+    ATTACH,
+    COMPOSE,
+    CONTAINER,
+    LOGS,
+    RENAME,
+    RUN,
+    START,
+    UP,
+    WAIT,
+    OTHER;
+
+    static Verb of(String word) {
+      return Stream.of(values())
+          .filter(verb -> verb.name().toLowerCase(Locale.ROOT).equals(word))
+          .findFirst()
+          .orElse(OTHER);
+    }
+  }
 
   /** The options of {@code run} that take no value; all others take one. */
   private static final Pattern RUN_SWITCH =
@@ -40,7 +58,7 @@ final class EngineCommand {
   private final @Nullable List<String> wrappers;
   private final List<String> engine;
   private final @Nullable List<String> compose;
-  private final String verb;
+  private final Verb verb;
   private final Map<String, String> options = new HashMap<>();
   private final List<String> operands = new ArrayList<>();
 
@@ -61,24 +79,24 @@ final class EngineCommand {
       position = findVerb(position + 1);
     }
     compose = isCompose ? words.subList(0, position) : null;
-    verb = word(position);
+    verb = Verb.of(word(position));
     readArguments(position + 1);
   }
 
   /** Checks whether the command only waits for a container that another command has started. */
   boolean followsContainer() {
-    return FOLLOWING_VERBS.contains(verb);
+    return Set.of(Verb.ATTACH, Verb.LOGS, Verb.WAIT).contains(verb);
   }
 
   /** Checks whether the command starts or renames an existing container of a name. */
   boolean reusesName(String name) {
-    return Set.of("start", "rename").contains(verb) && operands.contains(name);
+    return Set.of(Verb.START, Verb.RENAME).contains(verb) && operands.contains(name);
   }
 
   /** Returns a client for each container or project that the command starts. */
   List<ContainerClient> toClients() {
     boolean isDetached =
-        verb.equals("start")
+        verb == Verb.START
             ? !(isSet("--attach", 'a') || isSet("--interactive", 'i'))
             : isSet("--detach", 'd') || options.containsKey("--wait");
     boolean forwardsSignals =
@@ -90,7 +108,7 @@ final class EngineCommand {
   }
 
   private boolean isReachable() {
-    boolean isKnownByName = verb.equals("start") && compose == null;
+    boolean isKnownByName = verb == Verb.START && compose == null;
     return Stream.of(engine, compose, wrappers, isKnownByName ? operands : null)
             .flatMap(part -> part == null ? Stream.empty() : part.stream())
             .noneMatch(ShellScript::isUnresolved)
@@ -98,20 +116,20 @@ final class EngineCommand {
   }
 
   private List<Selector> selectors() {
-    if (verb.equals("run")) {
+    if (verb == Verb.RUN) {
       String name = options.getOrDefault("--name", "");
       return List.of(
           name.isEmpty() || ShellScript.isUnresolved(name)
               ? new Unnamed(compose == null ? words : List.of())
               : new Named(name, true));
     }
-    if (compose != null && (verb.equals("up") || verb.equals("start"))) {
+    if (compose != null && (verb == Verb.UP || verb == Verb.START)) {
       boolean areServicesKnown = operands.stream().noneMatch(ShellScript::isUnresolved);
       List<String> list = concat(compose, List.of("ps", "-q"));
       return List.of(
           new Project(wrap(list).orElse(List.of()), areServicesKnown ? operands : List.of()));
     }
-    if (!verb.equals("start")) {
+    if (verb != Verb.START) {
       return List.of();
     }
     return operands.isEmpty()
@@ -145,7 +163,7 @@ final class EngineCommand {
       boolean hasValue =
           word(position).matches("-\\w|--[^=]+")
               && !next.startsWith("-")
-              && !KNOWN_VERBS.contains(next);
+              && Verb.of(next) == Verb.OTHER;
       position += hasValue ? 2 : 1;
     }
     return Math.min(position, words.size());
@@ -154,7 +172,7 @@ final class EngineCommand {
   /** The words after the image of {@code run} are for the container, even {@code --name}. */
   private void readArguments(int from) {
     int position = from;
-    while (position < words.size() && (operands.isEmpty() || !verb.equals("run"))) {
+    while (position < words.size() && (operands.isEmpty() || verb != Verb.RUN)) {
       String word = word(position++);
       int equalsSign = word.indexOf('=');
       if (!word.startsWith("-")) {
@@ -171,9 +189,9 @@ final class EngineCommand {
 
   private boolean takesValue(String option) {
     return switch (verb) {
-      case "run" -> !RUN_SWITCH.matcher(option).matches() && option.matches("--.+|-[ditPq]*\\w");
-      case "start" -> START_VALUE.matcher(option).matches();
-      case "up" -> UP_VALUE.matcher(option).matches();
+      case RUN -> !RUN_SWITCH.matcher(option).matches() && option.matches("--.+|-[ditPq]*\\w");
+      case START -> START_VALUE.matcher(option).matches();
+      case UP -> UP_VALUE.matcher(option).matches();
       default -> false;
     };
   }
