@@ -237,7 +237,7 @@ public final class ClusterMember
         (from, connection, message) -> logStatusReceived(from, message));
     messageHandlers.register(
         ClusterMessage.MemberHealth.class,
-        (from, connection, message) -> parts.health.healthReceived(from, message));
+        (from, connection, message) -> healthReceived(from, message));
     messageHandlers.register(
         ClusterMessage.VoteMessage.class,
         (from, connection, message) -> parts.voteHandover.messageReceived(from.name(), message));
@@ -261,6 +261,13 @@ public final class ClusterMember
   private <M extends ClusterMessage> void registerWorkerMessage(Class<M> type) {
     messageHandlers.register(
         type, (from, connection, message) -> parts.nodeWorker.handleMessage(from.name(), message));
+  }
+
+  private void healthReceived(PeerIdentity from, ClusterMessage.MemberHealth health) {
+    parts.health.healthReceived(from, health);
+    if (health.isExitPlanned()) {
+      parts.failureDetector.restarts().exitAnnounced(from.name(), health.daemonId());
+    }
   }
 
   private void logStatusReceived(PeerIdentity peer, ClusterMessage.LogStatus status) {
@@ -429,6 +436,10 @@ public final class ClusterMember
     }
     parts.voteHandover.check();
     parts.failover.check();
+    List<String> voters = parts.membership.voters().names();
+    if (leader() != null && parts.failover.isTwoMemberCluster() && voters.size() == 2) {
+      parts.powerFencing.update(voters);
+    }
     parts.nodeListExchange.readLog();
     parts.nodeListUpdater.proceed();
   }
@@ -653,7 +664,8 @@ public final class ClusterMember
         parts.leadershipManager.leader(),
         votes.present() >= votes.majority(),
         context.statistics().lastDecisionTime(),
-        parts.nodeWorker.executor().servingRoles());
+        parts.nodeWorker.executor().servingRoles(),
+        parts.partnerRestart.keepsRolesValid());
   }
 
   /** Returns what this member knows of the cluster now. */
@@ -686,6 +698,7 @@ public final class ClusterMember
     parts.nodeWorker.close();
     parts.alerts.close();
     parts.failover.close();
+    parts.powerFencing.close();
     RaftReplica replica = parts.membership.log().replica();
     if (replica != null) {
       replica.close();

@@ -25,12 +25,16 @@ import dev.drover.daemon.membership.FailureDetector;
 import dev.drover.daemon.membership.FaultyNodes;
 import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.daemon.membership.LogStatusExchange;
+import dev.drover.daemon.membership.MachineProbe;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NodeListExchange;
 import dev.drover.daemon.membership.StartupLogSelection;
+import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
+import dev.drover.daemon.noquorum.PartnerRestart;
+import dev.drover.daemon.noquorum.PowerFencingCheck;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.noquorum.VoteHandover;
 import dev.drover.daemon.noquorum.VotePromise;
@@ -65,6 +69,8 @@ final class MemberParts {
   final WatchdogLeaseRequester leaseRequester;
   final TwoMemberFailover failover;
   final LeaderLossHandler leaderLossHandler;
+  final PowerFencingCheck powerFencing;
+  final PartnerRestart partnerRestart;
   final LeadershipManager leadershipManager;
   final LeadershipTransfer leadershipTransfer;
   final LogStatusExchange logStatusExchange;
@@ -205,8 +211,20 @@ final class MemberParts {
         new VoteHandover(
             context, membership, health, promise, failover, member, sender, logStatusExchange);
 
+    powerFencing = new PowerFencingCheck(context, replicatedState, rules, fencing);
+    partnerRestart =
+        new PartnerRestart(
+            membership,
+            messaging.connections(),
+            failureDetector.restarts(),
+            failover,
+            leadershipManager,
+            powerFencing);
+
+    WorkingVotes workingVotes = new WorkingVotes(site.node(), log, messaging.linkStates(), health);
     nodeListUpdater =
-        new NodeListUpdater(context, replicatedState, log, messaging, leadershipManager);
+        new NodeListUpdater(
+            context, replicatedState, log, messaging, workingVotes, leadershipManager);
     nodeListExchange = new NodeListExchange(context, replicatedState, membership, messaging);
     CommandDependencies commands =
         new CommandDependencies(
@@ -219,6 +237,8 @@ final class MemberParts {
             failover,
             nodeListUpdater,
             health,
+            workingVotes,
+            new MachineProbe(environment.hostProbe(), failureDetector, log),
             new CommandDependencies.LocalNode(
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
     observer = new ClusterObserver(commands);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -176,6 +177,49 @@ public final class FencingExecutor {
                   hasEarlierDevice || checkResult.canFence() || !checkResult.isCertain());
     }
     return hasDevice;
+  }
+
+  /**
+   * Checks whether a node has a fencing level whose devices all cut its power. Without levels, one
+   * such device is enough. The future never fails.
+   *
+   * @param chosenLevels the levels that rules have chosen; null to use the configured ones
+   * @param excludedDevices the devices that must not be used
+   * @param timeout for a device that has no timeout of its own
+   */
+  public CompletableFuture<Boolean> canCutPower(
+      String node,
+      @Nullable List<List<String>> chosenLevels,
+      Set<String> excludedDevices,
+      Duration timeout) {
+    FencingConfiguration current;
+    synchronized (this) {
+      current = configuration;
+    }
+    List<List<String>> levels =
+        chosenLevels != null ? chosenLevels : current.topology().levelsFor(node);
+    Map<String, CompletableFuture<Boolean>> lookups = new LinkedHashMap<>();
+    current.devices().stream()
+        .filter(device -> !excludedDevices.contains(device.id()))
+        .forEach(device -> lookups.put(device.id(), cutsPower(device, node, timeout)));
+    Predicate<String> isPowerDevice = id -> lookups.containsKey(id) && lookups.get(id).join();
+    return CompletableFuture.allOf(lookups.values().toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            ended ->
+                levels.isEmpty()
+                    ? lookups.keySet().stream().anyMatch(isPowerDevice)
+                    : levels.stream()
+                        .anyMatch(
+                            level -> !level.isEmpty() && level.stream().allMatch(isPowerDevice)));
+  }
+
+  private CompletableFuture<Boolean> cutsPower(FencingDevice device, String node, Duration timeout) {
+    return runner
+        .metadata(device)
+        .thenCombine(
+            targetCheck.check(device, node, timeout),
+            (metadata, target) -> metadata.cutsPower() && (target.canFence() || !target.isCertain()))
+        .exceptionally(failure -> false);
   }
 
   /**

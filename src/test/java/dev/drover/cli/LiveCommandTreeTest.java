@@ -243,15 +243,25 @@ class LiveCommandTreeTest {
   @Order(4)
   void nodeWithoutPowerIsConfirmed() throws Exception {
     cluster.powerOff("node2");
+    String asInPcs = run(List.of("stonith", "confirm", "node2", "--force"));
+    assertTrue(
+        asInPcs.startsWith("64\n") && asInPcs.contains("`--it-is-off` instead of `--force`"),
+        asInPcs);
     CommandLine command =
         CommandExamples.commands().stream()
             .filter(each -> CommandExamples.name(each).equals(CONFIRMATION))
             .findFirst()
             .orElseThrow();
     for (Example example : CommandExamples.of(command)) {
+      // On loopback, every machine answers.
+      List<String> words = new ArrayList<>(words(example));
+      cluster.waitUntil(
+          "`" + example.text() + "` probes the machine",
+          () -> run(words).contains("`node2` is not off"));
+      words.add("--force");
       cluster.waitUntil(
           "`" + example.text() + "` works",
-          () -> ExpectedOutputs.findProblem(command, true, run(words(example))).isEmpty());
+          () -> ExpectedOutputs.findProblem(command, true, run(words)).isEmpty());
     }
     assertRun("node2", "stonith", "history");
   }

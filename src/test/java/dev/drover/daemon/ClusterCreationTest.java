@@ -124,7 +124,11 @@ class ClusterCreationTest {
       assertTrue(
           cluster.status().contains("c has a vote, but is missing from the site file"),
           cluster::status);
-      assertEquals(0, cluster.sendCommand("fence-confirm", Map.of("node", "c")).exitCode());
+      // On loopback, every machine answers.
+      assertTrue(
+          cluster.sendCommand("fence-confirm", Map.of("node", "c")).text().contains("is not off"));
+      assertEquals(
+          0, cluster.sendCommand("fence-confirm", Map.of("node", "c", "force", "")).exitCode());
       cluster.waitUntil(
           "the log has two voters", () -> cluster.status().contains("(2 of 2 votes)"));
       assertEquals(List.of(), cluster.unexpectedErrors());

@@ -137,11 +137,12 @@ class LogRecoveryTest {
       cluster.waitUntil("b is joining", () -> cluster.isLogged("b is being added"));
       cluster.powerOff("a");
 
+      // On loopback, every machine answers.
       cluster.waitUntil(
           "the confirmation is accepted",
           () ->
               cluster
-                      .sendCommandTo("b", "fence-confirm", Map.of("node", "a", "lose", "true"))
+                      .sendCommandTo("b", "fence-confirm", Map.of("node", "a", "lose", "true", "force", "true"))
                       .exitCode()
                   == 0);
 

@@ -451,9 +451,13 @@ public sealed interface OperatorRequest {
    * Confirms that a node is off.
    *
    * @param isLossAccepted whether changes may be lost that only that node knows
+   * @param isForced whether to believe the operator although the node's machine answers
    */
   @Verb(ConfirmPoweredOff.VERB)
-  record ConfirmPoweredOff(String node, @StoredName("lose") boolean isLossAccepted)
+  record ConfirmPoweredOff(
+      String node,
+      @StoredName("lose") boolean isLossAccepted,
+      @StoredName("force") boolean isForced)
       implements OperatorRequest, Change {
     public static final String VERB = "fence-confirm";
   }

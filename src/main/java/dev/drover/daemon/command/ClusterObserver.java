@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -133,7 +134,8 @@ public final class ClusterObserver {
   Function<Decision, ClusterObservation> observe(
       ClusterState state, @Nullable String leader, @Nullable ActiveLeader activeLeader) {
     Instant now = context.clock().instant();
-    Votes votes = votes();
+    ReplicationState replication = replication(activeLeader != null);
+    Votes votes = leader == null ? votes() : votesThatWork(replication);
     List<ConfigurationOverride> overrides = replicatedState.current().snapshot().overrides();
     List<FencingReportEntry> fencingHistory = fencing(leader, activeLeader);
     List<OperationAssignment> overdue =
@@ -145,7 +147,6 @@ public final class ClusterObserver {
     Map<String, Set<String>> autostartedServices = autostartCollector.autostartedServices();
     String rulesProblem = dependencies.rules().problem();
     Map<String, String> storedRules = replicatedState.current().snapshot().rules();
-    ReplicationState replication = replication(activeLeader != null);
     List<ClusterProblem> otherProblems = new ArrayList<>();
     dependencies.nodeListUpdater().describeChange().ifPresent(otherProblems::add);
     dependencies.membership().nodeTimeout().advice().ifPresent(otherProblems::add);
@@ -281,14 +282,28 @@ public final class ClusterObserver {
         .anyMatch(NodeState::belongsToCluster);
   }
 
-  /** Counts the voters of the log if it is open, because the site file may list others. */
+  /** Counts the votes of the reachable voters. */
   public Votes votes() {
+    return countVotes(this::isLinked);
+  }
+
+  /** Leaves out the reachable voters that have stored no entries for some seconds. */
+  private Votes votesThatWork(ReplicationState replication) {
+    return countVotes(
+        voter ->
+            isLinked(voter)
+                && dependencies.health().problemOf(voter) == null
+                && !replication.silentMembers().contains(voter));
+  }
+
+  /** Counts the voters of the log if it is open, because the site file may list others. */
+  private Votes countVotes(Predicate<String> isPresent) {
     List<String> listed = context.site().memberNames();
     List<String> loggedVoters = dependencies.membership().voters().namesWithLeavingPartner();
     List<String> voters = loggedVoters.isEmpty() ? listed : loggedVoters;
-    long reachable = voters.stream().filter(this::isLinked).count();
+    long present = voters.stream().filter(isPresent).count();
     return new Votes(
-        (int) reachable,
+        (int) present,
         voters.size(),
         without(voters, listed),
         without(listed, voters).stream()

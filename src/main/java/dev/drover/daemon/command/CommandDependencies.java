@@ -9,7 +9,9 @@ import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.membership.HealthExchange;
+import dev.drover.daemon.membership.MachineProbe;
 import dev.drover.daemon.membership.Membership;
+import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
@@ -26,6 +28,8 @@ public record CommandDependencies(
     TwoMemberFailover failover,
     NodeListUpdater nodeListUpdater,
     HealthExchange health,
+    WorkingVotes workingVotes,
+    MachineProbe machineProbe,
     LocalNode localNode) {
 
   /** The parts that know this node's agents, devices, process and disk. */

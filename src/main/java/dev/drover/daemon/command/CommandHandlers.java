@@ -41,6 +41,7 @@ final class CommandHandlers {
   final NodeStopHandler nodeStops;
   final FencingRequestHandler fencingRequests;
   final NodeChangeHandler nodeChanges;
+  final PowerOffCheck powerOffCheck;
   final FencingConfirmationHandler fencingConfirmation;
   final PowerOffConfirmation leaderlessConfirmation;
   final FencingDeviceTester deviceTester;
@@ -98,6 +99,7 @@ final class CommandHandlers {
     nodeStops = new NodeStopHandler(dependencies);
     fencingRequests = new FencingRequestHandler(dependencies, versions, nodeStops);
     nodeChanges = new NodeChangeHandler(dependencies);
+    powerOffCheck = new PowerOffCheck(context, reachableNodes, dependencies.machineProbe());
     fencingConfirmation =
         new FencingConfirmationHandler(
             context,

@@ -227,7 +227,16 @@ public final class CommandRouter {
   }
 
   private void execute(ClusterMessage.CommandRequest command, Consumer<CommandResponse> respond) {
-    execute(command, respond, 0);
+    Runnable proceed = () -> execute(command, respond, 0);
+    if (!command.command().equals(ConfirmPoweredOff.VERB)) {
+      proceed.run();
+      return;
+    }
+    try {
+      handlers.powerOffCheck.run(readConfirmation(command), respond, proceed);
+    } catch (IllegalArgumentException invalid) {
+      respond.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
+    }
   }
 
   private void execute(

@@ -7,11 +7,8 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.config.RemoteNodes;
-import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
-import dev.drover.scheduler.conditions.ConditionContext;
-import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
@@ -36,12 +33,8 @@ record FenceabilityCheck(NodeContext context, FencingService fencingService) {
   void check(
       NodeList before, NodeList after, ActiveLeader leader, Consumer<Optional<String>> onChecked) {
     ClusterState state = leader.state();
-    String enabled =
-        SettingResolver.resolve(
-                state.configuration().options(), ConditionContext.atTime(context.clock().instant()))
-            .get("fencing-enabled");
     if (state.configuration().resources().isEmpty()
-        || (enabled != null && !ValueParser.isTrue(enabled))) {
+        || !FencingService.isEnabled(state.configuration(), context.clock().instant())) {
       onChecked.accept(Optional.empty());
       return;
     }

@@ -55,7 +55,8 @@ record FencingRequestHandler(
     } else if (!target.online() && target.uncleanReason() == null) {
       return "it is offline already";
     } else if (!command.isForced() && !nodeStops.hasQuorumWithout(List.of(node), request)) {
-      return "the cluster would have no quorum without it\nhint: use `--force` to fence it anyway";
+      return "the cluster would have no quorum without it%s%nhint: use `--force` to fence it anyway"
+          .formatted(nodeStops.describeMissingVotes(List.of(node)));
     }
     StatusDraft requested = new StatusDraft(request.state());
     RequestedFencing.add(requested.node(node), request.requestedBy());

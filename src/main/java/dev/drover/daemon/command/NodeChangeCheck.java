@@ -149,7 +149,7 @@ final class NodeChangeCheck {
     }
     return updater
         .findQuorumProblem(leader, node)
-        .map(problem -> problem + "\nhint: start the members that are down, or remove them first");
+        .map(problem -> problem + "\nhint: start or repair the members that are down, or remove them first");
   }
 
   /**

@@ -46,10 +46,11 @@ final class NodeStopHandler {
     nodes.forEach(remaining::remove);
     if (!command.isForced() && !remaining.isEmpty() && !hasQuorumWithout(nodes, request)) {
       request.reject(
-          "%s would have no quorum without %s, and might stop all resources%nhint: use `--all` to stop the whole cluster, or `--force` to proceed anyway"
+          "%s would have no quorum without %s, and might stop all resources%s%nhint: use `--all` to stop the whole cluster, or `--force` to proceed anyway"
               .formatted(
                   remaining.stream().sorted().collect(Collectors.joining(", ")),
-                  String.join(", ", nodes)));
+                  String.join(", ", nodes),
+                  describeMissingVotes(nodes)));
       return;
     }
     // The leader comes last, because it sends the requests to the others.
@@ -75,6 +76,7 @@ final class NodeStopHandler {
     return leaving;
   }
 
+  /** Returns whether the votes that work are a quorum after some nodes have left. */
   boolean hasQuorumWithout(List<String> nodes, LeaderCommandContext request) {
     Set<String> leaving = leavingNodes(request);
     Set<String> voters =
@@ -83,13 +85,21 @@ final class NodeStopHandler {
             .filter(
                 voter ->
                     nodes.contains(voter)
-                        || RequestedFencing.operator(request.state(), voter).isEmpty())
+                        || (dependencies.workingVotes().contains(voter)
+                            && RequestedFencing.operator(request.state(), voter).isEmpty()))
             .collect(Collectors.toSet());
     boolean areBothPresent = voters.size() == 2;
     nodes.forEach(voters::remove);
     // One of two members gives its vote back when it leaves.
     return dependencies.membership().voters().isMajority(voters)
         || (dependencies.failover().isTwoMemberCluster() && areBothPresent && !voters.isEmpty());
+  }
+
+  /** Explains, after a space, which members besides some nodes have no working vote. */
+  String describeMissingVotes(List<String> nodes) {
+    List<String> others = new ArrayList<>(dependencies.context().site().memberNames());
+    others.removeAll(nodes);
+    return dependencies.workingVotes().describeMissing(others);
   }
 
   private boolean isConnected(String node) {

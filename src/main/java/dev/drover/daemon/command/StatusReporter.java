@@ -13,7 +13,10 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterProblemFinder;
 import dev.drover.daemon.diagnosis.NodeCondition;
+import dev.drover.daemon.diagnosis.RunningMachines;
 import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.leader.NodeListUpdater;
+import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.format.report.ClusterStatusData;
 import dev.drover.format.report.ClusterStatusData.DaemonState;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;
@@ -29,19 +32,28 @@ import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.SiteConfiguration;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the cluster's status as this member knows it. On the event loop only. */
 final class StatusReporter {
+  /** The status waits this long for a machine without power. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(400);
+
+  /** Limits the probes of one request, so that they delay none of the failure detector. */
+  private static final int MAX_PROBED_NODES = 16;
 
   private final CommandDependencies dependencies;
   private final NodeContext context;
@@ -73,8 +85,41 @@ final class StatusReporter {
         activeLeader == null
             ? observer.stateWithoutLeader()
             : activeLeader.clusterController().state();
-    Supplier<ClusterStatusData> data = statusData(command, state, activeLeader);
-    queryThread.answer(() -> format(command, data, state).withData(ResponseData.EMPTY), respond);
+    Function<RunningMachines, ClusterStatusData> data = statusData(command, state, activeLeader);
+    context
+        .loop()
+        .whenComplete(
+            findRunningMachines(state),
+            machines ->
+                queryThread.answer(
+                    () ->
+                        format(command, () -> data.apply(machines), state)
+                            .withData(ResponseData.EMPTY),
+                    respond));
+  }
+
+  /** Probes the unreachable nodes, beginning with those on which services may run. */
+  private CompletableFuture<RunningMachines> findRunningMachines(ClusterState state) {
+    ReachableNodes reachable = dependencies.membership().reachableNodes();
+    List<String> nodes = context.site().nodeList().names();
+    Set<String> withDaemon =
+        nodes.stream()
+            .filter(node -> node.equals(context.node()) || reachable.sendsHeartbeats(node))
+            .collect(Collectors.toSet());
+    Set<String> idle =
+        nodes.stream()
+            .filter(node -> !withDaemon.contains(node) && NodeListUpdater.runsNothing(state, node))
+            .collect(Collectors.toSet());
+    List<String> unreachable =
+        nodes.stream()
+            .filter(node -> !withDaemon.contains(node))
+            .sorted(Comparator.comparing(idle::contains))
+            .limit(MAX_PROBED_NODES)
+            .toList();
+    return dependencies
+        .machineProbe()
+        .probe(unreachable, PROBE_TIMEOUT)
+        .thenApply(answers -> new RunningMachines(withDaemon, answers));
   }
 
   private static CommandResponse format(
@@ -122,7 +167,7 @@ final class StatusReporter {
   /**
    * Returns the status, which any thread may complete: to find the reasons takes another decision.
    */
-  private Supplier<ClusterStatusData> statusData(
+  private Function<RunningMachines, ClusterStatusData> statusData(
       ShowStatus command, ClusterState state, @Nullable ActiveLeader activeLeader) {
     String leader = activeLeader == null ? null : context.node();
     Instant now = context.clock().instant();
@@ -131,7 +176,7 @@ final class StatusReporter {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
     List<DaemonState> daemons = daemons(command);
     List<String> warnings = warnings();
-    return () -> {
+    return machines -> {
       Decision decision = decide.get().decision();
       ClusterObservation observation = observe.apply(decision);
       Map<String, String> errors = snapshot.findFencingErrors();
@@ -155,7 +200,7 @@ final class StatusReporter {
               .toList(),
           daemons,
           warnings,
-          ClusterProblemFinder.find(observation),
+          machines.addTo(ClusterProblemFinder.find(observation)),
           explanation.stoppedResources());
     };
   }

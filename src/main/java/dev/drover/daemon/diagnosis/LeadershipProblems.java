@@ -36,8 +36,7 @@ final class LeadershipProblems extends ProblemSearch {
       addError(
           "%1$s has lost its copy of the cluster state, and cannot vote: %2$s until it is fenced. If fencing fails, power it off and confirm that it is off."
               .formatted(replication.memberWithoutLog(), NOTHING_HAPPENS),
-          "drover stonith confirm --it-is-off "
-              + ShellCommand.quote(replication.memberWithoutLog()));
+          confirmCommand(replication.memberWithoutLog()));
     } else if (replication.lostPartner() != null) {
       addError(
           "%1$s failed while a third member was gaining or losing its vote: %2$s until it is back with its copy of the cluster state. If it or that copy is lost for good, power %1$s off, and continue on %3$s without the changes that only the others have."
@@ -187,7 +186,7 @@ final class LeadershipProblems extends ProblemSearch {
     } else {
       addError(
           "%s%s is back, or you have checked and confirmed that it is off.".formatted(text, other),
-          "drover stonith confirm --it-is-off " + ShellCommand.quote(other));
+          confirmCommand(other));
     }
   }
 
@@ -204,7 +203,11 @@ final class LeadershipProblems extends ProblemSearch {
     return ShellCommand.onNode(node, "systemctl start drover");
   }
 
-  private static String confirmLossCommand(String node) {
+  static String confirmCommand(String node) {
+    return "drover stonith confirm --it-is-off " + ShellCommand.quote(node);
+  }
+
+  static String confirmLossCommand(String node) {
     return "drover stonith confirm --it-is-off --accept-data-loss " + ShellCommand.quote(node);
   }
 

@@ -118,7 +118,7 @@ final class NodeProblems extends ProblemSearch {
         name,
         "%s %s: its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off."
             .formatted(name, failure),
-        "drover stonith confirm --it-is-off " + ShellCommand.quote(name));
+        LeadershipProblems.confirmCommand(name));
   }
 
   /** Returns the last failed fencing of a node if that was tried again soon. */
@@ -169,7 +169,7 @@ final class NodeProblems extends ProblemSearch {
                     ? "cannot start elsewhere until the node is back, or you confirm that it is off"
                     : "cannot start elsewhere until the node is back or fenced"),
         canConfirm
-            ? "drover stonith confirm --it-is-off " + ShellCommand.quote(node.name())
+            ? LeadershipProblems.confirmCommand(node.name())
             : ShellCommand.onNode(node.name(), "systemctl start drover"));
   }
 

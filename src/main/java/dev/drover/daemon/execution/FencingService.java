@@ -26,7 +26,11 @@ import dev.drover.fencing.device.FencingDeviceResourceAgent;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.format.xml.AgentMetadataReader;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.ValueParser;
+import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
+import dev.drover.scheduler.conditions.ConditionContext;
+import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -206,6 +210,28 @@ public final class FencingService implements AutoCloseable {
     FencingRequest request = assignment.toRequest("");
     return fencingExecutor.hasDeviceFor(
         request.node(), request.excludedDevices(), request.timeout());
+  }
+
+  /** Returns whether a configuration allows fencing at all. */
+  public static boolean isEnabled(Configuration configuration, Instant now) {
+    String enabled =
+        SettingResolver.resolve(configuration.options(), ConditionContext.atTime(now))
+            .get("fencing-enabled");
+    return enabled == null || ValueParser.isTrue(enabled);
+  }
+
+  /**
+   * Whether a member may use devices that cut the power of a node. This switches nothing.
+   *
+   * @return completes on any thread, and never exceptionally
+   */
+  public CompletableFuture<Boolean> canCutPower(
+      String member, String target, ExecutionPolicy policy) {
+    return fencingExecutor.canCutPower(
+        target,
+        policy.fencingLevels().get(target),
+        policy.deviceAccess().excludedDevices(member, target),
+        TIMEOUT);
   }
 
   private static String describe(FencingResult result) {

@@ -8,6 +8,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.membership.OpenLog;
+import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.status.ClusterProblem;
@@ -21,7 +22,6 @@ import dev.drover.transport.peer.NodeList.Change;
 import dev.drover.transport.peer.NodeList.Phase;
 import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,13 +33,11 @@ import org.jspecify.annotations.Nullable;
  * from the replicated state, so the next leader continues it. On the event loop only.
  */
 public final class NodeListUpdater {
-  /** A voter answers the leader's log several times a second. */
-  private static final Duration MAX_SILENCE = Duration.ofSeconds(3);
-
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final OpenLog log;
   private final Messaging messaging;
+  private final WorkingVotes workingVotes;
   private final LeadershipManager leadershipManager;
 
   /** The leader whose entry is not applied yet; null if there is none. */
@@ -50,11 +48,13 @@ public final class NodeListUpdater {
       ReplicatedState replicatedState,
       OpenLog log,
       Messaging messaging,
+      WorkingVotes workingVotes,
       LeadershipManager leadershipManager) {
     this.context = context;
     this.replicatedState = replicatedState;
     this.log = log;
     this.messaging = messaging;
+    this.workingVotes = workingVotes;
     this.leadershipManager = leadershipManager;
   }
 
@@ -269,27 +269,23 @@ public final class NodeListUpdater {
         replica.members().stream().filter(voter -> !voter.name().equals(node)).toList();
     List<RaftMember> present =
         others.stream()
-            .filter(voter -> !stopping.contains(voter.name()) && isVoting(replica, voter.name()))
+            .filter(voter -> !stopping.contains(voter.name()) && workingVotes.contains(voter.name()))
             .toList();
+    String missing = workingVotes.describeMissing(others.stream().map(RaftMember::name).toList());
     if (present.stream().allMatch(RaftMember::isWitness)) {
-      return Optional.of("no other member could lead without " + node);
+      return Optional.of("no other member could lead without " + node + missing);
     }
     // A witness, and one of a pair, vote for their own removal.
     boolean votesToTheEnd =
         replica.isTwoMemberCluster()
             || (context.site().nodeList().roleOf(node) == PeerRole.WITNESS
-                && isVoting(replica, node));
+                && workingVotes.contains(node));
     int needed = (others.size() + (votesToTheEnd ? 0 : 1)) / 2 + 1;
     return present.size() >= needed
         ? Optional.empty()
         : Optional.of(
-            "the cluster would lose its quorum without %s: it needs %d other votes, and has %d"
-                .formatted(node, needed, present.size()));
-  }
-
-  private boolean isVoting(RaftReplica replica, String voter) {
-    return voter.equals(context.node())
-        || (isConnected(voter) && replica.hasResponded(voter, MAX_SILENCE));
+            "the cluster would lose its quorum without %s: it needs %d other votes, and has %d%s"
+                .formatted(node, needed, present.size(), missing));
   }
 
   /** Returns whether a node is this one, or has a link to it. */

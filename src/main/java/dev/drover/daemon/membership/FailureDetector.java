@@ -6,6 +6,7 @@ import dev.drover.daemon.core.PauseDetector;
 import dev.drover.daemon.membership.HostProbe.Result;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,10 +50,11 @@ public final class FailureDetector {
   private final Predicate<PeerIdentity> isFaulty;
   private final Consumer<PeerIdentity> onLost;
   private final Duration heartbeatTimeout;
+  private final DaemonRestarts restarts;
   private final Set<PeerIdentity> reachable = new LinkedHashSet<>();
 
   /** The addresses from which worker nodes connected, the newest last. */
-  private final Map<PeerIdentity, Set<String>> lastHosts = new HashMap<>();
+  private final Map<String, Set<String>> lastHosts = new HashMap<>();
 
   private final Map<PeerIdentity, CompletableFuture<Result>> probes = new HashMap<>();
 
@@ -100,6 +102,12 @@ public final class FailureDetector {
     this.daemonLogger = daemonLogger;
     this.onLost = onLost;
     this.heartbeatTimeout = site.get().heartbeat().timeout();
+    this.restarts = new DaemonRestarts(pauses::runningTime, () -> site.get().timeouts().boot());
+  }
+
+  /** Returns which nodes are restarting their daemons. */
+  public DaemonRestarts restarts() {
+    return restarts;
   }
 
   /** Returns how long heartbeats may be missing before a node is unreachable. */
@@ -130,15 +138,18 @@ public final class FailureDetector {
   /** Handles that a node closed all its connections. */
   public void daemonEnded(PeerIdentity peer) {
     endedDaemons.add(peer);
+    if (reachable.contains(peer)) {
+      restarts.daemonMissing(peer.name());
+    }
   }
 
   /** Handles a new connection, which either node may have opened. */
   public void connected(PeerIdentity peer, String host) {
     endedDaemons.remove(peer);
-    if (site.get().member(peer.name()).isPresent() || !Address.isHost(host)) {
+    if (peer.role() != PeerRole.WORKER || !Address.isHost(host)) {
       return;
     }
-    Set<String> hosts = lastHosts.computeIfAbsent(peer, first -> new LinkedHashSet<>());
+    Set<String> hosts = lastHosts.computeIfAbsent(peer.name(), first -> new LinkedHashSet<>());
     hosts.remove(host);
     hosts.add(host);
     if (hosts.size() > MAX_HOSTS) {
@@ -152,6 +163,7 @@ public final class FailureDetector {
     if (isUp) {
       daemonLogger.log(peer.name() + " is reachable");
       reachable.add(peer);
+      restarts.daemonReturned(peer.name());
       // a probe of this absence must not decide about the next one
       probes.remove(peer);
     } else {
@@ -241,12 +253,16 @@ public final class FailureDetector {
     silentMachines.remove(peer);
     if (left.isNegative() || left.isZero() || isFaulty.test(peer)) {
       unanswered.remove(peer);
+      restarts.restartFailed(peer.name());
       onLost.accept(peer);
       return;
     }
     if (daemon == UnreachableDaemonState.UNREACHABLE) {
       silentMachines.add(peer);
       unanswered.put(peer, silence);
+      restarts.restartFailed(peer.name());
+    } else if (daemon != UnreachableDaemonState.HUNG) {
+      restarts.daemonMissing(peer.name());
     }
     if (daemon != previous) {
       daemonLogger.log(
@@ -270,17 +286,17 @@ public final class FailureDetector {
         peer,
         ignored ->
             hostProbe.probeAll(
-                probeAddresses(peer), heartbeatTimeout.multipliedBy(2).dividedBy(5)));
+                probeAddresses(peer.name()), heartbeatTimeout.multipliedBy(2).dividedBy(5)));
   }
 
   /** Returns the addresses at which a member listens, or from which a worker node connected. */
-  private List<Address> probeAddresses(PeerIdentity peer) {
+  List<Address> probeAddresses(String node) {
     return site.get()
-        .member(peer.name())
+        .member(node)
         .map(SiteConfiguration.Member::addresses)
         .orElseGet(
             () ->
-                lastHosts.getOrDefault(peer, Set.of()).stream()
+                lastHosts.getOrDefault(node, Set.of()).stream()
                     .map(host -> new Address(host, SiteConfiguration.DEFAULT_PORT))
                     .toList());
   }

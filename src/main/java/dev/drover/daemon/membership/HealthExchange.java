@@ -278,6 +278,12 @@ public final class HealthExchange implements AutoCloseable {
     return secondsWithoutCommit;
   }
 
+  /** Returns whether a member counts as lost, even while its daemon sends heartbeats. */
+  boolean isFaulty(String member) {
+    return context.site().member(member).map(context.site()::identityOf).stream()
+        .anyMatch(faultyNodes::isFaulty);
+  }
+
   /** Returns the nodes whose daemons have restarted several times in the last five minutes. */
   public List<String> restartingNodes() {
     return faultyNodes.restartingNodes();

@@ -96,8 +96,7 @@ public final class MonitoringServer {
   private Response answer(String path) {
     Matcher check = ROLE_CHECK.matcher(path);
     if (check.matches()) {
-      Optional<Role> role =
-          health.read().filter(NodeHealth::isGood).map(node -> node.roles().get(check.group(1)));
+      Optional<Role> role = health.read().flatMap(node -> node.servedRole(check.group(1)));
       return role.filter(found -> found == Role.PROMOTED || path.endsWith("/active")).isPresent()
           ? Response.ofText(OK, "yes")
           : Response.ofText(UNAVAILABLE, "no");

@@ -28,8 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderLossHandler {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-  /** A reachable leader announces itself about once a second. */
-  private static final Duration ANNOUNCEMENT_TIMEOUT = Duration.ofSeconds(3);
+  /** A reachable leader announces itself about this often. */
+  private static final Duration ANNOUNCEMENT_INTERVAL = Duration.ofSeconds(1);
+
+  private static final Duration ANNOUNCEMENT_TIMEOUT = ANNOUNCEMENT_INTERVAL.multipliedBy(3);
 
   /** A node that shuts down waits this long for a leader; an election takes far less. */
   private static final Duration SHUTDOWN_WAIT = Duration.ofSeconds(10);
@@ -53,7 +55,10 @@ public final class LeaderLossHandler {
 
   private long announcementCount;
 
-  /** The time when the leader was lost; without meaning while there is one. */
+  /**
+   * When the log lost its leader, or when the next announcement of a leader is due, whichever was
+   * noted last. It is a running time, because a paused daemon cannot notice a leader.
+   */
   private Instant leaderlessSince = Instant.MAX;
 
   /**
@@ -115,7 +120,7 @@ public final class LeaderLossHandler {
     if (!hasDecidedAlone) {
       state = new FollowerState.Leaderless();
     }
-    leaderlessSince = context.monotonicClock().instant();
+    leaderlessSince = context.pauses().runningTime();
     long before = announcementCount;
     context
         .loop()
@@ -131,6 +136,7 @@ public final class LeaderLossHandler {
     if (!by.equals(context.node())) {
       announcedLeader = by;
       announcementCount++;
+      leaderlessSince = context.pauses().runningTime().plus(ANNOUNCEMENT_INTERVAL);
     }
     LocalController local = state.localController();
     if (local != null && local.yieldsTo(token)) {
@@ -215,7 +221,7 @@ public final class LeaderLossHandler {
       // The rules grant time only where fencing ends this node. The majority waits longer, too.
       gracePeriod = gracePeriod.plus(nodeTimeout.get()).minus(context.site().heartbeat().timeout());
     }
-    if (!context.monotonicClock().instant().isBefore(leaderlessSince.plus(gracePeriod))) {
+    if (!context.pauses().runningTime().isBefore(leaderlessSince.plus(gracePeriod))) {
       state =
           new FollowerState.WithoutQuorum(
               LocalController.applyNoQuorumPolicy(

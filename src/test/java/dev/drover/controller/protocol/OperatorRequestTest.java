@@ -95,8 +95,9 @@ class OperatorRequestTest {
           entry("fence-node {node=a}", new OperatorRequest.FenceNode("a", false)),
           entry("fence-result {node=a}", new OperatorRequest.ShowFencingResult("a")),
           entry("skip-wait {resource=web}", new SkipWaits("web")),
-          entry("fence-confirm {node=a}", new ConfirmPoweredOff("a", false)),
-          entry("fence-confirm {lose=yes, node=a}", new ConfirmPoweredOff("a", true)),
+          entry("fence-confirm {node=a}", new ConfirmPoweredOff("a", false, false)),
+          entry("fence-confirm {lose=yes, node=a}", new ConfirmPoweredOff("a", true, false)),
+          entry("fence-confirm {force=yes, node=a}", new ConfirmPoweredOff("a", false, true)),
           entry("node-stop {nodes=a}", new StopNodes(List.of("a"), false, false)),
           entry(
               "attribute-set {dampening=0, name=x, node=a}",

@@ -177,7 +177,7 @@ final class SampleMetrics implements AutoCloseable {
   /** Returns the metrics, in which {@code b} does not answer over one of its links. */
   String scrape() {
     return metrics.scrape(
-        Optional.of(new NodeHealth("a", true, NOW, Map.of())),
+        Optional.of(new NodeHealth("a", true, NOW, Map.of(), false)),
         Optional.of(
             new UndecidedObservation(
                 state,

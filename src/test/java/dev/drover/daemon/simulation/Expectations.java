@@ -2,7 +2,9 @@ package dev.drover.daemon.simulation;
 
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Checks what the steps of a story expect, beyond the guarantees of every story. */
 final class Expectations {
@@ -25,6 +27,31 @@ final class Expectations {
         cluster.violate(Violation.Guarantee.CHANGE_KEPT, service + " runs on " + machine.name);
       }
     }
+  }
+
+  /** Requires that only one machine passes the role check of a service, and returns the end. */
+  Runnable watchRoleCheck(SimulatedMachine machine, String service) {
+    AtomicBoolean isEnded = new AtomicBoolean();
+    cluster.time.every(
+        Duration.ofMillis(10),
+        () -> {
+          if (isEnded.get()) {
+            return;
+          }
+          List<String> passing =
+              cluster.machines().stream()
+                  .filter(
+                      each -> each.member().flatMap(m -> m.health().servedRole(service)).isPresent())
+                  .map(each -> each.name)
+                  .toList();
+          if (!passing.equals(List.of(machine.name))) {
+            cluster.violate(
+                Violation.Guarantee.LEFT_ALONE,
+                "the role check of %s passes on %s, expected %s"
+                    .formatted(service, passing, machine.name));
+          }
+        });
+    return () -> isEnded.set(true);
   }
 
   /** Lets the cluster catch up on what it was not allowed to do during maintenance. */

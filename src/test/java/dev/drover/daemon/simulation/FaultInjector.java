@@ -269,12 +269,14 @@ public final class FaultInjector {
       case FOLLOW_STATUS -> once(cluster.progress::followStatus);
       case MOVE_IF_UNMANAGED -> once(() -> moveIfUnmanaged(argument, machine));
       case CONFIRM_ACCEPTING_LOSS -> once(() -> confirmAcceptingLoss(machine));
+      case CONFIRM_UNCHECKED -> once(() -> confirmUnchecked(node));
       case LOSE_LOG -> once(machine::wipeDisk);
       case MOVE_BY_HAND -> once(() -> moveByHand(argument, machine));
       case DECISION_THROWS -> once(() -> cluster.failsNextDecision = true);
       case EXPECT_RUNNING -> once(() -> cluster.expectations.requireRunning(argument));
       case EXPECT_STOPPED -> once(() -> cluster.expectations.requireStopped(argument));
       case PROTECT -> once(() -> cluster.expectations.protect(machine, argument));
+      case EXPECT_ROLE_CHECK -> cluster.expectations.watchRoleCheck(machine, argument);
       case SHOW_STATUS -> once(() -> operator.sendAndTrace(node, "status", Map.of()));
       case HANG_DISK ->
           add(
@@ -351,6 +353,12 @@ public final class FaultInjector {
         operator.sendAndTrace(member, "fence-confirm", Map.of("node", machine.name, "lose", ""));
       }
     }
+  }
+
+  private void confirmUnchecked(String node) {
+    cluster.nodes.memberNames().stream()
+        .filter(member -> !member.equals(node))
+        .forEach(member -> operator.sendAndTrace(member, "fence-confirm", Map.of("node", node)));
   }
 
   private void moveByHand(String service, SimulatedMachine target) {

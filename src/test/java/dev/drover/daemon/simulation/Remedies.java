@@ -27,6 +27,8 @@ final class Remedies {
   private static final Pattern COMMAND = Pattern.compile("\"command\" : \"([^\"]+)\"");
   private static final Pattern CONFIRMATION =
       Pattern.compile("drover fence confirm --it-is-off (--accept-data-loss )?(\\w+)");
+  private static final Pattern RUNNING_MACHINE =
+      Pattern.compile("The machine of (\\w+) is on: [^\"]* power it off and check the status again");
   private static final Pattern REPLICATION_TEST = Pattern.compile("nc -zv [0-9.]+ 7801");
   private static final Pattern CLEANUP = Pattern.compile("drover resource cleanup ([a-z][\\w-]*)");
   private static final Pattern END_OF_MAINTENANCE =
@@ -74,7 +76,13 @@ final class Remedies {
         member,
         status -> {
           List<String> commands = commandsIn(status);
-          if (wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_REPAIR
+          List<String> running =
+              RUNNING_MACHINE.matcher(status).results().map(on -> on.group(1)).distinct().toList();
+          if (!running.isEmpty() && wait.remedy() != OperatorWaits.Remedy.END_OF_MAINTENANCE) {
+            running.forEach(this::powerOff);
+            cluster.time.after(
+                POWER_OFF_TIME, () -> readStatus(member, later -> confirmAdvised(member, later)));
+          } else if (wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_REPAIR
               || wait.remedy() == OperatorWaits.Remedy.END_OF_MAINTENANCE
               || !matches(CONFIRMATION, commands).isEmpty()
               || !postpone.test(patienceFor(status))) {
@@ -122,20 +130,32 @@ final class Remedies {
             new ClusterFile(cluster.setup).edit(cluster.changes.file().edits()).edit("manage"));
       }
     } else {
-      // The first command for a node belongs to the most urgent problem.
-      Set<String> nodes = new HashSet<>();
-      advised.stream()
-          // The member that gets the commands is turned off last.
-          .filter(command -> advised.size() == 1 || !command.group(2).equals(member))
-          .filter(command -> nodes.add(command.group(2)))
-          .forEach(command -> confirm(member, command.group(2), command.group(1) != null));
+      confirmAll(member, advised);
     }
   }
 
-  private void confirm(String member, String node, boolean acceptsLoss) {
+  private void confirmAdvised(String member, String status) {
+    confirmAll(member, matches(CONFIRMATION, commandsIn(status)));
+  }
+
+  private void confirmAll(String member, List<Matcher> advised) {
+    // The first command for a node belongs to the most urgent problem.
+    Set<String> nodes = new HashSet<>();
+    advised.stream()
+        // The member that gets the commands is turned off last.
+        .filter(command -> advised.size() == 1 || !command.group(2).equals(member))
+        .filter(command -> nodes.add(command.group(2)))
+        .forEach(command -> confirm(member, command.group(2), command.group(1) != null));
+  }
+
+  private void powerOff(String node) {
     cluster.faults.begin(
         new Step(cluster.time.millis(), Trigger.NOW, Kind.POWER_LOSS, node, "", 0),
         cluster.machine(node));
+  }
+
+  private void confirm(String member, String node, boolean acceptsLoss) {
+    powerOff(node);
     cluster.time.after(
         POWER_OFF_TIME,
         () -> {

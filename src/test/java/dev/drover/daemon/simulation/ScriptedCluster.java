@@ -75,7 +75,12 @@ public final class ScriptedCluster implements AutoCloseable {
 
   /** Begins a step, and returns what ends it. */
   public Runnable begin(Step.Kind kind, String node) {
-    Step step = new Step(simulation.time.millis(), Step.Trigger.NOW, kind, node, "", 0);
+    return begin(kind, node, "");
+  }
+
+  /** The same for a step with an argument. */
+  public Runnable begin(Step.Kind kind, String node, String argument) {
+    Step step = new Step(simulation.time.millis(), Step.Trigger.NOW, kind, node, argument, 0);
     simulation.log("test", step.toString());
     return simulation.faults.begin(step, machine(node));
   }

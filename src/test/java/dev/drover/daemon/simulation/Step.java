@@ -121,6 +121,8 @@ public record Step(
     CONFIGURE_FOR_GOOD,
     /** Confirms on the other members, with {@code --accept-data-loss}, that a machine is off. */
     CONFIRM_ACCEPTING_LOSS,
+    /** Confirms on the other members that a machine is off, without checking that. */
+    CONFIRM_UNCHECKED,
     /** Deletes the log, even if no other member has the latest one. */
     LOSE_LOG,
     /** An operator moves the service in the argument to the node, without the cluster. */
@@ -137,6 +139,8 @@ public record Step(
     EXPECT_STOPPED,
     /** From now on, the service in the argument must run on the node. */
     PROTECT,
+    /** Until the step ends, only the node passes the role check of the service in the argument. */
+    EXPECT_ROLE_CHECK,
     /** Writes the node's {@code status} to the trace. */
     SHOW_STATUS,
     /**

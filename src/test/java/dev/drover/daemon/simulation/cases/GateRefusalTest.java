@@ -36,13 +36,14 @@ class GateRefusalTest {
 
       cluster.awaitLog("start refused by the safety gate (it may be active on n1)");
       assertThat(cluster.status())
-          .containsIgnoringWhitespaces("the safety gate refuses that", CONFIRMATION);
+          .containsIgnoringWhitespaces("the safety gate refuses that", "The machine of n1 is on");
       assertThat(cluster.status())
           .containsIgnoringWhitespaces("does not run yet: the safety gate refuses to start it");
       assertThat(cluster.events()).contains("start refused by the safety gate");
       cluster.assertFenced();
 
       cluster.cutPower("n1");
+      assertThat(cluster.status()).contains(CONFIRMATION);
       cluster.succeed("fence-confirm", Map.of("node", "n1"));
       cluster.awaitRunningElsewhere("web", "n1");
       assertThat(cluster.status()).doesNotContain("safety gate");

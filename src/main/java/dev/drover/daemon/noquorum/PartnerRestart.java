@@ -1,0 +1,43 @@
+package dev.drover.daemon.noquorum;
+
+import dev.drover.daemon.membership.DaemonRestarts;
+import dev.drover.daemon.membership.Membership;
+import dev.drover.daemon.messaging.NodeConnections;
+import dev.drover.raft.replica.RaftReplica;
+
+/**
+ * Decides whether one of two members keeps serving clients while the other one restarts its daemon.
+ * The pair has no leader then, but no service can start elsewhere: as long as this member has its
+ * vote, the other one continues alone only after it has cut the power of this machine. On the event
+ * loop only.
+ */
+public record PartnerRestart(
+    Membership membership,
+    NodeConnections connections,
+    DaemonRestarts restarts,
+    TwoMemberFailover failover,
+    PausableLeadership leadership,
+    PowerFencingCheck powerFencing) {
+
+  /** Returns whether the roles on this node are valid even without a leader or a majority. */
+  public boolean keepsRolesValid() {
+    RaftReplica replica = membership.log().replica();
+    return replica != null
+        && powerFencing.isAvailable()
+        && failover.isTwoMemberCluster()
+        && !failover.isTakingOver()
+        && membership.voters().names().stream().anyMatch(this::isRestarting)
+        && replica.continueAloneProblem().isEmpty();
+  }
+
+  private boolean isRestarting(String voter) {
+    return membership.reachableNodes().contains(voter)
+        && (restarts.isRestarting(voter) || mayHaveJustExited(voter));
+  }
+
+  /** A link goes down one event before the end of its connection shows that the daemon exited. */
+  private boolean mayHaveJustExited(String voter) {
+    return leadership.leader() != null
+        && connections.peers().stream().anyMatch(peer -> peer.name().equals(voter));
+  }
+}
