@@ -185,7 +185,8 @@ public final class WorkerDaemon implements Daemon {
   private NodeHealth health() {
     String leader = nodeWorker.leader();
     boolean isLed = reachableMembers.stream().anyMatch(member -> member.name().equals(leader));
-    return new NodeHealth(isLed ? leader : null, null, null, nodeWorker.executor().servingRoles(), false);
+    return new NodeHealth(
+        isLed ? leader : null, null, null, nodeWorker.executor().servingRoles(), false);
   }
 
   /** Handles the messages of members, and rejects those that are not for worker nodes. */

@@ -213,12 +213,14 @@ public final class FencingExecutor {
                             level -> !level.isEmpty() && level.stream().allMatch(isPowerDevice)));
   }
 
-  private CompletableFuture<Boolean> cutsPower(FencingDevice device, String node, Duration timeout) {
+  private CompletableFuture<Boolean> cutsPower(
+      FencingDevice device, String node, Duration timeout) {
     return runner
         .metadata(device)
         .thenCombine(
             targetCheck.check(device, node, timeout),
-            (metadata, target) -> metadata.cutsPower() && (target.canFence() || !target.isCertain()))
+            (metadata, target) ->
+                metadata.cutsPower() && (target.canFence() || !target.isCertain()))
         .exceptionally(failure -> false);
   }
 

@@ -142,7 +142,10 @@ class LogRecoveryTest {
           "the confirmation is accepted",
           () ->
               cluster
-                      .sendCommandTo("b", "fence-confirm", Map.of("node", "a", "lose", "true", "force", "true"))
+                      .sendCommandTo(
+                          "b",
+                          "fence-confirm",
+                          Map.of("node", "a", "lose", "true", "force", "true"))
                       .exitCode()
                   == 0);
 

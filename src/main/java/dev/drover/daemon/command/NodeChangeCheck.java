@@ -149,7 +149,10 @@ final class NodeChangeCheck {
     }
     return updater
         .findQuorumProblem(leader, node)
-        .map(problem -> problem + "\nhint: start or repair the members that are down, or remove them first");
+        .map(
+            problem ->
+                problem
+                    + "\nhint: start or repair the members that are down, or remove them first");
   }
 
   /**

@@ -44,7 +44,8 @@ public record RunningMachines(Set<String> withDaemon, Map<String, Answer> withou
   }
 
   private static ClusterProblem withAnswer(ClusterProblem problem, String node, Answer answer) {
-    String advice = answer.isPortOpen() ? "Find out why its daemon is silent" : "Start Drover there";
+    String advice =
+        answer.isPortOpen() ? "Find out why its daemon is silent" : "Start Drover there";
     return extend(
         problem,
         "The machine of %s is on: it answers at %s, so its services may still run. %s, or power it off and check the status again."

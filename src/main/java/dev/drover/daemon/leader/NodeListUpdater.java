@@ -269,7 +269,8 @@ public final class NodeListUpdater {
         replica.members().stream().filter(voter -> !voter.name().equals(node)).toList();
     List<RaftMember> present =
         others.stream()
-            .filter(voter -> !stopping.contains(voter.name()) && workingVotes.contains(voter.name()))
+            .filter(
+                voter -> !stopping.contains(voter.name()) && workingVotes.contains(voter.name()))
             .toList();
     String missing = workingVotes.describeMissing(others.stream().map(RaftMember::name).toList());
     if (present.stream().allMatch(RaftMember::isWitness)) {

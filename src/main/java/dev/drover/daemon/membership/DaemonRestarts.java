@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Tracks which nodes are restarting their daemons. A restart begins when a daemon exits or announces
- * that. It ends when the new daemon has had the time to join, or as soon as the node is lost or its
- * machine does not answer. On the event loop only.
+ * Tracks which nodes are restarting their daemons. A restart begins when a daemon exits or
+ * announces that. It ends when the new daemon has had the time to join, or as soon as the node is
+ * lost or its machine does not answer. On the event loop only.
  */
 public final class DaemonRestarts {
   private record Restart(Instant end, boolean hasReturned) {}

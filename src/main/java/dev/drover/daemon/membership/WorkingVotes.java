@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Tells the leader on which votes it can rely before it lets another voter go. A vote counts only if
- * its member stores the entries of the log. On the event loop only.
+ * Tells the leader on which votes it can rely before it lets another voter go. A vote counts only
+ * if its member stores the entries of the log. On the event loop only.
  *
  * @param self the name of the leader
  */

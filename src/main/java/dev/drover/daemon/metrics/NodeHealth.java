@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *     does not count them
  * @param lastDecision when this node made its last decision as the leader; null if it made none
  * @param roles the role of each resource that can serve clients here
- * @param keepsRoles whether the roles stay valid without a leader, because the other member
- *     of a pair only restarts its daemon
+ * @param keepsRoles whether the roles stay valid without a leader, because the other member of a
+ *     pair only restarts its daemon
  */
 public record NodeHealth(
     @Nullable String leader,
@@ -30,8 +30,6 @@ public record NodeHealth(
 
   /** Returns the role in which a load balancer may use a resource here; empty if it must not. */
   public Optional<Role> servedRole(String resource) {
-    return isGood() || keepsRoles
-        ? Optional.ofNullable(roles.get(resource))
-        : Optional.empty();
+    return isGood() || keepsRoles ? Optional.ofNullable(roles.get(resource)) : Optional.empty();
   }
 }

@@ -28,7 +28,8 @@ final class Remedies {
   private static final Pattern CONFIRMATION =
       Pattern.compile("drover fence confirm --it-is-off (--accept-data-loss )?(\\w+)");
   private static final Pattern RUNNING_MACHINE =
-      Pattern.compile("The machine of (\\w+) is on: [^\"]* power it off and check the status again");
+      Pattern.compile(
+          "The machine of (\\w+) is on: [^\"]* power it off and check the status again");
   private static final Pattern REPLICATION_TEST = Pattern.compile("nc -zv [0-9.]+ 7801");
   private static final Pattern CLEANUP = Pattern.compile("drover resource cleanup ([a-z][\\w-]*)");
   private static final Pattern END_OF_MAINTENANCE =

@@ -14,7 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the status and the confirmation of a node that cannot be fenced, and whose machine is on. */
+/**
+ * Tests the status and the confirmation of a node that cannot be fenced, and whose machine is on.
+ */
 class RunningMachineTest {
   private static final String CONFIRMATION = "stonith confirm";
 
