@@ -436,10 +436,7 @@ public final class ClusterMember
     }
     parts.voteHandover.check();
     parts.failover.check();
-    List<String> voters = parts.membership.voters().names();
-    if (leader() != null && parts.failover.isTwoMemberCluster() && voters.size() == 2) {
-      parts.powerFencing.update(voters);
-    }
+    parts.partnerRestart.check();
     parts.nodeListExchange.readLog();
     parts.nodeListUpdater.proceed();
   }

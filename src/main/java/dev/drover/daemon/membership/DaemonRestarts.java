@@ -47,6 +47,13 @@ public final class DaemonRestarts {
     }
   }
 
+  /** Prolongs the restart of a node whose new daemon is reachable, while no leader is elected. */
+  public void electionPending(String node) {
+    if (isRestarting(node)) {
+      restarts.put(node, new Restart(clock.instant().plus(bootTimeout.get()), true));
+    }
+  }
+
   /** Handles that a node is lost, or that its machine does not answer. */
   void restartFailed(String node) {
     restarts.remove(node);

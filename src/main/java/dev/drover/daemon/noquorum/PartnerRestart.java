@@ -4,6 +4,7 @@ import dev.drover.daemon.membership.DaemonRestarts;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.messaging.NodeConnections;
 import dev.drover.raft.replica.RaftReplica;
+import java.util.List;
 
 /**
  * Decides whether one of two members keeps serving clients while the other one restarts its daemon.
@@ -19,9 +20,29 @@ public record PartnerRestart(
     PausableLeadership leadership,
     PowerFencingCheck powerFencing) {
 
+  /** Keeps what is known of the pair up to date. Called once a second. */
+  public void check() {
+    List<String> voters = membership.voters().names();
+    if (!failover.isTwoMemberCluster() || voters.size() != 2) {
+      return;
+    }
+    if (leadership.leader() != null) {
+      powerFencing.update(voters);
+    } else {
+      voters.stream()
+          .filter(membership.reachableNodes()::sendsHeartbeats)
+          .forEach(restarts::electionPending);
+    }
+  }
+
   /** Returns whether the roles on this node are valid even without a leader or a majority. */
   public boolean keepsRolesValid() {
     RaftReplica replica = membership.log().replica();
+    String formerVoter = failover.memberGivingUpVote();
+    if (formerVoter != null) {
+      // The new daemon cannot elect a leader, so this member is about to lead alone.
+      return powerFencing.isAvailable() && restarts.isRestarting(formerVoter);
+    }
     return replica != null
         && powerFencing.isAvailable()
         && failover.isTwoMemberCluster()

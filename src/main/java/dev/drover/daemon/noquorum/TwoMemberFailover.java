@@ -584,6 +584,11 @@ public final class TwoMemberFailover {
     return loss != null && loss.cause() == PairState.Cause.NO_LOG ? loss.member() : null;
   }
 
+  /** Returns the other member while this one takes its vote; otherwise null. */
+  @Nullable String memberGivingUpVote() {
+    return state instanceof PairState.TakingVote taking ? taking.member() : null;
+  }
+
   /** Returns whether this member must not decide, because it is taking over from the other one. */
   public boolean isTakingOver() {
     return !(state instanceof PairState.Together || state instanceof PairState.Waiting);

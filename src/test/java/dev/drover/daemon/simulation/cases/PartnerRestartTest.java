@@ -84,6 +84,19 @@ class PartnerRestartTest {
   }
 
   @Test
+  void passesUntilALateElection() {
+    try (ScriptedCluster cluster = pair(Setup.Feature.PRIORITY_DELAY)) {
+      Runnable end = cluster.begin(Step.Kind.EXPECT_ROLE_CHECK, "n1", "web");
+      cluster.machine("n2").killDaemon();
+      cluster.begin(Step.Kind.BLOCK_REPLICATION, "n2");
+
+      cluster.awaitLog("n1 continues without the vote of n2");
+      cluster.await("n1 leads", () -> hasLeader(cluster));
+      end.run();
+    }
+  }
+
+  @Test
   void onlyThePromotedInstancePassesAsPromoted() {
     try (ScriptedCluster cluster = pair(Setup.Feature.PROMOTABLE)) {
       boolean isFirst = role(cluster, "n1", "db").orElseThrow() == Role.PROMOTED;
