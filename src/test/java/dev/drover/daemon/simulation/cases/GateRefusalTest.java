@@ -62,12 +62,15 @@ class GateRefusalTest {
       cluster.apply(edited(cluster, "ban=n1"));
 
       cluster.awaitStatus("n1 was shut down while services were not managed");
+      assertThat(cluster.status()).containsIgnoringWhitespaces("The machine of n1 is on");
+      Runnable powerSupply = cluster.cutPower("n1");
       assertThat(cluster.status()).contains(CONFIRMATION);
       assertThat(cluster.send("status", Map.of("as", "json")).text())
           .contains("\"command\" : \"drover fence confirm --it-is-off n1\"");
       cluster.assertFenced();
       assertThat(cluster.countCalls("stop web")).isEqualTo(stops);
 
+      powerSupply.run();
       cluster.machine("n1").start();
       cluster.awaitAllOnline();
       assertThat(cluster.status()).doesNotContain("were not managed");
