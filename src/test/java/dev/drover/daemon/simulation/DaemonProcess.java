@@ -189,7 +189,13 @@ public final class DaemonProcess implements DaemonEnvironment {
   @Override
   public FenceAgent fenceAgent() {
     VirtualThread results = threads.newThread("fence-agents");
-    return call -> cluster.powerSwitch.run(this, call).thenApplyAsync(result -> result, results);
+    return call -> {
+      var running = cluster.powerSwitch.run(this, call);
+      var delivered = running.thenApplyAsync(result -> result, results);
+      // Cancelling the result kills the agent.
+      var unused = delivered.whenComplete((result, failure) -> running.cancel(false));
+      return delivered;
+    };
   }
 
   @Override

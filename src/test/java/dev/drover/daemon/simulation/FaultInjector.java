@@ -191,6 +191,7 @@ public final class FaultInjector {
               () ->
                   machine.clockOffset = machine.clockOffset.plusSeconds(Long.parseLong(argument)));
       case ISOLATE -> add(network.cuts, (from, to, link) -> from.equals(node) || to.equals(node));
+      case SWITCH_OUTAGE -> add(network.cuts, (from, to, link) -> true);
       case PARTITION -> {
         List<String> side = List.of((node + "," + argument).split(","));
         yield add(
@@ -228,6 +229,8 @@ public final class FaultInjector {
       case DEVICE_HANGS -> add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.HANGS);
       case DEVICE_ACTS_SILENTLY ->
           add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.ACTS_SILENTLY);
+      case DEVICE_IS_SLOW ->
+          add(cluster.powerSwitch.slowdowns, Duration.ofSeconds(Long.parseLong(argument)));
       case KILL_SERVICE ->
           once(() -> cluster.machines().forEach(each -> each.services.kill(argument)));
       case AGENT_FAILS -> add(machine.services.failingTasks, argument);

@@ -32,6 +32,15 @@ public final class PowerSwitch {
       </resource-agent>
       """;
 
+  /** How long {@code ipmitool} repeats a command that gets no answer. */
+  private static final long RETRY_MILLIS = 20_000;
+
+  /** How long {@code fence_ipmilan} waits after it has cut the power. */
+  private static final Duration POWER_WAIT = Duration.ofSeconds(2);
+
+  /** The extra times that each command takes at present; the longest one counts. */
+  final List<Duration> slowdowns = new ArrayList<>();
+
   /** The present faults; the latest one counts. */
   final List<Behaviour> faults = new ArrayList<>();
 
@@ -62,65 +71,151 @@ public final class PowerSwitch {
       return CompletableFuture.completedFuture(
           new FenceAgentResult(EndKind.EXITED, 0, "", metadata, Duration.ZERO));
     }
-    Behaviour behaviour =
-        !cluster.network.reachesPowerSwitch(caller.machine.name)
-            ? Behaviour.FAILS
-            : faults.isEmpty() ? Behaviour.WORKS : faults.get(faults.size() - 1);
-    String target = call.parameters().getOrDefault("plug", "");
-    boolean isFencing = call.actionName().equals("off") || call.actionName().equals("reboot");
-    if (isFencing) {
-      cluster.fencingCheck.deviceAsked(caller.machine.name, target);
-    }
-    if (behaviour != Behaviour.WORKS) {
-      cluster.failedServices.add("power");
-    }
-    CompletableFuture<FenceAgentResult> result = new CompletableFuture<>();
-    if (isFencing) {
-      var unused =
-          result.thenAccept(
-              ended -> {
-                if (!ended.hasSucceeded()) {
-                  cluster.fencingCheck.deviceCallEnded(caller.machine.name, target);
-                }
-              });
-    }
-    time.after(
-        call.timeout(),
-        () ->
-            result.complete(
-                new FenceAgentResult(
-                    EndKind.TIMED_OUT, -1, "the switch does not answer", "", call.timeout())));
-    time.after(
-        time.between(100, 1_500).plus(actionDelay),
-        () -> {
-          if (behaviour == Behaviour.FAILS) {
-            result.complete(
-                new FenceAgentResult(EndKind.EXITED, 1, "the switch is broken", "", Duration.ZERO));
-          } else if (behaviour != Behaviour.HANGS && caller.isBootRunning()) {
-            int exitCode =
-                call.actionName().equals("status") && !cluster.machine(target).isOn() ? 2 : 0;
-            if (isFencing) {
-              fence(cluster.machine(target), call.actionName().equals("reboot"));
-            }
-            if (behaviour == Behaviour.WORKS) {
-              time.after(
-                  time.between(0, 1_000).plus(resultDelay),
-                  () ->
-                      result.complete(
-                          new FenceAgentResult(EndKind.EXITED, exitCode, "", "", Duration.ZERO)));
-            }
-          }
-        });
-    return result;
+    return new Call(caller, call).start();
   }
 
-  private void fence(SimulatedMachine machine, boolean isReboot) {
-    fencedNodes.add(machine.name);
-    cluster.log(machine.name, "is fenced");
-    if (isReboot && !cluster.faults.hasNoPowerSupply(machine.name)) {
-      machine.reset();
-    } else if (!isStorageOnly) {
-      machine.powerOff();
+  /** One run of the agent. It does nothing more once it was killed, or its machine is off. */
+  private final class Call {
+    private final DaemonProcess caller;
+    private final FenceAgentCall call;
+    private final String target;
+    private final boolean isReboot;
+    private final boolean isFencing;
+    private final CompletableFuture<FenceAgentResult> result = new CompletableFuture<>();
+    private Behaviour behaviour = Behaviour.WORKS;
+
+    Call(DaemonProcess caller, FenceAgentCall call) {
+      this.caller = caller;
+      this.call = call;
+      this.target = call.parameters().getOrDefault("plug", "");
+      this.isReboot = call.actionName().equals("reboot");
+      this.isFencing = isReboot || call.actionName().equals("off");
     }
+
+    CompletableFuture<FenceAgentResult> start() {
+      boolean retries = cluster.setup.has(Setup.Feature.RETRYING_DEVICE);
+      if (!retries && !reachesDevice()) {
+        behaviour = Behaviour.FAILS;
+      } else if (!faults.isEmpty()) {
+        behaviour = faults.get(faults.size() - 1);
+      }
+      if (isFencing) {
+        cluster.fencingCheck.deviceAsked(caller.machine.name, target);
+        var unused =
+            result.thenAccept(
+                ended -> {
+                  if (!ended.hasSucceeded()) {
+                    cluster.fencingCheck.deviceCallEnded(caller.machine.name, target);
+                  }
+                });
+      }
+      if (behaviour != Behaviour.WORKS) {
+        cluster.failedServices.add("power");
+      }
+      time.after(
+          call.timeout(),
+          () ->
+              result.complete(
+                  new FenceAgentResult(
+                      EndKind.TIMED_OUT, -1, "the switch does not answer", "", call.timeout())));
+      if (retries) {
+        send(this::continueAfterStatus);
+      } else {
+        time.after(time.between(100, 1_500).plus(actionDelay).plus(slowness()), this::actAtOnce);
+      }
+      return result;
+    }
+
+    private boolean reachesDevice() {
+      return cluster.network.reachesPowerSwitch(caller.machine.name);
+    }
+
+    private boolean isRunning() {
+      return caller.isBootRunning() && !result.isDone();
+    }
+
+    private void actAtOnce() {
+      if (behaviour == Behaviour.FAILS) {
+        fail("the switch is broken");
+      } else if (behaviour != Behaviour.HANGS && isRunning()) {
+        if (isFencing) {
+          cutPower();
+          restorePower();
+        }
+        answer();
+      }
+    }
+
+    /** Sends one command, and repeats it while the device cannot be reached. */
+    private void send(Runnable whenCarriedOut) {
+      long deadline = time.millis() + RETRY_MILLIS;
+      time.after(time.between(50, 400).plus(slowness()), () -> send(whenCarriedOut, deadline));
+    }
+
+    private void send(Runnable whenCarriedOut, long deadline) {
+      if (!isRunning() || behaviour == Behaviour.HANGS) {
+        return;
+      }
+      if (behaviour == Behaviour.FAILS) {
+        fail("the switch is broken");
+      } else if (reachesDevice()) {
+        whenCarriedOut.run();
+      } else if (time.millis() >= deadline) {
+        cluster.failedServices.add("power");
+        fail("the switch cannot be reached");
+      } else {
+        time.after(time.between(1_000, 3_000), () -> send(whenCarriedOut, deadline));
+      }
+    }
+
+    private void continueAfterStatus() {
+      if (!isFencing) {
+        answer();
+        return;
+      }
+      send(
+          () -> {
+            cutPower();
+            time.after(POWER_WAIT, () -> send(this::continueAfterPowerWait));
+          });
+    }
+
+    private void continueAfterPowerWait() {
+      restorePower();
+      answer();
+    }
+
+    private void cutPower() {
+      fencedNodes.add(target);
+      cluster.log(target, "is fenced");
+      if (isReboot || !isStorageOnly) {
+        cluster.machine(target).powerOff();
+      }
+    }
+
+    private void restorePower() {
+      if (isReboot && !cluster.faults.hasNoPowerSupply(target)) {
+        cluster.machine(target).reset();
+      }
+    }
+
+    private void answer() {
+      int exitCode = call.actionName().equals("status") && !cluster.machine(target).isOn() ? 2 : 0;
+      if (behaviour == Behaviour.WORKS) {
+        time.after(
+            time.between(0, 1_000).plus(resultDelay),
+            () ->
+                result.complete(
+                    new FenceAgentResult(EndKind.EXITED, exitCode, "", "", Duration.ZERO)));
+      }
+    }
+
+    private void fail(String reason) {
+      result.complete(new FenceAgentResult(EndKind.EXITED, 1, reason, "", Duration.ZERO));
+    }
+  }
+
+  private Duration slowness() {
+    return slowdowns.stream().max(Duration::compareTo).orElse(Duration.ZERO);
   }
 }

@@ -78,7 +78,12 @@ public record Setup(long seed, int members, int workers, Set<Feature> features) 
     /** With {@link #WATCHDOGS}, the device stays, and the watchdog is the second fencing level. */
     WATCHDOG_LEVEL,
     /** The sites are those of {@code cluster init --node-timeout 20s}. */
-    NODE_TIMEOUT
+    NODE_TIMEOUT,
+    /**
+     * The fence agent works as {@code fence_ipmilan} does: it asks for the status, cuts the power,
+     * and restores it 2 s later. It repeats each command for 20 s while the device is unreachable.
+     */
+    RETRYING_DEVICE
   }
 
   /** Members whose names come before and after those of the others, a witness and a worker node. */

@@ -151,7 +151,11 @@ public record Step(
     /** Each daemon exits after the seconds in the argument, or after up to 3 s without one. */
     CRASH_LOOP,
     /** Runs {@code stonith fence}. */
-    FENCE
+    FENCE,
+    /** Cuts all links of all nodes, and their paths to the power switch and the reach address. */
+    SWITCH_OUTAGE,
+    /** Each command to the fencing device takes longer by the seconds in the argument. */
+    DEVICE_IS_SLOW
   }
 
   private static final Pattern FORMAT =

@@ -32,6 +32,8 @@ public final class StoryGenerator {
     if (mixes.isEmpty() && setup.members() > 1 && dice.chance(0.12)) {
       return withBystander(setup, dice);
     }
+    OutageGenerator outages = new OutageGenerator(seed);
+    setup = outages.addRetryingDevice(setup);
     RemoteMix remoteMix = new RemoteMix(seed);
     MembersMix membersMix = new MembersMix(seed);
     if (mixes.contains(Mix.REMOTE)) {
@@ -54,6 +56,7 @@ public final class StoryGenerator {
     BurstGenerator bursts = new BurstGenerator(setup, dice);
     for (long start : StepGenerator.BURST_STARTS) {
       steps.addAll(bursts.draw(start));
+      steps.addAll(outages.steps(start));
       if (mixes.contains(Mix.CHECKS)) {
         steps.add(SimulatedRequests.hang(seed, start));
       }
