@@ -29,7 +29,7 @@ public final class ChangingNodes {
 
   ChangingNodes(SimulatedCluster cluster, Setup setup) {
     this.cluster = cluster;
-    this.list = setup.site("n1", Path.of("/")).nodeList();
+    this.list = setup.site(setup.memberNames().get(0), Path.of("/")).nodeList();
   }
 
   public NodeList list() {

@@ -37,6 +37,9 @@ public final class ClusterFile {
   private boolean isUngrouped;
   private boolean isVmMonitored = true;
 
+  /** The only edit that applies to a {@link GivenFile}. */
+  private boolean hasExtraResource;
+
   /** Empty until it is written. */
   private String text = "";
 
@@ -111,6 +114,7 @@ public final class ClusterFile {
       case "rename" -> web += RENAMED;
       case "remove" -> hasWeb = false;
       case "unmonitored-vm" -> isVmMonitored = false;
+      case "extra-resource" -> hasExtraResource = true;
       case "ungroup" -> isUngrouped = true;
       case "rename-group" -> group = "pile";
       case "remove-group" -> hasGroup = false;
@@ -193,6 +197,9 @@ public final class ClusterFile {
   }
 
   public String text() {
+    if (setup.file() != null) {
+      return hasExtraResource ? setup.file().textWithExtraResource() : setup.file().text();
+    }
     if (text.isEmpty()) {
       text = write() + (setup.has(Feature.WATCHDOG_LEVEL) ? levels() : "");
     }

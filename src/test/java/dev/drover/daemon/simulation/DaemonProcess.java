@@ -8,7 +8,6 @@ import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.executor.InstalledAgents;
-import dev.drover.executor.ProcFsProcessTable;
 import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.SerialResourceAgent;
@@ -133,8 +132,7 @@ public final class DaemonProcess implements DaemonEnvironment {
 
       @Override
       public ProcessTable processes() {
-        // Sites turn the process watch off, so that only monitors find a dead service.
-        return new ProcFsProcessTable(machine.site.dataFolder(), 0);
+        return machine.services.processes;
       }
     };
   }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** Carries out the steps of a story at their times, or when their triggers occur. */
@@ -19,6 +20,8 @@ public final class FaultInjector {
   private static final int ASSIGNMENT =
       MessageCodec.kindOf(new ClusterMessage.OperationAssignmentMessage(null));
   private static final Set<String> CHANGING_TASKS = Set.of("start", "stop", "promote", "demote");
+
+  public static final Duration SLOW_START = Duration.ofSeconds(45);
 
   /** Ends a step that has no lasting effect. */
   private static final Runnable NOTHING = () -> {};
@@ -31,6 +34,9 @@ public final class FaultInjector {
   private final List<String> withoutPowerSupply = new ArrayList<>();
 
   final OngoingFaults ongoing;
+
+  /** Is told of each step of a story before it begins, with the machine that it concerns. */
+  public BiConsumer<Step, SimulatedMachine> listener = (step, machine) -> {};
 
   /** The link over which each node got the latest assignment that a step waited for. */
   private final Map<String, Integer> usedLinks = new HashMap<>();
@@ -50,11 +56,11 @@ public final class FaultInjector {
   }
 
   /** Whether all steps have begun, and have ended if they have an end. */
-  boolean isFinished() {
+  public boolean isFinished() {
     return unfinishedCount == 0;
   }
 
-  void schedule(Step step) {
+  public void schedule(Step step) {
     later(
         Duration.ofMillis(step.atMillis() - time.millis()),
         () -> {
@@ -122,6 +128,7 @@ public final class FaultInjector {
         };
     cluster.log("story", step + (node.equals(step.node()) ? "" : " (" + node + ")"));
     cluster.progress.disturbed();
+    listener.accept(step, cluster.machine(node));
     Runnable undo = begin(step, cluster.machine(node));
     if (step.durationMillis() > 0) {
       later(
@@ -152,7 +159,9 @@ public final class FaultInjector {
 
   /** Begins a step, and returns what ends it. */
   public Runnable begin(Step step, SimulatedMachine machine) {
-    cluster.decisions.stepBegins(step, machine.name);
+    if (cluster.setup.file() == null) {
+      cluster.decisions.stepBegins(step, machine.name);
+    }
     Runnable undo = carryOut(step, machine);
     return undo == NOTHING
         ? NOTHING
@@ -233,6 +242,21 @@ public final class FaultInjector {
           add(cluster.powerSwitch.slowdowns, Duration.ofSeconds(Long.parseLong(argument)));
       case KILL_SERVICE ->
           once(() -> cluster.machines().forEach(each -> each.services.kill(argument)));
+      case CRASH_SERVICE -> once(() -> machine.services.kill(argument));
+      case HANG_SERVICE -> once(() -> machine.services.hang(argument));
+      case START_SLOWLY -> {
+        machine.services.callTimes.put("start " + argument, SLOW_START);
+        yield () -> machine.services.callTimes.remove("start " + argument);
+      }
+      case REFUSE_CHECKS -> {
+        machine.services.requests.isRefusing = true;
+        yield () -> machine.services.requests.isRefusing = false;
+      }
+      case HALT_CHAIN -> add(cluster.chain.halts, argument.isEmpty() ? "" : node);
+      case LAG -> add(cluster.chain.laggingMachines, node);
+      case LOSE_DATABASE -> add(cluster.chain.emptyMachines, node);
+      case REBOOT -> once(machine::reboot);
+      case MOVE_AND_CLEAR -> operator.moveForNow(argument, node);
       case AGENT_FAILS -> add(machine.services.failingTasks, argument);
       case AGENT_HANGS -> add(machine.services.hangingTasks, argument);
       case APPLY -> once(() -> operator.apply(node, withOtherPreference(), () -> {}));

@@ -2,7 +2,13 @@ package dev.drover.daemon.simulation;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.OperatorRequest.Encoded;
+import dev.drover.model.ResourceKind;
+import dev.drover.model.Role;
+import dev.drover.model.Score;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.conditions.ConditionContext;
@@ -31,6 +37,7 @@ public final class Operator {
   private final SimulatedCluster cluster;
 
   private int markCount;
+  private int unansweredCount;
 
   Operator(SimulatedCluster cluster) {
     this.cluster = cluster;
@@ -101,12 +108,14 @@ public final class Operator {
   void apply(String preferred, ClusterFile file, Runnable onAcknowledged) {
     String mark = nextMark();
     cluster.changes.fileSent(mark, file);
-    change(
-        preferred,
-        mark,
-        "config-apply",
-        Map.of("name", "cluster.yaml", "text", file.text()),
-        onAcknowledged);
+    // The simulated agents do not declare the parameters of a given file.
+    boolean isForced = cluster.setup.file() != null;
+    Map<String, String> arguments =
+        new TreeMap<>(Map.of("name", "cluster.yaml", "text", file.text()));
+    if (isForced) {
+      arguments.put("force", "");
+    }
+    change(preferred, mark, "config-apply", arguments, onAcknowledged);
   }
 
   private void change(
@@ -153,18 +162,40 @@ public final class Operator {
 
   private void insist(Consumer<Runnable> attempt) {
     AtomicBoolean isDone = new AtomicBoolean();
+    unansweredCount++;
     attempt.accept(
         () -> {
-          isDone.set(true);
+          unansweredCount -= isDone.getAndSet(true) ? 0 : 1;
           cluster.progress.disturbed();
         });
     cluster.time.after(
         Duration.ofSeconds(6),
         () -> {
-          if (!isDone.get()) {
+          if (!isDone.getAndSet(true)) {
+            unansweredCount--;
             insist(attempt);
           }
         });
+  }
+
+  /** Whether a change is being repeated, and has not been acknowledged yet. */
+  public boolean isInsisting() {
+    return unansweredCount > 0;
+  }
+
+  /** Moves a resource, or the promoted role of a clone, and returns what clears the move. */
+  Runnable moveForNow(String resource, String node) {
+    Role role =
+        cluster.setup.file().configuration().findResource(resource).orElseThrow().kind()
+                == ResourceKind.CLONE
+            ? Role.PROMOTED
+            : null;
+    Encoded move =
+        new ChangeLocation(new LocationRequest(resource, node, Score.INFINITY, role, null), false)
+            .encode();
+    Encoded clear = new ChangeLocation(LocationRequest.toClear(resource), false).encode();
+    change(node, move.verb(), move.arguments().values(), () -> {});
+    return () -> insist(clear.verb(), clear.arguments().values());
   }
 
   public static Map<String, String> nodeAttribute(String node, String name, String value) {
@@ -259,7 +290,7 @@ public final class Operator {
 
     @Override
     public PeerIdentity peer() {
-      return new PeerIdentity("ring", PeerRole.OPERATOR, id);
+      return new PeerIdentity(process.machine.site.cluster(), PeerRole.OPERATOR, id);
     }
 
     @Override

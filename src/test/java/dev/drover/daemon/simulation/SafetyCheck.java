@@ -12,13 +12,23 @@ final class SafetyCheck {
 
   /** Checks a service that is about to enter a state. */
   void check(SimulatedMachine machine, String service, SimulatedServices.State next) {
-    SimulatedServices local = machine.services;
     String change = "%s is %s on %s".formatted(service, Step.word(next), machine.name);
+    GivenFile file = cluster.setup.file();
+    if (next == SimulatedServices.State.STARTING && !cluster.setup.isCloned(service)) {
+      requireOnlyHere(machine, service, other -> other.state(service).isActive(), change);
+    } else if (next == SimulatedServices.State.PROMOTING
+        && (file == null || file.maxPromoted(service) < file.nodeNames().size())) {
+      requireOnlyHere(machine, service, other -> other.mayBePromoted(service), change);
+    }
+    if (file == null) {
+      checkOrders(machine.services, service, next, change);
+    }
+  }
+
+  private void checkOrders(
+      SimulatedServices local, String service, SimulatedServices.State next, String change) {
     switch (next) {
       case STARTING -> {
-        if (!cluster.setup.clonedServices().contains(service)) {
-          requireOnlyHere(machine, service, other -> other.state(service).isActive(), change);
-        }
         switch (service) {
           case "app" ->
               requireOrder(
@@ -36,8 +46,7 @@ final class SafetyCheck {
           default -> {}
         }
       }
-      case PROMOTING ->
-          requireOnlyHere(machine, service, other -> other.mayBePromoted(service), change);
+      case PROMOTING -> {}
       case DEMOTING -> requireOrder(local, "address", state -> !state.isActive(), change);
       case STOPPING -> {
         switch (service) {

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import dev.drover.model.config.Configuration;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -13,14 +14,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The machines and the configuration of a simulated cluster. Members are {@code n1}, {@code n2} and
  * so on, worker nodes {@code w1} and so on, and the witness is {@code q}.
  *
  * @param seed determines all delays
+ * @param file names the members and resources instead; null if the features describe them
  */
-public record Setup(long seed, int members, int workers, Set<Feature> features) {
+public record Setup(
+    long seed, int members, int workers, Set<Feature> features, @Nullable GivenFile file) {
   /** What a cluster has besides the service {@code web}, which prefers the last node. */
   public enum Feature {
     WITNESS,
@@ -89,13 +93,21 @@ public record Setup(long seed, int members, int workers, Set<Feature> features) 
   /** Members whose names come before and after those of the others, a witness and a worker node. */
   static final List<String> SPARES = List.of("m1", "p1", "r", "v1");
 
-  static final String WITNESS = "q";
+  public static final String WITNESS = "q";
   public static final String PASSWORD = "hunter22";
   public static final String VM = "vm";
   static final Address POWER_SWITCH = new Address("10.9.0.1", 623);
 
   public Setup {
     features = Collections.unmodifiableSet(new TreeSet<>(features));
+  }
+
+  public Setup(long seed, int members, int workers, Set<Feature> features) {
+    this(seed, members, workers, features, null);
+  }
+
+  public static Setup of(long seed, GivenFile file, Set<Feature> features) {
+    return new Setup(seed, file.nodeNames().size(), 0, features, file);
   }
 
   public static Setup of(int members, int workers, Feature... features) {
@@ -105,7 +117,7 @@ public record Setup(long seed, int members, int workers, Set<Feature> features) 
   Setup with(Feature feature) {
     Set<Feature> extended = new TreeSet<>(features);
     extended.add(feature);
-    return new Setup(seed, members, workers, extended);
+    return new Setup(seed, members, workers, extended, file);
   }
 
   public boolean has(Feature feature) {
@@ -116,24 +128,24 @@ public record Setup(long seed, int members, int workers, Set<Feature> features) 
     return has(Feature.TWO_LINKS) ? 2 : 1;
   }
 
-  boolean isPair() {
+  public boolean isPair() {
     return members == 2 && !has(Feature.WITNESS);
   }
 
   public List<String> memberNames() {
-    return numbered("n", members).toList();
+    return file == null ? numbered("n", members).toList() : file.nodeNames();
   }
 
   /** Returns the members and the witness. */
   List<String> voterNames() {
     return Stream.concat(
-            numbered("n", members), has(Feature.WITNESS) ? Stream.of(WITNESS) : Stream.of())
+            memberNames().stream(), has(Feature.WITNESS) ? Stream.of(WITNESS) : Stream.of())
         .toList();
   }
 
   /** Returns the nodes that run resources. */
   public List<String> nodeNames() {
-    return Stream.concat(numbered("n", members), numbered("w", workers)).toList();
+    return Stream.concat(memberNames().stream(), numbered("w", workers)).toList();
   }
 
   public List<String> machineNames() {
@@ -184,6 +196,16 @@ public record Setup(long seed, int members, int workers, Set<Feature> features) 
     return services;
   }
 
+  boolean isCloned(String service) {
+    return file == null ? clonedServices().contains(service) : file.isCloned(service);
+  }
+
+  boolean setsPromotionScore(String service) {
+    return file == null
+        ? service.equals("db") && !has(Feature.CHECKS)
+        : file.setsPromotionScore(service);
+  }
+
   List<String> services() {
     return Stream.concat(singleServices().stream(), clonedServices().stream()).toList();
   }
@@ -210,17 +232,32 @@ public record Setup(long seed, int members, int workers, Set<Feature> features) 
     return name.equals(WITNESS) || name.equals("r");
   }
 
+  private PeerRole roleOf(String name) {
+    if (isWitness(name)) {
+      return PeerRole.WITNESS;
+    }
+    return file != null || name.matches("[mnp]\\d+") ? PeerRole.MEMBER : PeerRole.WORKER;
+  }
+
+  private SitePeriods periods() {
+    return file == null
+        ? SitePeriods.of(Duration.ofSeconds(has(Feature.NODE_TIMEOUT) ? 20 : 1))
+        : new SitePeriods(
+            file.site().heartbeat(), file.site().electionTimeout(), file.site().timeouts());
+  }
+
   SiteConfiguration site(String name, Path data) {
-    PeerRole role =
-        isWitness(name)
-            ? PeerRole.WITNESS
-            : name.matches("[mnp]\\d+") ? PeerRole.MEMBER : PeerRole.WORKER;
     SiteConfiguration.ResourceAgents agents = SiteConfiguration.ResourceAgents.DEFAULT;
-    SitePeriods periods = SitePeriods.of(Duration.ofSeconds(has(Feature.NODE_TIMEOUT) ? 20 : 1));
+    SitePeriods periods = periods();
+    Duration processCheckInterval =
+        file == null ? Duration.ZERO : file.site().resourceAgents().processCheckInterval();
+    boolean checksNetwork =
+        has(Feature.NETWORK_CHECK)
+            || (file != null && isPair() && !file.site().networkCheckAddresses().isEmpty());
     return new SiteConfiguration(
-        "ring",
+        file == null ? "ring" : file.option(Configuration.CLUSTER_NAME, "ring"),
         name,
-        role,
+        roleOf(name),
         data,
         voterNames().stream().map(voter -> member(voter, 0)).toList(),
         new SiteConfiguration.TlsFiles(data, data, data),
@@ -228,8 +265,8 @@ public record Setup(long seed, int members, int workers, Set<Feature> features) 
         periods.election(),
         periods.grace(),
         new SiteConfiguration.ResourceAgents(
-            data, data, List.of(), agents.maxConcurrent(), Duration.ZERO),
-        has(Feature.NETWORK_CHECK) ? List.of(POWER_SWITCH) : List.of(),
+            data, data, List.of(), agents.maxConcurrent(), processCheckInterval),
+        checksNetwork ? List.of(POWER_SWITCH) : List.of(),
         has(Feature.WATCHDOGS) ? data.getRoot() : null,
         numbered("w", workers).toList(),
         null,

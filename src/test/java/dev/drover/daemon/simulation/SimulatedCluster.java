@@ -62,6 +62,7 @@ public final class SimulatedCluster implements AutoCloseable {
   final RemoteNodeCauseCheck remoteCheck = new RemoteNodeCauseCheck(this);
   final Expectations expectations = new Expectations(this);
   public final Hypervisor hypervisor = new Hypervisor(this);
+  public final SimulatedChain chain = new SimulatedChain(this);
   private final MemoryCheck memoryCheck = new MemoryCheck(this);
 
   /** Decides for daemons that start from now on, unless the cluster has rules of its own. */
@@ -96,8 +97,8 @@ public final class SimulatedCluster implements AutoCloseable {
 
   private final Map<String, SimulatedMachine> machines = new LinkedHashMap<>();
   private final Consumer<String> trace;
-  private String lastLeader = "n1";
-  private String lastHost = "n1";
+  private String lastLeader;
+  private String lastHost;
 
   /**
    * Creates the machines, which have no power yet.
@@ -107,6 +108,8 @@ public final class SimulatedCluster implements AutoCloseable {
   public SimulatedCluster(Setup setup, Consumer<String> trace) {
     this.setup = setup;
     this.trace = trace;
+    lastLeader = setup.memberNames().get(0);
+    lastHost = lastLeader;
     time = new VirtualTime(setup.seed());
     network = new SimulatedNetwork(this);
     operator = new Operator(this);
@@ -123,8 +126,13 @@ public final class SimulatedCluster implements AutoCloseable {
     setup.machineNames().forEach(name -> machines.put(name, new SimulatedMachine(this, name)));
     setup.spares().forEach(name -> machines.put(name, new SimulatedMachine(this, name)));
     machines.values().forEach(network::attach);
-    time.every(FencingCheck.INTERVAL, this::observe);
-    time.every(Duration.ofSeconds(1), history::observe);
+    if (setup.file() == null) {
+      time.every(FencingCheck.INTERVAL, this::observe);
+      time.every(Duration.ofSeconds(1), history::observe);
+    } else {
+      scheduler = setup.file().scheduler();
+      chain.start(setup.file().chainServices());
+    }
     if (lacksSafetyRules()) {
       scheduler = UnsafePolicy.scheduler(RULES, UnsafePolicy.disabledStages(setup));
     }
@@ -135,7 +143,10 @@ public final class SimulatedCluster implements AutoCloseable {
   }
 
   /** Ends the run, unless the guarantee depends on safety rules that the setup disables. */
-  void violate(Violation.Guarantee guarantee, String description) {
+  public void violate(Violation.Guarantee guarantee, String description) {
+    if (guarantee == Violation.Guarantee.FENCING_JUSTIFIED && setup.file() != null) {
+      return; // Its check asks the daemons. An ordinary day judges each fencing by itself.
+    }
     if (guarantee == Violation.Guarantee.ACTIVE_ONCE || !lacksSafetyRules()) {
       throw new Violation(guarantee, time, description);
     }
@@ -154,8 +165,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /** Boots all machines, applies the configuration, and carries out steps until all is checked. */
   public void play(List<Step> steps, Duration minimum) {
-    machines.values().forEach(machine -> machine.powerOn(time.between(0, 1_000)));
-    time.after(Duration.ofSeconds(7), () -> operator.insistOn(new ClusterFile(setup)));
+    boot();
     time.every(Duration.ofSeconds(1), changes::observe);
     time.every(Duration.ofSeconds(1), progress::observe);
     steps.forEach(faults::schedule);
@@ -166,6 +176,12 @@ public final class SimulatedCluster implements AutoCloseable {
     if (setup.has(Setup.Feature.RECORDINGS)) {
       new RecordingCheck(this).checkAll();
     }
+  }
+
+  /** Boots all machines, and applies the configuration once they are up. */
+  public void boot() {
+    machines.values().forEach(machine -> machine.powerOn(time.between(0, 1_000)));
+    time.after(Duration.ofSeconds(7), () -> operator.insistOn(new ClusterFile(setup)));
   }
 
   public Collection<SimulatedMachine> machines() {
@@ -182,6 +198,11 @@ public final class SimulatedCluster implements AutoCloseable {
 
   String lastHost() {
     return lastHost;
+  }
+
+  /** Names the machine that steps call {@link Step#HOST}, in a cluster without {@code web}. */
+  public void setHost(String machine) {
+    lastHost = machine;
   }
 
   public Optional<ActiveLeader> activeLeader() {

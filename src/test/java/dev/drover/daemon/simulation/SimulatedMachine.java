@@ -84,6 +84,7 @@ public final class SimulatedMachine implements Closeable {
   private final VirtualTime time;
   private final FileSystem disk;
   private boolean isOn;
+  private boolean isRebooting;
   private int crashesInARow;
   private long lastCrashMillis;
 
@@ -115,7 +116,7 @@ public final class SimulatedMachine implements Closeable {
             });
   }
 
-  boolean isDiskHung() {
+  public boolean isDiskHung() {
     return diskFaults.contains(DiskFault.HUNG) || diskFaults.contains(DiskFault.FROZEN);
   }
 
@@ -137,7 +138,7 @@ public final class SimulatedMachine implements Closeable {
     }
   }
 
-  boolean rejectsWrites() {
+  public boolean rejectsWrites() {
     return isDiskFull || diskFaults.contains(DiskFault.READ_ONLY);
   }
 
@@ -230,6 +231,7 @@ public final class SimulatedMachine implements Closeable {
     if (isOn) {
       cluster.log(name, "power off");
       isOn = false;
+      isRebooting = false;
       boot++;
       countCrash();
       endProcess();
@@ -392,6 +394,28 @@ public final class SimulatedMachine implements Closeable {
             site.role() == PeerRole.WITNESS
                 ? CompletableFuture.completedFuture(null)
                 : daemon.shutDownGracefully());
+  }
+
+  /** Does {@code systemctl reboot}, which waits until the daemon has stopped. */
+  void reboot() {
+    if (isOn) {
+      isRebooting = true;
+      shutDown();
+      resetAfterDaemon();
+    }
+  }
+
+  private void resetAfterDaemon() {
+    if (isRebooting && process == null) {
+      reset();
+    } else if (isRebooting) {
+      time.after(Duration.ofMillis(500), this::resetAfterDaemon);
+    }
+  }
+
+  /** Whether the machine is shutting down for a reboot. */
+  public boolean isRebooting() {
+    return isRebooting;
   }
 
   /** Does {@code systemctl start}, which waits for a stop that is still running. */

@@ -112,7 +112,7 @@ public final class SimulatedNetwork {
     return IntStream.range(0, links).anyMatch(link -> worksBothWays(one, other, link));
   }
 
-  boolean reachesPowerSwitch(String machine) {
+  public boolean reachesPowerSwitch(String machine) {
     return worksBothWays(machine, POWER_SWITCH, -1);
   }
 

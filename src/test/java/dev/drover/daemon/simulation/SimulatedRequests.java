@@ -7,11 +7,11 @@ import dev.drover.executor.check.RequestAgent;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
-import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the health checks and role commands of one machine from the true state of its services.
@@ -31,9 +31,15 @@ public final class SimulatedRequests {
 
   private final SimulatedServices services;
 
-  SimulatedRequests(SimulatedServices services, VirtualTime time) {
+  private final @Nullable GivenFile file;
+
+  SimulatedRequests(SimulatedServices services, SimulatedCluster cluster, String machine) {
     this.services = services;
-    this.height = () -> 5000 + time.millis() / 1000;
+    this.file = cluster.setup.file();
+    this.height =
+        file == null
+            ? () -> 5000 + cluster.time.millis() / 1000
+            : () -> cluster.chain.heightOn(machine);
   }
 
   /** Returns a step in which {@code web} hangs, at about the time of other faults. */
@@ -53,17 +59,17 @@ public final class SimulatedRequests {
           result -> whenEnded.accept(isUnit && isPromoted(result) ? output("") : result));
     }
     if (call.task() == Task.STATUS) {
-      boolean answers =
-          !isRefusing
-              && services.state(ClusterFile.serviceOf(call.resource().replaceFirst("/.*", "")))
-                  != SimulatedServices.State.BROKEN;
+      String service = ClusterFile.serviceOf(call.resource().replaceFirst("/.*", ""));
+      boolean answers = !isRefusing && services.state(service) != SimulatedServices.State.BROKEN;
       return ResourceAgent.completeWithoutRunning(
           answers
-              ? output("{\"result\": \"0x%x\"}".formatted(height.getAsLong()))
+              ? output(heightAt(call.parameters().getOrDefault("value", "/result")))
               : AgentResult.error("Connection refused", Duration.ZERO),
           whenEnded);
     }
-    AgentCall command = call.followUp(Task.find(call.parameters().get("command")), Duration.ZERO);
+    String text = call.parameters().get("command");
+    AgentCall command =
+        call.followUp(file == null ? Task.find(text) : file.taskOf(text), Duration.ZERO);
     return services.run(
         daemon,
         command,
@@ -72,6 +78,16 @@ public final class SimulatedRequests {
                 AgentResult.isRunning(result.operationResult())
                     ? output(isPromoted(result) ? "promoted" : "unpromoted")
                     : result));
+  }
+
+  /** Returns a response that has the height where a JSON pointer looks for it. */
+  private String heightAt(String pointer) {
+    String json = "\"0x" + Long.toHexString(height.getAsLong()) + "\"";
+    String[] keys = pointer.split("/", -1);
+    for (int index = keys.length - 1; index > 0; index--) {
+      json = "{\"" + keys[index] + "\": " + json + "}";
+    }
+    return json;
   }
 
   private static boolean isPromoted(AgentResult result) {

@@ -48,13 +48,19 @@ public final class SimulatedServices {
     }
   }
 
-  /** The tasks that fail at present, once for each fault. */
+  /** The tasks that fail at present, once for each fault: {@code start}, or {@code start:web}. */
   public final List<String> failingTasks = new ArrayList<>();
 
   public final List<String> hangingTasks = new ArrayList<>();
 
   /** How long calls such as {@code start web} take, instead of a random time. */
   public final Map<String, Duration> callTimes = new HashMap<>();
+
+  /** The services whose start has failed or timed out here at any time. */
+  public final Set<String> failedStarts = new HashSet<>();
+
+  /** Only the sites of a {@link GivenFile} watch them. In others, monitors find a dead service. */
+  final SimulatedProcesses processes = new SimulatedProcesses();
 
   /** Whether a stop has failed since the machine was booted. */
   boolean hasFailedToStop;
@@ -64,8 +70,8 @@ public final class SimulatedServices {
 
   public final SimulatedRequests requests;
 
-  /** Whether {@code web} is broken in a way that its agent does not notice. */
-  private boolean isWebHanging;
+  /** The services that are broken in a way that their agents do not notice. */
+  private final Set<String> hangingServices = new HashSet<>();
 
   private final SimulatedCluster cluster;
   private final SimulatedMachine machine;
@@ -88,7 +94,7 @@ public final class SimulatedServices {
     this.cluster = cluster;
     this.machine = machine;
     this.time = cluster.time;
-    this.requests = new SimulatedRequests(this, time);
+    this.requests = new SimulatedRequests(this, cluster, machine.name);
   }
 
   public State state(String service) {
@@ -100,7 +106,7 @@ public final class SimulatedServices {
     return agents.stream().anyMatch(agent -> agent.during != null);
   }
 
-  boolean runs(String service) {
+  public boolean runs(String service) {
     return state(service) == State.STARTED || state(service) == State.PROMOTED;
   }
 
@@ -115,7 +121,10 @@ public final class SimulatedServices {
     } else if (state != State.BROKEN && state != State.STOPPING) {
       promotedServices.remove(service);
     }
-    isWebHanging &= !service.equals("web");
+    hangingServices.remove(service);
+    if (cluster.setup.file() != null && cluster.setup.file().hasProcess(service)) {
+      processes.update(service, state.isActive());
+    }
     cluster.restarts.stateChanged(machine, service, state(service), state);
     hasWebFailed |= service.equals("web") && (state == State.DEAD || state == State.BROKEN);
     if (states.put(service, state) != state) {
@@ -133,12 +142,22 @@ public final class SimulatedServices {
 
   /** Ends a service without its agent. */
   public void kill(String service) {
-    if (state(service) == State.STARTED || state(service) == State.PROMOTED) {
+    if (service.equals("web") && cluster.setup.has(Setup.Feature.CHECKS)) {
+      hang(service);
+    } else if (runs(service)) {
       cluster.log(machine.name, service + " dies");
       cluster.failedServices.add(service);
-      boolean hangs = service.equals("web") && cluster.setup.has(Setup.Feature.CHECKS);
-      setState(service, hangs ? State.BROKEN : State.DEAD);
-      isWebHanging |= hangs;
+      setState(service, State.DEAD);
+    }
+  }
+
+  /** Breaks a service so that only its checks notice. */
+  void hang(String service) {
+    if (runs(service)) {
+      cluster.log(machine.name, service + " hangs");
+      cluster.failedServices.add(service);
+      setState(service, State.BROKEN);
+      hangingServices.add(service);
     }
   }
 
@@ -153,6 +172,7 @@ public final class SimulatedServices {
   void powerLost() {
     agents.clear();
     states.clear();
+    processes.clear();
     promotedServices.clear();
     cluster.hypervisor.update(machine);
     hasFailedToStop = false;
@@ -252,7 +272,9 @@ public final class SimulatedServices {
     }
 
     private void act() {
-      int exitCode = failingTasks.contains(call.task().text()) ? fail() : succeed();
+      String task = call.task().text();
+      boolean fails = failingTasks.contains(task) || failingTasks.contains(task + ":" + service);
+      int exitCode = fails ? fail() : succeed();
       during = null;
       isSending = false;
       Runnable exit =
@@ -260,9 +282,7 @@ public final class SimulatedServices {
               step(
                   time.between(0, 30),
                   () -> end(AgentResult.completed(exitCode, "", Duration.ZERO)));
-      if (service.equals("db")
-          && call.task() != Task.NOTIFY
-          && !cluster.setup.has(Setup.Feature.CHECKS)) {
+      if (cluster.setup.setsPromotionScore(service) && call.task() != Task.NOTIFY) {
         setPromotionScore(exit);
       } else {
         exit.run();
@@ -280,6 +300,9 @@ public final class SimulatedServices {
       cluster.failedServices.add(service);
       hasWebFailed |= service.equals("web");
       hasFailedToStop |= call.task() == Task.STOP;
+      if (call.task() == Task.START) {
+        failedStarts.add(service);
+      }
       if (during != null) {
         setState(service, State.BROKEN);
       }
@@ -303,7 +326,7 @@ public final class SimulatedServices {
           case STARTED, PROMOTING, STOPPING -> OcfExitCode.OK;
           case PROMOTED, DEMOTING -> OcfExitCode.PROMOTED;
           case BROKEN ->
-              isWebHanging && service.equals("web") ? OcfExitCode.OK : OcfExitCode.GENERIC_ERROR;
+              hangingServices.contains(service) ? OcfExitCode.OK : OcfExitCode.GENERIC_ERROR;
         };
       }
       if (call.task().isMigration()) {
@@ -365,7 +388,7 @@ public final class SimulatedServices {
         return;
       }
       Map<String, String> request =
-          new TreeMap<>(Map.of("do", "delete", "scope", "transient", "name", "master-db"));
+          new TreeMap<>(Map.of("do", "delete", "scope", "transient", "name", "master-" + service));
       if (now.isActive()) {
         request.putAll(Map.of("do", "set", "value", now == State.PROMOTED ? "100" : "10"));
       }

@@ -23,13 +23,13 @@ public record Step(
   static final String LEADER = "leader";
 
   /** The node on which {@code web} started last. */
-  static final String HOST = "host";
+  public static final String HOST = "host";
 
   /** The node on which {@code db} is promoted, or else the {@link #HOST}. */
   static final String PRIMARY = "primary";
 
   /** The first member that is not the {@link #HOST}. */
-  static final String BYSTANDER = "bystander";
+  public static final String BYSTANDER = "bystander";
 
   /** The node on which the machine of the guest node ran last. */
   static final String HYPERVISOR = "hypervisor";
@@ -97,7 +97,25 @@ public record Step(
     DEVICE_ACTS_SILENTLY,
     /** Ends the service in the argument, wherever it runs. */
     KILL_SERVICE,
-    /** The task in the argument fails on the node. */
+    /** Ends the service in the argument on the node. */
+    CRASH_SERVICE,
+    /** Breaks the service in the argument on the node, so that only its checks notice. */
+    HANG_SERVICE,
+    /** Each start of the service in the argument takes 45 s on the node. */
+    START_SLOWLY,
+    /** The node's checks get no answer, although its services work. */
+    REFUSE_CHECKS,
+    /** The chain halts. With the argument {@code ahead}, the node has one block more. */
+    HALT_CHAIN,
+    /** The node follows the chain 200 blocks behind. */
+    LAG,
+    /** The node reports the height 0. */
+    LOSE_DATABASE,
+    /** Stops the daemon in order, and then restarts the machine. */
+    REBOOT,
+    /** Moves the resource in the argument to the node, and clears the move when the step ends. */
+    MOVE_AND_CLEAR,
+    /** The task in the argument fails on the node; {@code start:web} only for one service. */
     AGENT_FAILS,
     AGENT_HANGS,
     APPLY,
@@ -186,11 +204,11 @@ public record Step(
     return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString() + "s";
   }
 
-  static <E extends Enum<E>> E constant(Class<E> type, String word) {
+  public static <E extends Enum<E>> E constant(Class<E> type, String word) {
     return Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
-  static String word(Enum<?> constant) {
+  public static String word(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 

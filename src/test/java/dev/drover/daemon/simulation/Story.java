@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import dev.drover.daemon.simulation.days.OrdinaryDay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
 /** A cluster and all that happens to it. Its text is kept as a regression test. */
 public record Story(Setup setup, List<Step> steps) {
   private static final Pattern HEADER =
-      Pattern.compile("seed (\\d+), members (\\d+), workers (\\d+)((?:, [a-z-]+)*)");
+      Pattern.compile(
+          "seed (\\d+), (?:members (\\d+), workers (\\d+)|file (?<file>[^, ]+))(?<features>(?:, [a-z-]+)*)");
 
   /** Reads the result of {@link #toString}. Lines that begin with {@code #} are comments. */
   public static Story parse(String text) {
@@ -25,19 +27,19 @@ public record Story(Setup setup, List<Step> steps) {
     Matcher header = HEADER.matcher(lines.get(0));
     if (!header.matches()) {
       throw new IllegalArgumentException(
-          "found `" + lines.get(0) + "`, expected `seed N, members N, workers N[, FEATURE]…`");
+          "found `" + lines.get(0) + "`, expected `seed N, members N, workers N[, FEATURE]…` or `seed N, file PATH[, FEATURE]…`");
     }
     Set<Setup.Feature> features =
-        Stream.of(header.group(4).split(", "))
+        Stream.of(header.group("features").split(", "))
             .skip(1)
             .map(word -> Step.constant(Setup.Feature.class, word))
             .collect(Collectors.toSet());
+    long seed = Long.parseLong(header.group(1));
     return new Story(
-        new Setup(
-            Long.parseLong(header.group(1)),
-            Integer.parseInt(header.group(2)),
-            Integer.parseInt(header.group(3)),
-            features),
+        header.group("file") == null
+            ? new Setup(
+                seed, Integer.parseInt(header.group(2)), Integer.parseInt(header.group(3)), features)
+            : Setup.of(seed, GivenFile.at(header.group("file")), features),
         lines.stream().skip(1).map(Step::parse).toList());
   }
 
@@ -49,7 +51,11 @@ public record Story(Setup setup, List<Step> steps) {
   /** Runs the story for at least a duration. */
   public Optional<Violation> run(Duration minimum, Consumer<String> trace) {
     try (SimulatedCluster cluster = new SimulatedCluster(setup, trace)) {
-      cluster.play(steps, minimum);
+      if (setup.file() == null) {
+        cluster.play(steps, minimum);
+      } else {
+        new OrdinaryDay(cluster).play(steps);
+      }
       return Optional.empty();
     } catch (Violation violation) {
       return Optional.of(violation);
@@ -58,8 +64,11 @@ public record Story(Setup setup, List<Step> steps) {
 
   @Override
   public String toString() {
-    return "seed %d, members %d, workers %d"
-            .formatted(setup.seed(), setup.members(), setup.workers())
+    String machines =
+        setup.file() == null
+            ? "members %d, workers %d".formatted(setup.members(), setup.workers())
+            : "file " + setup.file().path();
+    return "seed %d, %s".formatted(setup.seed(), machines)
         + setup.features().stream()
             .map(feature -> ", " + Step.word(feature))
             .collect(Collectors.joining())

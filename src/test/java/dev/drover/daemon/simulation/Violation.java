@@ -14,6 +14,7 @@ public final class Violation extends AssertionError {
     CHANGE_KEPT,
     FENCING_REMEMBERED,
     LEFT_ALONE,
+    RECOVERS,
     PROGRESS,
     STATUS_TRUTHFUL,
     NO_INTERNAL_ERROR,

@@ -1,0 +1,81 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.cli.Drover;
+import dev.drover.format.DurableFiles;
+import dev.drover.format.InputException;
+import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.transport.peer.SiteFileReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The result of the commands with which the quick start sets up its cluster. They are read from the
+ * page, and run on files.
+ *
+ * @param site the site file of the first member
+ */
+record QuickStart(SiteConfiguration site, String clusterFile) {
+  static final String PAGE = "docs/quick-start.md";
+  private static final String SECTION = "## Set up the cluster";
+  private static final Pattern COMMAND = Pattern.compile("(?m)^\\w+# drover (.*)$");
+
+  static QuickStart read(Path home) throws IOException, InputException {
+    String page = Files.readString(home.resolve(PAGE));
+    int start = page.indexOf(SECTION);
+    List<String> commands =
+        COMMAND
+            .matcher(page.substring(start, page.indexOf("\n## ", start)))
+            .results()
+            .map(line -> line.group(1))
+            .filter(command -> !command.equals("status"))
+            .toList();
+    SiteConfiguration site = initialize(commands.get(0));
+    List<String> nodes = site.members().stream().map(SiteConfiguration.Member::name).toList();
+    String empty = "cluster: %s\nnodes: %s\n".formatted(site.cluster(), nodes);
+    return new QuickStart(site, edit(empty, commands.subList(1, commands.size())));
+  }
+
+  private static SiteConfiguration initialize(String command) throws IOException, InputException {
+    Path folder = Files.createTempDirectory("quick-start");
+    try {
+      Path output = folder.resolve("cluster");
+      run(command, "--output-dir", output.toString());
+      String firstMember = command.replaceFirst(".*?--member (\\w+)=.*", "$1");
+      return SiteFileReader.read(output.resolve(firstMember).resolve("site.yaml"));
+    } finally {
+      DurableFiles.deleteWithoutSync(folder);
+    }
+  }
+
+  /** Returns a cluster file after commands such as {@code property set maintenance-mode=true}. */
+  static String edit(String text, List<String> commands) throws IOException {
+    Path folder = Files.createTempDirectory("cluster-file");
+    try {
+      Path file = Files.writeString(folder.resolve("cluster.yaml"), text);
+      // The agents need not be installed on this machine.
+      commands.forEach(command -> run(command, "--file", file.toString(), "--force"));
+      return Files.readString(file);
+    } finally {
+      DurableFiles.deleteWithoutSync(folder);
+    }
+  }
+
+  private static void run(String command, String... options) {
+    List<String> words = new ArrayList<>(List.of(command.split(" +")));
+    // These need other machines.
+    words.removeAll(List.of("--install", "--wait"));
+    StringWriter output = new StringWriter();
+    PrintWriter writer = new PrintWriter(output, true);
+    String[] all = Stream.concat(words.stream(), Stream.of(options)).toArray(String[]::new);
+    if (Drover.run(writer, writer, all) != 0) {
+      throw new IllegalStateException("`drover %s` has failed:\n%s".formatted(command, output));
+    }
+  }
+}

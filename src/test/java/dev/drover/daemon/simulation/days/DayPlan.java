@@ -1,0 +1,87 @@
+package dev.drover.daemon.simulation.days;
+
+import dev.drover.daemon.simulation.Step;
+import dev.drover.daemon.simulation.Story;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One event or two in a shipped cluster.
+ *
+ * @param gapSeconds the time from the beginning of the first event to that of the second one
+ * @param second null for a single event
+ */
+record DayPlan(
+    ShippedCluster cluster, OrdinaryEvent first, int gapSeconds, @Nullable OrdinaryEvent second) {
+  /** The second event hits the first reaction, the failover, or the return to normal. */
+  private static final List<Integer> GAPS = List.of(2, 12, 35);
+
+  /** By this time, the service runs, and its checks have passed. */
+  private static final long FIRST_EVENT_MILLIS = 30_000;
+
+  static List<DayPlan> singles(ShippedCluster cluster) {
+    return OrdinaryEvent.of(cluster).stream()
+        .map(event -> new DayPlan(cluster, event, 0, null))
+        .toList();
+  }
+
+  static List<DayPlan> pairs(ShippedCluster cluster) {
+    List<OrdinaryEvent> events = OrdinaryEvent.of(cluster);
+    List<DayPlan> plans = new ArrayList<>();
+    for (OrdinaryEvent first : events) {
+      for (int gap : GAPS) {
+        events.forEach(second -> plans.add(new DayPlan(cluster, first, gap, second)));
+      }
+    }
+    return plans;
+  }
+
+  /** Reads the result of {@link #toString}. */
+  static DayPlan parse(String name) {
+    String[] words = name.split("[:+]", -1);
+    if (words.length != 2 && words.length != 4) {
+      throw new IllegalArgumentException(
+          "found `" + name + "`, expected `CLUSTER:EVENT` or `CLUSTER:EVENT+SECONDS+EVENT`");
+    }
+    ShippedCluster cluster = Step.constant(ShippedCluster.class, words[0]);
+    OrdinaryEvent first = Step.constant(OrdinaryEvent.class, words[1]);
+    return words.length == 2
+        ? new DayPlan(cluster, first, 0, null)
+        : new DayPlan(
+            cluster,
+            first,
+            Integer.parseInt(words[2]),
+            Step.constant(OrdinaryEvent.class, words[3]));
+  }
+
+  /** Whether this day is in one of some parts. That depends only on its name. */
+  boolean isInPart(int index, int count) {
+    return Math.floorMod(new SplittableRandom(toString().hashCode()).nextInt(), count)
+        == index;
+  }
+
+  /**
+   * Returns the story of this day. Days with the same first event have the same delays until their
+   * second one.
+   *
+   * @param round selects other delays
+   */
+  Story story(int round) {
+    List<Step> steps = new ArrayList<>(first.steps(cluster, FIRST_EVENT_MILLIS));
+    if (second != null) {
+      steps.addAll(second.steps(cluster, FIRST_EVENT_MILLIS + gapSeconds * 1000L));
+    }
+    steps.sort(Comparator.comparingLong(Step::atMillis));
+    long seed = round * 1000L + Math.floorMod(first.name().hashCode(), 1000);
+    return new Story(cluster.setup(seed), steps);
+  }
+
+  @Override
+  public String toString() {
+    String single = Step.word(cluster) + ":" + Step.word(first);
+    return second == null ? single : single + "+" + gapSeconds + "+" + Step.word(second);
+  }
+}

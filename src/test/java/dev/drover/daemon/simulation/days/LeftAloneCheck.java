@@ -1,0 +1,64 @@
+package dev.drover.daemon.simulation.days;
+
+import dev.drover.daemon.simulation.SimulatedMachine;
+import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.daemon.simulation.Violation.Guarantee;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Checks that the service keeps running where it is, unless it or its machine was harmed. */
+final class LeftAloneCheck {
+  /** A stop or a fencing that has begun may take effect so long after its cause has ended. */
+  private static final int AFTERMATH_SECONDS = 5;
+
+  /** Two commands of a slow fencing device, before the power is cut. */
+  private static final int SLOW_DEVICE_SECONDS = 10;
+
+  private final TrueState state;
+  private @Nullable SimulatedMachine host;
+
+  LeftAloneCheck(TrueState state) {
+    this.state = state;
+  }
+
+  void observe() {
+    SimulatedMachine former = host;
+    host = state.runsService(state.lastHost()) ? state.lastHost() : null;
+    if (former == null
+        || former == host
+        || isHarmed(former)
+        || isAskedToLeave(former)
+        || Stream.of(Wait.values()).anyMatch(wait -> wait.allowsStop(state, former))) {
+      return;
+    }
+    state.cluster.violate(
+        Guarantee.LEFT_ALONE,
+        former.isOn()
+            ? "the healthy service on %s is stopped".formatted(former.name)
+            : "%s is fenced while it runs the healthy service".formatted(former.name));
+  }
+
+  private boolean isHarmed(SimulatedMachine machine) {
+    StepHistory steps = state.steps;
+    int aftermath =
+        AFTERMATH_SECONDS + (steps.lasts(Kind.DEVICE_IS_SLOW) ? SLOW_DEVICE_SECONDS : 0);
+    return machine.isRebooting()
+        || steps.lasts(Kind.POWER_LOSS, machine)
+        || steps.happened(Kind.ISOLATE, machine, aftermath)
+        || steps.happened(Kind.LOSE_DATABASE, machine, AFTERMATH_SECONDS)
+        || Stream.of(Kind.CRASH_SERVICE, Kind.HANG_SERVICE)
+            .anyMatch(
+                kind ->
+                    steps.happened(
+                        kind,
+                        1,
+                        entry ->
+                            entry.machine == machine
+                                && state.service.parts().contains(entry.step.argument())));
+  }
+
+  private boolean isAskedToLeave(SimulatedMachine machine) {
+    return state.steps.lasts(Kind.STANDBY, machine)
+        || state.steps.happened(Kind.MOVE_AND_CLEAR, 0, entry -> entry.machine != machine);
+  }
+}

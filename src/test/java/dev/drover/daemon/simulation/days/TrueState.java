@@ -1,0 +1,231 @@
+package dev.drover.daemon.simulation.days;
+
+import dev.drover.daemon.simulation.GivenFile;
+import dev.drover.daemon.simulation.SimulatedCluster;
+import dev.drover.daemon.simulation.SimulatedMachine;
+import dev.drover.daemon.simulation.SimulatedServices.State;
+import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.SettingSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an operator sees who stands beside the machines: power, cables, disks, processes and
+ * services, now and a moment ago. Nothing here comes from a daemon.
+ */
+final class TrueState {
+  /** The time that two members need together until each has its vote again. */
+  private static final long REJOIN_MILLIS = 12_000;
+
+  /** The time that a majority needs to connect, and to elect a leader. */
+  private static final long ELECTION_MILLIS = 4_000;
+
+  /** What is remembered of one machine. */
+  private static final class Past {
+    /** The time since which it has worked with the other member, if it has lacked its vote. */
+    long rejoiningSinceMillis;
+
+    boolean lacksVote = true;
+    boolean hasBooted = true;
+
+    /** When its daemon or its copy of the service was last seen not to run. */
+    long lastStartMillis;
+
+    long lastHealthyMillis;
+    long lastOffMillis;
+  }
+
+  final SimulatedCluster cluster;
+  final GivenFile file;
+  final ShippedCluster.Service service;
+  final StepHistory steps;
+
+  /** The machines that can run the service, which excludes a witness. */
+  final List<SimulatedMachine> nodes;
+
+  private final Map<SimulatedMachine, Past> pasts = new HashMap<>();
+  private SimulatedMachine lastHost;
+  private long hostSeenMillis;
+  private long minorityBeginMillis;
+  private long minoritySeenMillis;
+
+  TrueState(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    file = Objects.requireNonNull(cluster.setup.file());
+    service = ShippedCluster.serviceOf(file);
+    steps = new StepHistory(cluster);
+    nodes = file.nodeNames().stream().map(cluster::machine).toList();
+    nodes.forEach(machine -> pasts.put(machine, new Past()));
+    lastHost = nodes.get(0);
+  }
+
+  long now() {
+    return cluster.time.millis();
+  }
+
+  void observe() {
+    for (SimulatedMachine machine : nodes) {
+      Past past = pasts.get(machine);
+      if (runsService(machine)) {
+        lastHost = machine;
+        hostSeenMillis = now();
+        cluster.setHost(machine.name);
+      }
+      State main = machine.services.state(service.main());
+      if (!machine.isRunning() || !main.isActive() || main == State.STARTING) {
+        past.lastStartMillis = now();
+      }
+      if (!isSick(machine)) {
+        past.lastHealthyMillis = now();
+      }
+      if (!machine.isOn()) {
+        past.lastOffMillis = now();
+      }
+      if (isPair()) {
+        observeVote(machine, past);
+      }
+    }
+    if (!isPair() && !hasMajority()) {
+      if (now() - minoritySeenMillis > ELECTION_MILLIS) {
+        minorityBeginMillis = now();
+      }
+      minoritySeenMillis = now();
+    }
+  }
+
+  private void observeVote(SimulatedMachine machine, Past past) {
+    past.hasBooted |= !machine.isOn() || machine.isRebooting();
+    past.lacksVote |= past.hasBooted || hasBadDisk(machine);
+    if (!canVote(nodes.get(0)) || !canVote(nodes.get(1))) {
+      past.rejoiningSinceMillis = now();
+    } else if (now() - past.rejoiningSinceMillis > REJOIN_MILLIS) {
+      past.lacksVote = false;
+      past.hasBooted = false;
+    }
+  }
+
+  boolean isPair() {
+    return cluster.setup.isPair();
+  }
+
+  /** Whether all parts of the service work on a machine. Its network may be down. */
+  boolean runsService(SimulatedMachine machine) {
+    for (String part : service.parts()) {
+      State wanted = file.maxPromoted(part) > 0 ? State.PROMOTED : State.STARTED;
+      if (machine.services.state(part) != wanted) {
+        return false;
+      }
+    }
+    return !hasLostDatabase(machine);
+  }
+
+  /** Whether clients can use the service. */
+  boolean isAvailable() {
+    return runsService(lastHost) && hasNetwork(lastHost);
+  }
+
+  /** Returns the machine on which the service runs, or ran last. */
+  SimulatedMachine lastHost() {
+    return lastHost;
+  }
+
+  /** Whether a machine has lost power since the service last ran anywhere. */
+  boolean wasOffDuringOutage(SimulatedMachine machine) {
+    return pasts.get(machine).lastOffMillis >= hostSeenMillis;
+  }
+
+  boolean hasNetwork(SimulatedMachine machine) {
+    return cluster.network.reachesPowerSwitch(machine.name);
+  }
+
+  boolean hasBadDisk(SimulatedMachine machine) {
+    return machine.rejectsWrites() || machine.isDiskHung();
+  }
+
+  boolean hasLostDatabase(SimulatedMachine machine) {
+    return cluster.chain.emptyMachines.contains(machine.name);
+  }
+
+  /** Whether the service on a machine has a fault that only its checks can find. */
+  private boolean isSick(SimulatedMachine machine) {
+    return hasLostDatabase(machine) || machine.services.state(service.main()) == State.BROKEN;
+  }
+
+  /** Whether a machine is off or cut off, so that the others cannot tell what it runs. */
+  boolean isLost(SimulatedMachine machine) {
+    return !machine.isOn() || !hasNetwork(machine);
+  }
+
+  boolean isAnotherLost(SimulatedMachine machine) {
+    return nodes.stream().anyMatch(other -> other != machine && isLost(other));
+  }
+
+  boolean isHealthy(SimulatedMachine machine) {
+    return !isLost(machine)
+        && !machine.isRebooting()
+        && !hasBadDisk(machine)
+        && !hasLostDatabase(machine);
+  }
+
+  private boolean canVote(SimulatedMachine machine) {
+    return machine.isRunning() && hasNetwork(machine) && !hasBadDisk(machine);
+  }
+
+  boolean hasMajority() {
+    int votes = 0;
+    for (SimulatedMachine machine : cluster.machines()) {
+      votes += canVote(machine) ? 1 : 0;
+    }
+    return 2 * votes > cluster.machines().size();
+  }
+
+  /** Returns how long a majority was missing, if it is missing or has only just returned. */
+  long millisWithoutMajority() {
+    return now() - minoritySeenMillis > ELECTION_MILLIS
+        ? 0
+        : minoritySeenMillis - minorityBeginMillis;
+  }
+
+  /** Whether one of a pair has booted, and has not worked with the other one since. */
+  boolean hasBootedAlone(SimulatedMachine machine) {
+    return isPair() && pasts.get(machine).hasBooted;
+  }
+
+  /** Whether one of a pair has had a bad disk, and has not worked with the other one since. */
+  boolean mayLackVote(SimulatedMachine machine) {
+    return isPair() && pasts.get(machine).lacksVote;
+  }
+
+  /** Returns the first check of the service. */
+  Optional<CheckConfig> check() {
+    return CheckConfig.in(
+            SettingSet.combine(file.configuration().findResource(service.main()).orElseThrow().meta()))
+        .stream()
+        .findFirst();
+  }
+
+  /** Whether the service is sick, and has been so since about its start or that of its daemon. */
+  boolean isSickDuringStartup(SimulatedMachine machine, CheckConfig check) {
+    Past past = pasts.get(machine);
+    long interval = check.interval().toMillis();
+    return isSick(machine)
+        && past.lastHealthyMillis < past.lastStartMillis + 3 * interval
+        && now() < past.lastStartMillis + check.startup().toMillis() + check.failures() * interval;
+  }
+
+  /** Returns the machine on which the service is in a slow start; null if there is none. */
+  @Nullable SimulatedMachine slowStarter() {
+    for (SimulatedMachine machine : nodes) {
+      if (machine.services.state(service.main()) == State.STARTING
+          && steps.happened(Kind.START_SLOWLY, machine, 45)) {
+        return machine;
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,113 @@
+package dev.drover.daemon.simulation.days;
+
+import dev.drover.daemon.simulation.SimulatedMachine;
+import dev.drover.daemon.simulation.SimulatedServices.State;
+import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.model.config.SettingSet;
+import java.util.List;
+
+/**
+ * The reasons for which a healthy machine need not run the service. Each is a row of the table of
+ * waits in docs/guarantees.md.
+ */
+enum Wait {
+  FENCING_FAILS("[Fencing fails]"),
+  NO_MAJORITY("Half of the votes or more are missing"),
+  BOOTED_ALONE("One of two members has booted"),
+  NO_VOTE("One of two members has [given up its vote]"),
+  FAILED_START("A failed start has banned"),
+  STANDBY_OR_MAINTENANCE("A node is in standby or maintenance"),
+  LAGGING_BACKUP("With [no-lagging-backup]"),
+  NO_CAPACITY("No node has the [capacity]"),
+  SLOW_START("The service is starting"),
+  PROMOTION_SCORES("An instance is starting"),
+  CHECK_STARTUP("The service hangs or stalls"),
+  PREFERRED_NODE("A constraint prefers another node");
+
+  /** A member without quorum keeps its services for 10 s, of which an election may take a part. */
+  private static final long QUORUM_GRACE_MILLIS = 6_000;
+
+  /** The words with which the row begins. */
+  final String row;
+
+  Wait(String row) {
+    this.row = row;
+  }
+
+  /** Whether this is a reason not to run the service on a healthy machine now. */
+  boolean holdsBack(TrueState state, SimulatedMachine machine) {
+    String main = state.service.main();
+    return switch (this) {
+      case FENCING_FAILS ->
+          state.steps.lasts(Kind.DEVICE_FAILS)
+              && state.isAnotherLost(machine)
+              && !mayRestartInPlace(state, machine);
+      case NO_MAJORITY -> !state.isPair() && !state.hasMajority();
+      case BOOTED_ALONE -> state.hasBootedAlone(machine) && state.isAnotherLost(machine);
+      case NO_VOTE -> state.mayLackVote(machine) && state.isAnotherLost(machine);
+      case FAILED_START -> machine.services.failedStarts.contains(main);
+      case STANDBY_OR_MAINTENANCE ->
+          state.steps.lasts(Kind.STANDBY, machine)
+              || state.steps.lasts(Kind.MAINTENANCE, machine)
+              || state.steps.lasts(Kind.MAINTENANCE, state.lastHost());
+      case LAGGING_BACKUP -> machine != state.lastHost() && state.steps.lasts(Kind.LAG, machine);
+      case NO_CAPACITY -> isFull(state, machine);
+      case SLOW_START ->
+          state.slowStarter() != null
+              && (!state.file.isCloned(main) || !machine.services.runs(main));
+      case PROMOTION_SCORES ->
+          state.slowStarter() != null
+              && state.file.setsPromotionScore(main)
+              && machine.services.state(main) != State.PROMOTED;
+      case CHECK_STARTUP ->
+          state
+              .check()
+              .filter(
+                  check ->
+                      state.nodes.stream().anyMatch(each -> state.isSickDuringStartup(each, check)))
+              .isPresent();
+      case PREFERRED_NODE -> false;
+    };
+  }
+
+  /** Whether this is a reason to stop the service on a machine to which nothing has happened. */
+  boolean allowsStop(TrueState state, SimulatedMachine machine) {
+    return switch (this) {
+      case NO_MAJORITY -> state.millisWithoutMajority() >= QUORUM_GRACE_MILLIS;
+      case PREFERRED_NODE -> prefersAnotherNode(state, machine);
+      default -> false;
+    };
+  }
+
+  /** The survivor of a pair needs no fencing to restart what it ran, but it promotes nothing. */
+  private static boolean mayRestartInPlace(TrueState state, SimulatedMachine machine) {
+    return state.isPair()
+        && machine == state.lastHost()
+        && !state.wasOffDuringOutage(machine)
+        && state.service.parts().stream().noneMatch(state.file::isCloned);
+  }
+
+  /** In the shipped files, a resource with a utilization fills its node. */
+  private static boolean isFull(TrueState state, SimulatedMachine machine) {
+    return state
+        .file
+        .configuration()
+        .allResources()
+        .anyMatch(
+            other ->
+                !other.utilization().isEmpty()
+                    && !state.service.parts().contains(other.id())
+                    && machine.services.state(other.id()).isActive());
+  }
+
+  private static boolean prefersAnotherNode(TrueState state, SimulatedMachine machine) {
+    List<SettingSet> defaults = state.file.configuration().resourceDefaults();
+    return !SettingSet.combine(defaults).containsKey("resource-stickiness")
+        && state.file.configuration().locations().stream()
+            .anyMatch(
+                location ->
+                    state.service.movedResource().equals(location.resource())
+                        && !machine.name.equals(location.node())
+                        && state.isHealthy(state.cluster.machine(location.node())));
+  }
+}
