@@ -5,9 +5,9 @@ nodes:
   fir: {utilization: {memory: 32}}
 defaults: {resource: {resource-stickiness: 200}}
 resources:
-  - {primitive: api, agent: "systemd:api", utilization: {memory: 30}, options: {x-keep-reserve: true}}
-  - {primitive: db, agent: "systemd:db", utilization: {memory: 30}, options: {x-keep-reserve: true}}
-  - {primitive: reports, agent: "systemd:reports", utilization: {memory: 30}, options: {x-keep-reserve: true}}
+  - {primitive: api, agent: "systemd:api", operations: {monitor: 10s}, utilization: {memory: 30}, options: {x-keep-reserve: true}}
+  - {primitive: db, agent: "systemd:db", operations: {monitor: 10s}, utilization: {memory: 30}, options: {x-keep-reserve: true}}
+  - {primitive: reports, agent: "systemd:reports", operations: {monitor: 10s}, utilization: {memory: 30}, options: {x-keep-reserve: true}}
   - {primitive: pdu, agent: "stonith:fence_apc", parameters: {pcmk_host_list: "ash,elm,fir"}}
 constraints:
   - {locate: api, on: ash, score: 20}

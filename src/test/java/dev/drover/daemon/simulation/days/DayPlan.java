@@ -16,11 +16,17 @@ import org.jspecify.annotations.Nullable;
  */
 record DayPlan(
     ShippedCluster cluster, OrdinaryEvent first, int gapSeconds, @Nullable OrdinaryEvent second) {
-  /** The second event hits the first reaction, the failover, or the return to normal. */
-  private static final List<Integer> GAPS = List.of(2, 12, 35);
+  /**
+   * Each pair runs with one gap of each list, in seconds. The second event then hits the first
+   * reaction, and the failover or the return to normal.
+   */
+  private static final List<List<Integer>> GAPS = List.of(List.of(1, 3, 6), List.of(14, 24, 48));
+
+  /** The number of seeds in a round. With few, many days have the same first decisions. */
+  private static final int SEED_COUNT = 4;
 
   /** By this time, the service runs, and its checks have passed. */
-  private static final long FIRST_EVENT_MILLIS = 30_000;
+  private static final long FIRST_EVENT_MILLIS = 25_000;
 
   static List<DayPlan> singles(ShippedCluster cluster) {
     return OrdinaryEvent.of(cluster).stream()
@@ -28,12 +34,17 @@ record DayPlan(
         .toList();
   }
 
-  static List<DayPlan> pairs(ShippedCluster cluster) {
+  /** Returns all ordered pairs. Three rounds in a row have each pair with each gap. */
+  static List<DayPlan> pairs(ShippedCluster cluster, int round) {
     List<OrdinaryEvent> events = OrdinaryEvent.of(cluster);
     List<DayPlan> plans = new ArrayList<>();
     for (OrdinaryEvent first : events) {
-      for (int gap : GAPS) {
-        events.forEach(second -> plans.add(new DayPlan(cluster, first, gap, second)));
+      for (List<Integer> gaps : GAPS) {
+        for (OrdinaryEvent second : events) {
+          int choice = (cluster.name() + first + second).hashCode() + round;
+          int gap = gaps.get(Math.floorMod(choice, gaps.size()));
+          plans.add(new DayPlan(cluster, first, gap, second));
+        }
       }
     }
     return plans;
@@ -75,7 +86,7 @@ record DayPlan(
       steps.addAll(second.steps(cluster, FIRST_EVENT_MILLIS + gapSeconds * 1000L));
     }
     steps.sort(Comparator.comparingLong(Step::atMillis));
-    long seed = round * 1000L + Math.floorMod(first.name().hashCode(), 1000);
+    long seed = 1L + round * SEED_COUNT + Math.floorMod(first.name().hashCode(), SEED_COUNT);
     return new Story(cluster.setup(seed), steps);
   }
 

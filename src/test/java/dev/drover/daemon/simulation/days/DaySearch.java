@@ -3,6 +3,9 @@ package dev.drover.daemon.simulation.days;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Story;
 import dev.drover.daemon.simulation.Violation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,7 +31,7 @@ import picocli.CommandLine.Spec;
     name = "run days",
     description = "Run ordinary events, and pairs of them, in the shipped clusters.")
 public final class DaySearch implements Callable<Integer> {
-  private static final int PROGRESS_INTERVAL = 2000;
+  private static final int PROGRESS_INTERVAL = 500;
 
   private record Finding(DayPlan day, String message) {
     /** Returns the cluster and the message, without times and the names of machines. */
@@ -68,7 +72,7 @@ public final class DaySearch implements Callable<Integer> {
       description = "Divide the pairs into N parts, and run only one. The first has the singles.")
   String part = "1/1";
 
-  @Option(names = "--round", description = "Draw other delays (default: 0).")
+  @Option(names = "--round", description = "Draw other gaps and delays (default: 0).")
   int round;
 
   @Option(names = "--threads", description = "The number of days at a time (default: 2).")
@@ -76,6 +80,12 @@ public final class DaySearch implements Callable<Integer> {
 
   @Option(names = "--trace", description = "Print the log of all machines.")
   boolean isTraced;
+
+  @Option(
+      names = "--keep-traces",
+      paramLabel = "DIR",
+      description = "Save the log of each day that has a violation.")
+  @Nullable Path traceFolder;
 
   @Option(names = "--help", usageHelp = true, description = "Show this help.")
   boolean showsHelp;
@@ -139,7 +149,7 @@ public final class DaySearch implements Callable<Integer> {
         days.addAll(DayPlan.singles(cluster));
       }
       if (!hasOnlySingles) {
-        DayPlan.pairs(cluster).stream().filter(day -> day.isInPart(index, count)).forEach(days::add);
+        DayPlan.pairs(cluster, round).stream().filter(day -> day.isInPart(index, count)).forEach(days::add);
       }
     }
     days.removeIf(
@@ -147,21 +157,27 @@ public final class DaySearch implements Callable<Integer> {
     return days;
   }
 
-  private Optional<Finding> run(DayPlan day, int total) {
+  private Optional<Finding> run(DayPlan day, int total) throws IOException {
     Story story = day.story(round);
+    List<String> trace = new ArrayList<>(List.of("# " + day));
     Optional<String> message;
     try {
-      if (isTraced) {
-        print("# " + day);
-      }
-      message = story.run(isTraced ? this::print : line -> {}).map(Violation::getMessage);
+      message = story.run(trace::add).map(Violation::getMessage);
     } catch (RuntimeException e) {
       message = Optional.of("the day cannot be simulated: " + e + " at " + e.getStackTrace()[0]);
+    }
+    if (isTraced) {
+      trace.forEach(this::print);
+    }
+    if (message.isPresent() && traceFolder != null) {
+      trace.add("# " + message.get());
+      Files.write(Files.createDirectories(traceFolder).resolve(day + ".log"), trace);
     }
     int count = finished.incrementAndGet();
     if (count % PROGRESS_INTERVAL == 0) {
       print("%d of %d days".formatted(count, total));
     }
+    message.ifPresent(text -> spec.commandLine().getErr().println(day + ": " + text));
     return message.map(text -> new Finding(day, text));
   }
 

@@ -15,10 +15,10 @@ public final class OrdinaryDay {
   /** No stop and start together are shorter. */
   private static final Duration INTERVAL = Duration.ofMillis(100);
 
-  private static final Duration FIRST_START_LIMIT = Duration.ofSeconds(30);
+  private static final Duration FIRST_START_LIMIT = Duration.ofSeconds(24);
 
-  /** A day ends when nothing has happened for so long. */
-  private static final long QUIET_MILLIS = 30_000;
+  /** A day ends when nothing has happened for longer than a daemon waits for another one. */
+  private static final long QUIET_MILLIS = 22_000;
 
   private static final Duration LIMIT = Duration.ofMinutes(15);
 
@@ -40,6 +40,7 @@ public final class OrdinaryDay {
 
   /** Boots the cluster, and carries out the steps until it has settled. */
   public void play(List<Step> steps) {
+    cluster.ruleLoader = folder -> DecisionCache.plannerOf(cluster.scheduler);
     cluster.boot();
     cluster.faults.listener = this::stepBegins;
     steps.forEach(cluster.faults::schedule);

@@ -2,8 +2,10 @@ package dev.drover.daemon.simulation.days;
 
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Step;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -63,6 +65,23 @@ enum OrdinaryEvent {
   LOST_DATABASE_ACTIVE(OrdinaryEvent::hasChain, "0s lose-database host for 180s"),
   LOST_DATABASE_BACKUP(OrdinaryEvent::hasChain, "0s lose-database bystander for 150s");
 
+  /** The events of the clusters that run no validator: about one of each kind. */
+  private static final Set<OrdinaryEvent> BASIC =
+      EnumSet.of(
+          REBOOT_ACTIVE,
+          POWER_LOSS_ACTIVE,
+          POWER_LOSS_BACKUP,
+          UPGRADE_ACTIVE,
+          DAEMON_CRASH_BACKUP,
+          SWITCH_5S,
+          SWITCH_20S,
+          FULL_DISK_ACTIVE,
+          STANDBY_ACTIVE,
+          MOVE,
+          UNRELATED_CHANGE,
+          CRASH_AND_SLOW_START,
+          BYSTANDER_CANNOT_START);
+
   private final Predicate<ShippedCluster> applies;
   private final String lines;
 
@@ -77,7 +96,10 @@ enum OrdinaryEvent {
 
   /** Returns the events that can happen to a cluster. */
   static List<OrdinaryEvent> of(ShippedCluster cluster) {
-    return Stream.of(values()).filter(event -> event.applies.test(cluster)).toList();
+    return Stream.of(values())
+        .filter(event -> cluster.isValidator() || BASIC.contains(event))
+        .filter(event -> event.applies.test(cluster))
+        .toList();
   }
 
   private static boolean hasBystander(ShippedCluster cluster) {

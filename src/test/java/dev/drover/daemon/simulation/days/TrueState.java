@@ -214,7 +214,7 @@ final class TrueState {
     Past past = pasts.get(machine);
     long interval = check.interval().toMillis();
     return isSick(machine)
-        && past.lastHealthyMillis < past.lastStartMillis + 3 * interval
+        && past.lastHealthyMillis < past.lastStartMillis + 2 * interval
         && now() < past.lastStartMillis + check.startup().toMillis() + check.failures() * interval;
   }
 

@@ -1,0 +1,74 @@
+package dev.drover.daemon.simulation.days;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.drover.daemon.simulation.Story;
+import dev.drover.policy.Sweeps;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Runs each ordinary event in each shipped cluster, and a fixed sample of the pairs. */
+@Execution(ExecutionMode.CONCURRENT)
+class OrdinaryDaysTest {
+  private static final String SAMPLE = "1/400";
+
+  /** Scenarios interrupt the transitions of this file. It is no example for operators. */
+  private static final String FIXTURE = "scenarios/interruptions/cluster.yaml";
+
+  @ParameterizedTest
+  @EnumSource
+  void serviceNeverRunsTwiceIsLeftAloneAndRecovers(ShippedCluster cluster) {
+    StringWriter output = new StringWriter();
+
+    int exitCode =
+        DaySearch.commandLine()
+            .setOut(new PrintWriter(output))
+            .execute(
+                "--threads=1",
+                "--cluster=" + cluster,
+                "--part=" + (Sweeps.IS_EXHAUSTIVE ? "1/1" : SAMPLE));
+
+    assertEquals(0, exitCode, output::toString);
+  }
+
+  @Test
+  void everyShippedFileHasItsDays() throws IOException {
+    List<String> listed = Stream.of(ShippedCluster.values()).map(cluster -> cluster.path).toList();
+    for (String folder : List.of("scenarios", "docs/policies")) {
+      try (Stream<Path> files = Files.walk(Path.of(folder))) {
+        assertThat(files.filter(file -> file.endsWith("cluster.yaml")).map(Path::toString))
+            .isNotEmpty()
+            .allMatch(file -> listed.contains(file) || file.equals(FIXTURE));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void exceptionIsARowInTheTableOfWaits(Wait wait) throws IOException {
+    String page = Files.readString(Path.of("docs/guarantees.md"));
+    int start = page.indexOf("## Waits for an operator");
+    String section = page.substring(start, page.indexOf("\n## ", start));
+
+    assertThat(section.lines().filter(line -> line.startsWith("| " + wait.row))).hasSize(1);
+  }
+
+  @Test
+  void dayIsReadAsItIsWritten() {
+    for (DayPlan day : DayPlan.pairs(ShippedCluster.WITNESSED_PAIR, 0)) {
+      assertEquals(day, DayPlan.parse(day.toString()));
+      assertEquals(day.story(0), Story.parse(day.story(0).toString()));
+    }
+  }
+}
