@@ -15,7 +15,8 @@ import java.util.Set;
 
 /**
  * Checks that a node had a cause to be fenced when the device was asked: it was off, cut off from a
- * member, without a daemon or a log, or it had failed to stop a service.
+ * member, without a daemon or a log, or it had failed to stop a service. {@link
+ * PairFencingCheck} is stricter for the members of a pair.
  */
 public final class FencingCheck {
   static final Duration INTERVAL = Duration.ofMillis(250);
@@ -24,7 +25,7 @@ public final class FencingCheck {
   private static final long RETURN_MILLIS = 8_000;
 
   /** A daemon's absence is excused only if nothing else has happened for so long. */
-  private static final long CALM_MILLIS = 45_000;
+  static final long CALM_MILLIS = 45_000;
 
   /** The delay of {@link Setup.Feature#PRIORITY_DELAY}, less the inaccuracy of observations. */
   private static final long PRIORITY_DELAY_MILLIS = 14_000;
@@ -50,6 +51,8 @@ public final class FencingCheck {
 
   private record Request(String node, long bootMillis) {}
 
+  final PairFencingCheck pair;
+
   private final List<Request> requests = new ArrayList<>();
   private final SimulatedCluster cluster;
   private final VirtualTime time;
@@ -73,6 +76,7 @@ public final class FencingCheck {
   FencingCheck(SimulatedCluster cluster) {
     this.cluster = cluster;
     this.time = cluster.time;
+    this.pair = new PairFencingCheck(cluster);
   }
 
   /** Notes which machines have a cause now. */
@@ -93,6 +97,7 @@ public final class FencingCheck {
       }
       boolean isBroken = isUrgent || !machine.isOn() || isCutOff(machine) || isStranded(machine);
       observeProtection(machine, isBroken);
+      pair.observe(machine);
       if (isBroken) {
         lastBreakages.put(machine.name, time.millis());
       }
@@ -118,12 +123,17 @@ public final class FencingCheck {
   }
 
   private boolean hasUrgentCause(SimulatedMachine machine) {
+    return isFaulty(machine) || lacksLog(machine);
+  }
+
+  /** Whether a machine may be fenced although it answers. Without a vote, it needs no log. */
+  boolean isFaulty(SimulatedMachine machine) {
     return machine.services.hasFailedToStop
         || isRequested(machine)
         || hasFailureThatFences(machine)
         || machine.cannotWork()
         || isFencedWithoutQuorum(machine)
-        || lacksLog(machine);
+        || (lacksLog(machine) && cluster.raft.hasVote(machine.name));
   }
 
   /** Whether a machine has only been silent, and for less than the node timeout. */
@@ -151,8 +161,8 @@ public final class FencingCheck {
     }
   }
 
-  /** Whether the other one of a pair must still wait, because a machine runs {@code web}. */
-  private boolean isProtectedByPriority(SimulatedMachine machine) {
+  /** Whether a member of a pair has run {@code web} for long, so that the delay favours it. */
+  boolean hasPriority(SimulatedMachine machine) {
     return cluster.setup.has(Setup.Feature.PRIORITY_DELAY)
         && cluster.setup.isPair()
         && cluster.nodes.list().version() == 0
@@ -160,6 +170,12 @@ public final class FencingCheck {
         && cluster.changes.millisSinceFileChange() > CALM_MILLIS
         && cluster.changes.file().wants("web")
         && cluster.changes.file().manages("web")
+        && delayEnds.containsKey(machine.name);
+  }
+
+  /** Whether the other one of a pair must still wait, because a machine runs {@code web}. */
+  private boolean isProtectedByPriority(SimulatedMachine machine) {
+    return hasPriority(machine)
         && isCutOff(machine)
         && !isRequested(machine)
         && !hasFailureThatFences(machine)

@@ -47,13 +47,16 @@ public final class PowerSwitch {
   /** The machines that were switched, in order. */
   public final List<String> fencedNodes = new ArrayList<>();
 
+  /** The machines whose power the device was asked to cut, in order. */
+  public final List<String> askedNodes = new ArrayList<>();
+
   /** Whether the device only cuts machines off their storage, and so cannot reboot them. */
   public boolean isStorageOnly;
 
-  /** The extra time from a call to its effect. */
+  /** The extra time from a call that cuts the power to its effect. */
   public Duration actionDelay = Duration.ZERO;
 
-  /** The extra time from the effect of a call to its result. */
+  /** The extra time from the effect of such a call to its result. */
   public Duration resultDelay = Duration.ZERO;
 
   private final SimulatedCluster cluster;
@@ -82,6 +85,7 @@ public final class PowerSwitch {
     private final boolean isReboot;
     private final boolean isFencing;
     private final CompletableFuture<FenceAgentResult> result = new CompletableFuture<>();
+    private final long startMillis = time.millis();
     private Behaviour behaviour = Behaviour.WORKS;
 
     Call(DaemonProcess caller, FenceAgentCall call) {
@@ -100,6 +104,7 @@ public final class PowerSwitch {
         behaviour = faults.get(faults.size() - 1);
       }
       if (isFencing) {
+        askedNodes.add(target);
         cluster.fencingCheck.deviceAsked(caller.machine.name, target);
         var unused =
             result.thenAccept(
@@ -121,7 +126,7 @@ public final class PowerSwitch {
       if (retries) {
         send(this::continueAfterStatus);
       } else {
-        time.after(time.between(100, 1_500).plus(actionDelay).plus(slowness()), this::actAtOnce);
+        time.after(time.between(100, 1_500).plus(isFencing ? actionDelay : Duration.ZERO).plus(slowness()), this::actAtOnce);
       }
       return result;
     }
@@ -186,6 +191,9 @@ public final class PowerSwitch {
     }
 
     private void cutPower() {
+      if (!isStorageOnly) {
+        cluster.fencingCheck.pair.powerCut(caller, cluster.machine(target), startMillis);
+      }
       fencedNodes.add(target);
       cluster.log(target, "is fenced");
       if (isReboot || !isStorageOnly) {
@@ -203,7 +211,7 @@ public final class PowerSwitch {
       int exitCode = call.actionName().equals("status") && !cluster.machine(target).isOn() ? 2 : 0;
       if (behaviour == Behaviour.WORKS) {
         time.after(
-            time.between(0, 1_000).plus(resultDelay),
+            time.between(0, 1_000).plus(isFencing ? resultDelay : Duration.ZERO),
             () ->
                 result.complete(
                     new FenceAgentResult(EndKind.EXITED, exitCode, "", "", Duration.ZERO)));

@@ -308,7 +308,13 @@ public final class SimulatedMachine implements Closeable {
       } else {
         MemberDaemon daemon = new MemberDaemon(site, started, cluster.rules(logger), logger);
         started.daemon = daemon;
-        whenDone(started, daemon.replicationFailed(), this::killDaemon);
+        whenDone(
+            started,
+            daemon.replicationFailed(),
+            () -> {
+              cluster.fencingCheck.pair.daemonExitsByItself(this, started);
+              killDaemon();
+            });
       }
     } catch (IOException e) {
       if (!isDiskFull) {

@@ -129,6 +129,11 @@ public final class ModelRaft {
     return votersKnownTo(member).filter(voters -> voters.isMajority(members::contains)).isPresent();
   }
 
+  /** Returns whether a member is a voter of the latest log. */
+  public boolean hasVote(String member) {
+    return latestLog().filter(latest -> latest.voters().contains(member)).isPresent();
+  }
+
   /** Returns whether a member is a voter of the latest log, and has a copy of it. */
   public boolean hasLatestLog(String member) {
     return latestLog()
