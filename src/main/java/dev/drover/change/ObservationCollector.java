@@ -12,6 +12,8 @@ import dev.drover.model.fact.AdvisedTimeout;
 import dev.drover.model.fact.FindingText;
 import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.fact.Voters;
+import dev.drover.model.fact.WithoutReach;
+import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteConfiguration.Member;
 import dev.drover.verification.Observations;
@@ -113,6 +115,9 @@ public final class ObservationCollector {
   /** Adds which machines vote. */
   public void addSite(SiteConfiguration site) {
     facts.add(votersOf(site));
+    if (site.role() == PeerRole.MEMBER && site.networkCheckAddresses().isEmpty()) {
+      facts.add(new WithoutReach(site.node()));
+    }
   }
 
   /** Returns the machines that vote according to a site file. */

@@ -14,6 +14,7 @@ import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
 import dev.drover.model.fact.StartsAtBoot;
 import dev.drover.model.fact.Voters;
+import dev.drover.model.fact.WithoutReach;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
@@ -177,6 +178,9 @@ class BuiltInChecksTest {
               .butNot(NO_DELAY),
           reports("fixed-fencing-delay", "b", NO_DELAY, "\"b:2\" => \"b:2\", delay: 10")
               .unless(WITH_WITNESS),
+          reports("no-reach", "", PAIR, new WithoutReach("a"))
+              .butNot(PAIR)
+              .butNot(WITH_WITNESS, new WithoutReach("a")),
           reports("no-priority", "", "priority: 10 => priority: 0")
               .unless(ofWeb("priority: 1"))
               .unless("promotable: true => promotable: true, priority: 1"),

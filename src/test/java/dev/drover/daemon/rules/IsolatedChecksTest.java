@@ -13,6 +13,7 @@ import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
 import dev.drover.model.fact.StartsAtBoot;
 import dev.drover.model.fact.Voters;
+import dev.drover.model.fact.WithoutReach;
 import dev.drover.model.plan.ConfigurationChecks.Result;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -29,6 +30,7 @@ class IsolatedChecksTest {
   private static final List<Object> REPORTED =
       List.of(
           new Voters(List.of("a", "b"), List.of(), false),
+          new WithoutReach("a"),
           new AdvisedTimeout("web", "start", 900_000),
           new MissingAgent("web", "a", ""),
           new MissingSecretFile("web", "a", "password"),
