@@ -269,14 +269,18 @@ public final class ClusterMember
     parts.leadershipManager.logStatusReceived(from, status);
     // The status may make this member write to its disk, or restart. It is repeated.
     if (!parts.disk.isWritable()
-        || parts.voteHandover.postponesRestart(parts.nodeWorker.isChangingResources())) {
+        || parts.voteHandover.postponesRestart(from, parts.nodeWorker.isChangingResources())) {
       return;
     }
     if (status.asksToJoin() && parts.leadershipManager.isLeaderElected()) {
       parts.blockedLog.joinRequested(from);
     }
+    boolean wasOpen = replica() != null;
     if (parts.logStatusExchange.statusReceived(from, status) && !parts.faultyNodes.isFaulty(peer)) {
       parts.memberAdmission.statusReceived(from, status);
+    }
+    if (!wasOpen && replica() != null) {
+      parts.failover.logOpened();
     }
   }
 

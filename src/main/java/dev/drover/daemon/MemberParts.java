@@ -145,7 +145,7 @@ final class MemberParts {
             sender::send);
     blockedLog = new BlockedLogDetector(context, membership);
     fencingMessages =
-        new FencingMessageHandler(context, replicatedState, nodeWorker, fencing, sender);
+        new FencingMessageHandler(context, replicatedState, nodeWorker, fencing, membership.reachableNodes()::contains, sender);
 
     failover =
         new TwoMemberFailover(

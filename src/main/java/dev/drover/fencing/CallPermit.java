@@ -12,4 +12,12 @@ public interface CallPermit {
   default Duration timeToCatchUp() {
     return Duration.ZERO;
   }
+
+  /**
+   * Returns the time that the node gets to reconnect after this member's network has returned. Zero
+   * if this member reaches another voter, and so need not check its network.
+   */
+  default Duration reconnectTime() {
+    return Duration.ZERO;
+  }
 }

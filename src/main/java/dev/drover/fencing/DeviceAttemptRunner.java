@@ -11,6 +11,7 @@ import dev.drover.fencing.device.FencingDevice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,7 @@ final class DeviceAttemptRunner {
   private final TaskTimer timer;
   private final RandomGenerator random;
   private final List<DeviceAttempt> attempts = new ArrayList<>();
+  private final CompletableFuture<Void> cancellation = new CompletableFuture<>();
   private boolean isDelayDone;
   private boolean isCancelled;
   private boolean hasStarted;
@@ -105,14 +107,20 @@ final class DeviceAttemptRunner {
 
   /**
    * Cancels the request if no device was asked yet. Otherwise the present level ends without
-   * repeating a failed call, and no other one begins.
+   * repeating a failed call, and no other one begins. Some calls are {@linkplain #interruptionOf
+   * interrupted}.
    *
    * @return false if a device was asked, because its effect is unknown
    */
-  synchronized boolean cancelBeforeStart() {
-    isUnwanted = true;
-    isCancelled |= !hasStarted;
-    return !hasStarted;
+  boolean cancelBeforeStart() {
+    boolean isInTime;
+    synchronized (this) {
+      isUnwanted = true;
+      isInTime = !hasStarted;
+      isCancelled |= isInTime;
+    }
+    cancellation.complete(null);
+    return isInTime;
   }
 
   synchronized List<DeviceAttempt> attempts() {
@@ -159,21 +167,32 @@ final class DeviceAttemptRunner {
     Duration startTime = timer.now();
     return delayDevice(device, action)
         .thenCompose(
-            mayContinue -> {
-              if (!mayContinue) {
-                recordSkipped(device.id(), action, "the request was cancelled");
+            obstacle -> {
+              if (obstacle.isPresent()) {
+                recordSkipped(device.id(), action, obstacle.get());
                 return CompletableFuture.completedFuture(false);
               }
-              return runner
-                  .run(
-                      device,
-                      action,
-                      request.node(),
-                      request.timeout(),
+              DeviceRunner.Control control =
+                  new DeviceRunner.Control(
                       () -> permitCall(action),
-                      () -> !(isUnwanted && action.isFencing()) && permitCall(action))
+                      () -> !(isUnwanted && action.isFencing()) && permitCall(action),
+                      interruptionOf(device, action));
+              return runner
+                  .run(device, action, request.node(), request.timeout(), control)
                   .thenApply(result -> recordResult(device, action, result, startTime));
             });
+  }
+
+  /**
+   * Returns when a running call is to be killed. A member that reaches no other one cancels a
+   * request when the node is back. The call then counts as failed, although it may have acted. That
+   * is harmless only if the device alone cuts the node's power: the node is then lost again.
+   */
+  private CompletableFuture<Void> interruptionOf(FencingDevice device, FenceAgentAction action) {
+    CompletableFuture<Void> never = new CompletableFuture<>();
+    return action.isFencing() && level.size() == 1 && !permit.reconnectTime().isZero()
+        ? cutsPower(device).thenCompose(cutsPower -> cutsPower ? cancellation : never)
+        : never;
   }
 
   private boolean recordResult(
@@ -196,40 +215,37 @@ final class DeviceAttemptRunner {
 
   /**
    * Waits before the first device, so that only one of two nodes fences the other, and before a
-   * further one after a pause of the daemon. Returns false if the request was cancelled meanwhile.
+   * further one after a pause of the daemon. Returns why the device must not be called, if so.
    */
-  private CompletableFuture<Boolean> delayDevice(FencingDevice device, FenceAgentAction action) {
+  private CompletableFuture<Optional<String>> delayDevice(
+      FencingDevice device, FenceAgentAction action) {
     if (!action.isFencing()) {
-      return CompletableFuture.completedFuture(isWanted());
+      return CompletableFuture.completedFuture(findObstacle(null));
     }
-    boolean isFirst = beginDelay();
-    Duration deviceDelay =
-        isFirst ? device.options().delay().delayFor(request.node(), random) : Duration.ZERO;
-    Duration delay = isFirst ? request.delay().plus(deviceDelay) : permit.timeToCatchUp();
-    if (delay.isZero()) {
-      return CompletableFuture.completedFuture(isWanted());
-    }
-    CompletableFuture<Boolean> delayEnded = new CompletableFuture<>();
-    Runnable endDelay = () -> delayEnded.complete(isWanted());
-    timer.schedule(delay, endDelay);
-    if (isFirst && !request.skippableDelay().isZero()) {
-      watchPower(() -> timer.schedule(deviceDelay, endDelay));
-    }
-    return delayEnded;
+    FencingDelay.Parts parts =
+        beginDelay()
+            ? new FencingDelay.Parts(
+                request.delay().minus(request.skippableDelay()),
+                request.skippableDelay(),
+                device.options().delay().delayFor(request.node(), random))
+            : new FencingDelay.Parts(permit.timeToCatchUp(), Duration.ZERO, Duration.ZERO);
+    Duration reconnectTime = hasLevelStarted ? Duration.ZERO : permit.reconnectTime();
+    return new FencingDelay(
+            timer, runner.queries(), level, request, parts, reconnectTime, this::isWaiting)
+        .start()
+        .thenApply(
+            outcome -> {
+              if (outcome.isShortened()) {
+                isDelayShortened = true;
+              }
+              return findObstacle(outcome.silence());
+            });
   }
 
-  /** Runs a task if the node is reported off during the skippable part of the delay. */
-  private void watchPower(Runnable skipRest) {
-    Duration end = timer.now().plus(request.delay());
-    new PowerOffWatch(
-            timer,
-            () -> runner.isPoweredOff(level, request.node()),
-            () -> isWaiting() && timer.now().compareTo(end) < 0,
-            () -> {
-              isDelayShortened = true;
-              skipRest.run();
-            })
-        .askAfter(request.delay().minus(request.skippableDelay()));
+  private synchronized Optional<String> findObstacle(@Nullable String silence) {
+    return isCancelled
+        ? Optional.of("the request was cancelled")
+        : Optional.ofNullable(silence).map(reason -> "the device failed a query: " + reason);
   }
 
   /** Returns whether a part of the delay was skipped, because the node was reported off. */
@@ -238,11 +254,7 @@ final class DeviceAttemptRunner {
   }
 
   private synchronized boolean isWaiting() {
-    return !isCancelled && !hasStarted;
-  }
-
-  private synchronized boolean isWanted() {
-    return !isCancelled;
+    return !isCancelled && !isUnwanted;
   }
 
   /** Returns whether a call of a device was refused, because the request was outdated. */

@@ -198,7 +198,8 @@ public final class FencingExecutor {
 
   /**
    * Cancels requests to fence a node that are still delayed, or wait for a busy device. They end
-   * with {@link Certainty#FAILED}. Requests continue if a device was asked already.
+   * with {@link Certainty#FAILED}. Requests continue if a device was asked already, unless the call
+   * can be interrupted.
    *
    * @param reason the reason of the result
    */

@@ -12,6 +12,7 @@ import dev.drover.fencing.FencingResult.Certainty;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentProgram;
 import dev.drover.fencing.device.FencingDevice;
+import dev.drover.fencing.device.PowerAnswer;
 import dev.drover.fencing.device.FencingDeviceReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,8 +62,8 @@ class FenceDummyTest {
         assertEquals(
             action == FenceAgentAction.OFF ? "off" : "on", Files.readString(statusFile).strip());
         assertEquals(
-            action == FenceAgentAction.OFF,
-            TestPrograms.await(agents.deviceRunner.isPoweredOff(List.of(device), "n1")));
+            action == FenceAgentAction.OFF ? PowerAnswer.Kind.OFF : PowerAnswer.Kind.ON,
+            TestPrograms.await(agents.deviceRunner.queries().askStatus(List.of(device), "n1")).kind());
       }
       assertTrue(
           TestPrograms.await(

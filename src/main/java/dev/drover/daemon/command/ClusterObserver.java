@@ -192,6 +192,9 @@ public final class ClusterObserver {
             : List.of(),
         addresses,
         replica == null || !isLeader ? List.of() : silentMembers(replica),
+        context.site().memberNames().stream()
+            .filter(dependencies.membership().log()::lacksLog)
+            .toList(),
         dependencies.failover().memberWithoutLog(),
         replica == null ? null : lostPartner(replica),
         context.site().nodeList().isIn(NodeList.Phase.LEAVING, context.node()));

@@ -112,6 +112,7 @@ final class LeadershipProblems extends ProblemSearch {
                         : ""),
             isOneOfTwo ? confirmLossCommand(other) : startCommand(members.get(0)));
       }
+      case INCOMPLETE -> addIncompleteLog(names);
       case LAST_COPY -> addOnlyOutdatedLog(names);
       case DIFFERENT_ORIGIN ->
           addError(
@@ -124,6 +125,22 @@ final class LeadershipProblems extends ProblemSearch {
                   .formatted(node, unopenedLog.detail().replaceAll("\\s*\n\\s*", "; ")),
               ShellCommand.onNode(node, "ss -ltnp"));
     }
+  }
+
+  private void addIncompleteLog(String other) {
+    String node = replication.node();
+    if (observation.otherNodes().stream()
+        .noneMatch(each -> each.name().equals(other) && each.isMissing())) {
+      addError(
+          "%1$s has no vote yet, and waits for the cluster state from %2$s: until then, no failover is possible."
+              .formatted(node, other),
+          null);
+      return;
+    }
+    addError(
+        "%1$s waits for %2$s, which was lost before %1$s had regained its vote and caught up: until %2$s is back, %3$s. If %2$s is off and will never return, you can continue without the changes that only it has."
+            .formatted(node, other, NOTHING_HAPPENS),
+        confirmLossCommand(other));
   }
 
   /** Adds that no member leads although enough of them reach each other. */
@@ -208,7 +225,7 @@ final class LeadershipProblems extends ProblemSearch {
     return "drover stonith confirm --it-is-off --accept-data-loss " + ShellCommand.quote(node);
   }
 
-  private static String connectCommand(Address address) {
+  static String connectCommand(Address address) {
     return "nc -zv %s %d".formatted(address.host(), address.port());
   }
 }

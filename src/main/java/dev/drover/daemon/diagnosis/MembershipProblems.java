@@ -25,6 +25,9 @@ final class MembershipProblems extends ProblemSearch {
   /** A certificate is reported this long before its end. */
   private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(30);
 
+  /** A member that returns regains its vote within this time, even on a busy machine. */
+  private static final Duration CATCH_UP_TIME = Duration.ofSeconds(30);
+
   private static final long MEGABYTE = 1 << 20;
   private static final long LITTLE_SPACE = 500 * MEGABYTE;
   private static final long HARDLY_ANY_SPACE = 50 * MEGABYTE;
@@ -78,24 +81,48 @@ final class MembershipProblems extends ProblemSearch {
           "drover stonith confirm --it-is-off " + ShellCommand.quote(node));
     }
     for (String node : observation.votes().withoutVote()) {
-      if (observation.otherNodes().stream().anyMatch(other -> isMissing(other, node))) {
-        continue; // reported as missing
+      // A node that is missing is reported as such.
+      if (observation.otherNodes().stream().noneMatch(other -> isMissing(other, node))) {
+        addMemberWithoutVote(node);
       }
-      Address address = observation.replication().addresses().get(node);
-      // A daemon does not start on a disk that has failed.
-      boolean hasOtherCause =
-          observation.otherProblems().stream().anyMatch(other -> other.subject().equals(node));
+    }
+  }
+
+  private void addMemberWithoutVote(String node) {
+    ReplicationState replication = observation.replication();
+    String text =
+        "%s currently has no vote%s"
+            .formatted(
+                node, observation.votes().expected() == 1 ? ", so no failover is possible" : "");
+    Address address = replication.addresses().get(node);
+    // A daemon does not start on a disk that has failed.
+    boolean hasOtherCause =
+        observation.otherProblems().stream().anyMatch(other -> other.subject().equals(node));
+    String firewallHint =
+        address == null
+            ? ""
+            : " If its disk works and this persists, check whether a firewall blocks %s."
+                .formatted(address);
+    String waiting = text + ": it regains it when its daemon rejoins." + firewallHint;
+    if (hasOtherCause) {
+      warning(node, waiting, null);
+    } else if (isInContactOnlyBriefly(node)) {
+      warning(node, text + ": it has just returned, and is catching up.", null);
+    } else if (replication.joiningMembers().contains(node)) {
+      // A restart would begin the transfer again.
       warning(
           node,
-          "%s currently has no vote: it regains it when its daemon rejoins.%s"
-              .formatted(
-                  node,
-                  address == null
-                      ? ""
-                      : " If its disk works and this persists, check whether a firewall blocks %s."
-                          .formatted(address)),
-          hasOtherCause ? null : ShellCommand.onNode(node, "systemctl restart drover"));
+          text + ": it has not received the whole cluster state yet." + firewallHint,
+          address == null ? null : LeadershipProblems.connectCommand(address));
+    } else {
+      warning(node, waiting, ShellCommand.onNode(node, "systemctl restart drover"));
     }
+  }
+
+  private boolean isInContactOnlyBriefly(String node) {
+    return observation.otherNodes().stream()
+        .filter(other -> other.name().equals(node))
+        .anyMatch(other -> lastChange(other).plus(CATCH_UP_TIME).isAfter(observation.now()));
   }
 
   private static boolean isMissing(OtherNode other, String node) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     empty
  * @param addresses the address for replication of each other member
  * @param silentMembers the reachable members that do not answer this leader's log
+ * @param joiningMembers the members that have asked for the log, and for a vote
  * @param memberWithoutLog the other of two members if it has lost its log; otherwise null
  * @param lostPartner the other one of a pair that was growing or shrinking, if it is unreachable or
  *     has lost its log; otherwise null
@@ -29,6 +30,7 @@ public record ReplicationState(
     List<Address> silentNetwork,
     Map<String, Address> addresses,
     List<String> silentMembers,
+    List<String> joiningMembers,
     @Nullable String memberWithoutLog,
     @Nullable String lostPartner,
     boolean isLeaving) {}

@@ -27,6 +27,7 @@ public final class FencingMessageHandler {
   private final ReplicatedState replicatedState;
   private final NodeWorker nodeWorker;
   private final FencingService fencingService;
+  private final Predicate<String> isReachable;
   private final FencingAssignmentHandler assignmentHandler;
   private final Set<FencingAssignment> cancelled = new HashSet<>();
 
@@ -35,7 +36,9 @@ public final class FencingMessageHandler {
       ReplicatedState replicatedState,
       NodeWorker nodeWorker,
       FencingService fencingService,
+      Predicate<String> isReachable,
       MessageSender messageSender) {
+    this.isReachable = isReachable;
     this.context = context;
     this.replicatedState = replicatedState;
     this.nodeWorker = nodeWorker;
@@ -106,6 +109,7 @@ public final class FencingMessageHandler {
         assignment,
         replicatedState.current().state(),
         by,
+        isLostPartner(assignment.target()),
         (certainty, reason) ->
             context
                 .loop()
@@ -123,6 +127,13 @@ public final class FencingMessageHandler {
                       }
                       whenEnded.accept(hasSucceeded, reason);
                     }));
+  }
+
+  /** Whether a node is the other one of two members, which has no vote if a leader fences it. */
+  private boolean isLostPartner(String node) {
+    return context.site().members().size() == 2
+        && context.site().member(node).isPresent()
+        && !isReachable.test(node);
   }
 
   private void cancel(String leader, FencingAssignment assignment) {

@@ -41,8 +41,9 @@ final class FencingPermit {
    *
    * @param isDecidedHere whether no cancellation can be lost. After its first call, such a request
    *     is only delayed, because a new one would begin with the first level and its delay.
+   * @param reconnectTime see {@link CallPermit#reconnectTime}
    */
-  CallPermit forRequest(String node, Instant arrival, boolean isDecidedHere) {
+  CallPermit forRequest(String node, Instant arrival, boolean isDecidedHere, Duration reconnectTime) {
     AtomicBoolean hasCalled = new AtomicBoolean();
     return new CallPermit() {
       @Override
@@ -53,6 +54,11 @@ final class FencingPermit {
       @Override
       public Duration timeToCatchUp() {
         return pauses.timeToCatchUp();
+      }
+
+      @Override
+      public Duration reconnectTime() {
+        return reconnectTime;
       }
     };
   }

@@ -50,6 +50,9 @@ public final class FencingService implements AutoCloseable {
     void fencingFinished(FencingResult.Certainty certainty, String reason);
   }
 
+  /** The time in which two members connect again after their network has returned. */
+  public static final Duration RECONNECT_TIME = Duration.ofSeconds(5);
+
   private static final int MAX_HISTORY = 200;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -136,9 +139,13 @@ public final class FencingService implements AutoCloseable {
         .device();
   }
 
-  /** Fences a node with the devices that are configured for it. */
+  /**
+   * Fences a node with the devices that are configured for it.
+   *
+   * @param isAlone whether this member reaches no other voter, and so may have lost its network
+   */
   public void startFencing(
-      FencingAssignment assignment, ClusterState state, String requester, ResultListener listener) {
+      FencingAssignment assignment, ClusterState state, String requester, boolean isAlone, ResultListener listener) {
     Instant arrival = monotonicClock.instant();
     if (permit.rejects(assignment.target(), arrival)) {
       listener.fencingFinished(FencingResult.Certainty.FAILED, FencingExecutor.OUTDATED);
@@ -154,7 +161,7 @@ public final class FencingService implements AutoCloseable {
     }
     var unused =
         fencingExecutor
-            .fence(request, permit.forRequest(assignment.target(), arrival, isDecidedHere))
+            .fence(request, permit.forRequest(assignment.target(), arrival, isDecidedHere, isAlone ? RECONNECT_TIME : Duration.ZERO))
             .whenComplete((result, error) -> ownTargets.remove(assignment.target(), mark))
             .thenAccept(
                 result ->
@@ -225,7 +232,7 @@ public final class FencingService implements AutoCloseable {
   }
 
   /**
-   * Cancels fencing; has no effect if a device was asked already.
+   * Cancels fencing. A device that was asked already may still act.
    *
    * @param reason for the fencing history
    */

@@ -123,6 +123,7 @@ public final class LogStatusExchange {
    * @return false if this member drops its own log and restarts
    */
   public boolean statusReceived(String from, ClusterMessage.LogStatus status) {
+    boolean wasOpen = logSelection.replica() != null;
     try {
       logSelection.logStatusReceived(status);
       if (logSelection.joinsClusterWithoutEntry()) {
@@ -157,7 +158,9 @@ public final class LogStatusExchange {
         replica != null
             && status.epoch() < replica.epoch()
             && (context.site().replicatedNodes() != null || context.site().members().size() > 2);
-    if (replica != null && (!status.isLogOpen() || hasOlderLog)) {
+    // Until it has asked for its vote, and got it, this member cannot take over.
+    boolean hasJustJoined = !wasOpen && logSelection.isJoining();
+    if (replica != null && (!status.isLogOpen() || hasOlderLog || hasJustJoined)) {
       send(from);
     }
     return true;

@@ -88,9 +88,10 @@ public final class StartupLogSelection implements OpenLog {
   public @Nullable UnopenedLog unopenedLog() {
     List<String> others = otherNames();
     if (others.size() == 1 && needsPreviousLogWithout(others.get(0))) {
-      return otherMembers.lacksLog(others.get(0))
-          ? UnopenedLog.lastCopy(others.get(0))
-          : UnopenedLog.maybeOutdated(others);
+      if (otherMembers.lacksLog(others.get(0))) {
+        return UnopenedLog.lastCopy(others.get(0));
+      }
+      return joining ? UnopenedLog.incomplete(others.get(0)) : UnopenedLog.maybeOutdated(others);
     }
     return replica == null ? unopenedLog : null;
   }
@@ -194,6 +195,11 @@ public final class StartupLogSelection implements OpenLog {
   /** Returns whether this member waits to be added to the cluster. */
   boolean isJoining() {
     return joining && !isMember();
+  }
+
+  /** Returns whether this member has joined a log, and has not stored yet that it is in contact. */
+  public boolean isCatchingUp() {
+    return joining && replica != null && !replica.hasRecordedContact();
   }
 
   /** Returns whether the last status of another member has said that it has no complete log. */

@@ -16,6 +16,8 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
     NEW_CLUSTER,
     /** Other members may have continued while this machine was down. */
     MAYBE_OUTDATED,
+    /** This member is receiving the log of the other of two members, and has no vote yet. */
+    INCOMPLETE,
     /** The other of two members has lost its log, and that of this one may be outdated. */
     LAST_COPY,
     /** Another member has a log of the same epoch with another origin. */
@@ -30,6 +32,10 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
 
   static UnopenedLog maybeOutdated(List<String> otherMembers) {
     return new UnopenedLog(Reason.MAYBE_OUTDATED, otherMembers, "");
+  }
+
+  static UnopenedLog incomplete(String otherMember) {
+    return new UnopenedLog(Reason.INCOMPLETE, List.of(otherMember), "");
   }
 
   static UnopenedLog lastCopy(String otherMember) {

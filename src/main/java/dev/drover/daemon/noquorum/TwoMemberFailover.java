@@ -1,5 +1,7 @@
 package dev.drover.daemon.noquorum;
 
+import static dev.drover.daemon.execution.FencingService.RECONNECT_TIME;
+
 import dev.drover.controller.ClusterController;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
@@ -48,6 +50,11 @@ public final class TwoMemberFailover {
   private static final int NO_LOG_REPORT_LIMIT_WHILE_ADDED = 30;
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+  /** A member that has joined takes over only after it has stored its contact. */
+  private static final Duration CATCH_UP_CHECK_INTERVAL = Duration.ofMillis(100);
+
+  private static final int CATCH_UP_CHECKS = 300;
 
   private static final String LOST_WITHOUT_VOTE =
       "`%s` is lost, and this member cannot continue alone: it has no vote; see `drover status`";
@@ -234,6 +241,11 @@ public final class TwoMemberFailover {
         });
   }
 
+  /** Handles that this member has opened its log. */
+  public void logOpened() {
+    watchCatchUp(CATCH_UP_CHECKS);
+  }
+
   /** Handles that the other member has got its vote. Its earlier reports no longer count. */
   public void memberAdded() {
     noLogReports = 0;
@@ -272,7 +284,7 @@ public final class TwoMemberFailover {
     }
   }
 
-  /** Ends the failover, but only after a device that was called already has finished. */
+  /** Ends the failover, but only after a device that was called already has finished or was killed. */
   private void endFailover(String peer) {
     Runnable end =
         () -> {
@@ -318,6 +330,22 @@ public final class TwoMemberFailover {
   /** Notes whether this node cannot complete its shutdown until a leader has it fenced. */
   void setShutdownBlocked(boolean isBlocked) {
     isShutdownBlocked = isBlocked;
+  }
+
+  /** Stores the contact as soon as this member has caught up, sooner than {@link #check}. */
+  private void watchCatchUp(int checksLeft) {
+    if (checksLeft > 0 && logSelection.isCatchingUp()) {
+      context
+          .loop()
+          .schedule(
+              CATCH_UP_CHECK_INTERVAL,
+              () -> {
+                if (!isClosed.getAsBoolean() && state instanceof PairState.Together) {
+                  storeContact(nodeWorker.isShutdownRequested());
+                  watchCatchUp(checksLeft - 1);
+                }
+              });
+    }
   }
 
   private void storeContact(boolean isShuttingDown) {
@@ -421,7 +449,7 @@ public final class TwoMemberFailover {
               && loss.cause() == PairState.Cause.UNREACHABLE) {
             // Without a network, this node could not tell whether the other one was well.
             state = new PairState.Together();
-            reportAbsent(loss.member());
+            context.loop().schedule(RECONNECT_TIME, () -> reportIfStillAbsent(loss.member()));
           } else if (isReachable) {
             startFencing(loss);
           } else {
@@ -432,6 +460,12 @@ public final class TwoMemberFailover {
                 true);
           }
         });
+  }
+
+  private void reportIfStillAbsent(String member) {
+    if (state instanceof PairState.Together && !reachableNodes.contains(member)) {
+      reportAbsent(member);
+    }
   }
 
   private void keepWaiting(PairState.Waiting before, String obstacle, boolean isWithoutNetwork) {
@@ -451,18 +485,18 @@ public final class TwoMemberFailover {
 
   /**
    * Runs a task once this node reaches its network. A node that loses the network while its fencing
-   * attempts fail must not fence the other one later.
+   * attempts fail must not fence the other one later, nor before that one could reconnect.
    */
-  private void runWhenNetworkIsReachable(Runnable task) {
+  private void runWhenNetworkIsReachable(Runnable task, boolean wasWithoutNetwork) {
     if (context.site().networkCheckAddresses().isEmpty()) {
       task.run();
     } else if (state instanceof PairState.Fencing) {
       checkNetwork(
           isReachable -> {
-            if (isReachable) {
+            if (isReachable && !wasWithoutNetwork) {
               task.run();
             } else {
-              context.loop().schedule(RETRY_INTERVAL, () -> runWhenNetworkIsReachable(task));
+              context.loop().schedule(isReachable ? RECONNECT_TIME : RETRY_INTERVAL, () -> runWhenNetworkIsReachable(task, !isReachable));
             }
           });
     }
@@ -480,8 +514,8 @@ public final class TwoMemberFailover {
             () -> replicatedState.current().state(),
             replicatedState::appliedConfiguration,
             (assignment, lost, ended) ->
-                fencingService.startFencing(assignment, lost, context.node(), ended),
-            this::runWhenNetworkIsReachable,
+                fencingService.startFencing(assignment, lost, context.node(), loss.cause() == PairState.Cause.UNREACHABLE, ended),
+            task -> runWhenNetworkIsReachable(task, false),
             (action, reason) -> continueAlone(peer, action, reason, false, false));
     // A fencing that a leader has assigned would be joined, and then cancelled with its term.
     fencingService.cancelFencing(peer, "this member fences it without a leader");

@@ -239,7 +239,7 @@ final class TwoMemberFencing {
 
   /**
    * Starts no further attempt, because the member is back. A device that was called may still cut
-   * its power, so the present attempt continues.
+   * its power, so the present attempt must end first.
    *
    * @param whenCancelled runs after that attempt, unless it proves that the member is off
    */

@@ -32,6 +32,9 @@ public final class VoteHandover {
 
   private static final Duration RESTART_DELAY = Duration.ofSeconds(8);
 
+  /** The time after contact is back in which the leader asks for a report, and receives it. */
+  private static final Duration REPORT_TIME = Duration.ofSeconds(3);
+
   private final NodeContext context;
   private final Membership membership;
   private final HealthExchange health;
@@ -133,13 +136,18 @@ public final class VoteHandover {
 
   /**
    * Returns whether this member has given up its vote, and should not restart for the next log yet.
-   * The new leader may need it to recover a service first.
+   * The new leader may need it to recover a service first. If it was lost, only its report cancels
+   * the fencing.
+   *
+   * @param other the member that has sent the status of its log
    */
-  public boolean postponesRestart(boolean isChangingResources) {
+  public boolean postponesRestart(String other, boolean isChangingResources) {
     RaftReplica replica = membership.log().replica();
     return replica != null
         && promise.isGivenFor(replica.logIdentity())
-        && (isChangingResources || context.monotonicClock().instant().isBefore(earliestRestart));
+        && (isChangingResources
+            || context.monotonicClock().instant().isBefore(earliestRestart)
+            || membership.voters().reachableTime(other).compareTo(REPORT_TIME) < 0);
   }
 
   /** Handles a message of the other member. */

@@ -1,5 +1,6 @@
 package dev.drover.fencing.device;
 
+import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
@@ -31,9 +32,27 @@ public final class DeviceRunner {
   /** The pause before the next attempt. */
   static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
+  private static final FenceAgentResult INTERRUPTED =
+      new FenceAgentResult(
+          EndKind.CANCELLED,
+          -1,
+          "the agent was killed, because the request was cancelled; the device may have acted",
+          "",
+          Duration.ZERO);
+
   /** The actions that change nothing. */
   private static final Set<String> READING_ACTIONS =
       Set.of("monitor", "status", "list", "list-status", "metadata", "validate-all");
+
+  /**
+   * Lets the caller of an action stop it.
+   *
+   * @param mayStart is called when the device is free, just before it is asked
+   * @param mayRetry is called before each further attempt
+   * @param interruption kills a running agent when it completes
+   */
+  public record Control(
+      BooleanSupplier mayStart, BooleanSupplier mayRetry, CompletableFuture<Void> interruption) {}
 
   private final FenceAgent fenceAgent;
   private final FenceAgentMetadataCache metadataCache;
@@ -48,7 +67,7 @@ public final class DeviceRunner {
     this.metadataCache = metadataCache;
     this.timer = timer;
     this.deviceQueues = new DeviceQueues(timer);
-    this.powerStatusQueries = new PowerStatusQueries(fenceAgent, metadataCache, deviceQueues);
+    this.powerStatusQueries = new PowerStatusQueries(fenceAgent, metadataCache, deviceQueues, timer);
   }
 
   /** Returns the metadata of the device's agent, or fails with a reason. */
@@ -69,13 +88,9 @@ public final class DeviceRunner {
                 "not tested, because its `pcmk_monitor_action` is `%s`".formatted(action)));
   }
 
-  /**
-   * Checks whether every device of a level that cuts power reports each outlet of a node as off.
-   * Returns false if there is no such device, or if one gives no answer. Delays no other action.
-   * The future never fails.
-   */
-  public CompletableFuture<Boolean> isPoweredOff(List<FencingDevice> level, String node) {
-    return powerStatusQueries.isPoweredOff(level, node);
+  /** Returns the queries for the power status, which delay no other action. */
+  public PowerStatusQueries queries() {
+    return powerStatusQueries;
   }
 
   /** Has the device's agent print its metadata. The future never fails. */
@@ -95,26 +110,20 @@ public final class DeviceRunner {
       FenceAgentAction action,
       @Nullable String node,
       Duration defaultTimeout) {
-    return run(device, action, node, defaultTimeout, () -> true, () -> true);
+    return run(device, action, node, defaultTimeout, new Control(() -> true, () -> true, new CompletableFuture<>()));
   }
 
-  /**
-   * Asks a device for an action that may be cancelled while it waits for the device.
-   *
-   * @param mayStart is called when the device is free, just before it is asked
-   * @param mayRetry is called before each further attempt
-   */
+  /** Asks a device for an action that may be cancelled. */
   public CompletableFuture<FenceAgentResult> run(
       FencingDevice device,
       FenceAgentAction action,
       @Nullable String node,
       Duration defaultTimeout,
-      BooleanSupplier mayStart,
-      BooleanSupplier mayRetry) {
+      Control control) {
     Duration timeout = device.options().timeout(action, defaultTimeout);
     return metadata(device)
         .thenCompose(
-            metadata -> runWhenFree(device, action, node, metadata, timeout, mayStart, mayRetry))
+            metadata -> runWhenFree(device, action, node, metadata, timeout, control))
         .exceptionally(failure -> FenceAgentResult.notStarted(describeFailure(failure)));
   }
 
@@ -124,8 +133,7 @@ public final class DeviceRunner {
       @Nullable String node,
       FenceAgentMetadata metadata,
       Duration timeout,
-      BooleanSupplier mayStart,
-      BooleanSupplier mayRetry) {
+      Control control) {
     Function<Duration, FenceAgentCall> createCall =
         remaining -> FenceAgentCallBuilder.build(device, action, node, metadata, remaining);
     int attemptsLeft = device.options().maxAttempts(action);
@@ -139,7 +147,7 @@ public final class DeviceRunner {
                 FenceAgentResult.notStarted(
                     "the device was busy with other actions until the timeout"));
           }
-          if (!mayStart.getAsBoolean()) {
+          if (!control.mayStart().getAsBoolean()) {
             deviceQueues.release(device);
             return CompletableFuture.completedFuture(
                 FenceAgentResult.notStarted("the request was cancelled"));
@@ -148,7 +156,7 @@ public final class DeviceRunner {
           return CompletableFuture.completedFuture(timeout)
               .thenCompose(
                   availableTime ->
-                      runWithRetries(createCall, action, availableTime, attemptsLeft, mayRetry))
+                      runWithRetries(createCall, action, availableTime, attemptsLeft, control))
               .whenComplete((result, failure) -> deviceQueues.release(device));
         });
   }
@@ -158,10 +166,9 @@ public final class DeviceRunner {
       FenceAgentAction action,
       Duration timeout,
       int attemptsLeft,
-      BooleanSupplier mayRetry) {
+      Control control) {
     Duration deadline = timer.now().plus(timeout);
-    return fenceAgent
-        .run(createCall.apply(timeout))
+    return runUntil(control.interruption(), createCall.apply(timeout))
         .thenCompose(
             result -> {
               boolean hasSucceeded =
@@ -169,7 +176,7 @@ public final class DeviceRunner {
                       ? result.isStatusKnown()
                       : result.hasSucceeded();
               boolean isTooLate = timer.now().plus(RETRY_PAUSE).compareTo(deadline) >= 0;
-              if (hasSucceeded || isTooLate || attemptsLeft <= 1) {
+              if (hasSucceeded || isTooLate || attemptsLeft <= 1 || control.interruption().isDone()) {
                 return CompletableFuture.completedFuture(result);
               }
               return pause()
@@ -179,12 +186,23 @@ public final class DeviceRunner {
                         Duration remaining = deadline.minus(timer.now());
                         return remaining.isNegative()
                                 || remaining.isZero()
-                                || !mayRetry.getAsBoolean()
+                                || !control.mayRetry().getAsBoolean()
                             ? CompletableFuture.completedFuture(result)
                             : runWithRetries(
-                                createCall, action, remaining, attemptsLeft - 1, mayRetry);
+                                createCall, action, remaining, attemptsLeft - 1, control);
                       });
             });
+  }
+
+  private CompletableFuture<FenceAgentResult> runUntil(
+      CompletableFuture<Void> interruption, FenceAgentCall call) {
+    CompletableFuture<FenceAgentResult> running = fenceAgent.run(call);
+    var unused = interruption.thenRun(() -> running.cancel(false));
+    return running.exceptionallyCompose(
+        failure ->
+            running.isCancelled()
+                ? CompletableFuture.completedFuture(INTERRUPTED)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Boolean> pause() {

@@ -1,5 +1,6 @@
 package dev.drover.fencing.device;
 
+import dev.drover.executor.process.TaskTimer;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
@@ -7,85 +8,140 @@ import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.fencing.device.DeviceRunner.DeviceQueues;
+import dev.drover.fencing.device.PowerAnswer.Kind;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Asks fencing devices whether a node's power is off.
+ * Asks fencing devices whether a node's power is off, and whether they can be reached. No future
+ * fails.
  *
  * <p>A query counts towards {@code pcmk_action_limit}, because some devices accept only one
  * session. It is cancelled when another action needs its device, so it never delays fencing.
  */
-final class PowerStatusQueries {
+public final class PowerStatusQueries {
   /** The limit for one call, unless the device has a {@code pcmk_status_timeout}. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** Fewer than the fence agents that run at a time, so that fencing always gets a process. */
   static final int MAX_QUERIES = 8;
 
-  private record Query(String device, CompletableFuture<Boolean> isOff) {}
+  private record Query(String device, CompletableFuture<PowerAnswer> answer) {}
 
   private final FenceAgent fenceAgent;
   private final FenceAgentMetadataCache metadataCache;
   private final DeviceQueues deviceQueues;
+  private final TaskTimer timer;
 
   /** The queries that wait or run, newest first. */
   private final Deque<Query> queries = new ArrayDeque<>();
 
+  private volatile @Nullable Duration lastSilence;
+
   PowerStatusQueries(
-      FenceAgent fenceAgent, FenceAgentMetadataCache metadataCache, DeviceQueues deviceQueues) {
+      FenceAgent fenceAgent,
+      FenceAgentMetadataCache metadataCache,
+      DeviceQueues deviceQueues,
+      TaskTimer timer) {
     this.fenceAgent = fenceAgent;
     this.metadataCache = metadataCache;
     this.deviceQueues = deviceQueues;
+    this.timer = timer;
   }
 
-  /** See {@link DeviceRunner#isPoweredOff}. */
-  CompletableFuture<Boolean> isPoweredOff(List<FencingDevice> level, String node) {
+  /** Asks the power devices of a level about a node's outlets, until one is not off. */
+  public CompletableFuture<PowerAnswer> askStatus(List<FencingDevice> level, String node) {
+    return askWhile(Kind.OFF, level, (device, agent) -> askOutlets(device, node, agent));
+  }
+
+  /**
+   * Runs the monitor of each power device of a level. The answer is {@link Kind#ON} if all succeed.
+   *
+   * @param timeout for a device that has no {@code pcmk_monitor_timeout}
+   */
+  public CompletableFuture<PowerAnswer> askMonitor(List<FencingDevice> level, Duration timeout) {
+    FenceAgentAction monitor = FenceAgentAction.MONITOR;
+    return askWhile(
+        Kind.ON,
+        level,
+        (device, agent) -> {
+          Duration limit = device.options().timeout(monitor, timeout);
+          return mayAsk(device, agent, monitor)
+              ? ask(device, FenceAgentCallBuilder.build(device, monitor, null, agent, limit))
+              : answerWith(Kind.UNSUPPORTED);
+        });
+  }
+
+  /** Returns whether any device has left a query unanswered within a time. */
+  public boolean hadSilenceWithin(Duration time) {
+    Duration last = lastSilence;
+    return last != null && timer.now().minus(last).compareTo(time) <= 0;
+  }
+
+  /** Asks one power device after the other, and returns the first answer of another kind. */
+  private CompletableFuture<PowerAnswer> askWhile(
+      Kind expected,
+      List<FencingDevice> devices,
+      BiFunction<FencingDevice, FenceAgentMetadata, CompletableFuture<PowerAnswer>> question) {
     CompletableFuture<Boolean> hasPowerDevice = CompletableFuture.completedFuture(false);
-    CompletableFuture<Boolean> areAllOff = CompletableFuture.completedFuture(true);
-    for (FencingDevice device : level) {
+    CompletableFuture<PowerAnswer> answer = answerWith(expected);
+    for (FencingDevice device : devices) {
       CompletableFuture<FenceAgentMetadata> metadata = metadataCache.metadata(device.agent());
       hasPowerDevice =
           hasPowerDevice.thenCombine(metadata, (found, agent) -> found || agent.cutsPower());
-      areAllOff =
-          areAllOff.thenCompose(
-              areOff ->
+      answer =
+          answer.thenCompose(
+              before ->
                   metadata.thenCompose(
                       agent ->
-                          areOff && agent.cutsPower()
-                              ? areOutletsOff(device, node, agent)
-                              : CompletableFuture.completedFuture(areOff)));
+                          before.kind() == expected && agent.cutsPower()
+                              ? question.apply(device, agent)
+                              : CompletableFuture.completedFuture(before)));
     }
     return hasPowerDevice
-        .thenCombine(areAllOff, Boolean::logicalAnd)
-        .exceptionally(failure -> false);
+        .thenCombine(answer, (found, last) -> found ? last : PowerAnswer.of(Kind.UNSUPPORTED))
+        .exceptionally(failure -> PowerAnswer.of(Kind.UNSUPPORTED));
   }
 
-  private CompletableFuture<Boolean> areOutletsOff(
+  /** An action of another name may switch something, and its exit code 2 may mean anything. */
+  private static boolean mayAsk(
+      FencingDevice device, FenceAgentMetadata metadata, FenceAgentAction action) {
+    return metadata.supports(action) && !device.options().hasCustomName(action);
+  }
+
+  private CompletableFuture<PowerAnswer> askOutlets(
       FencingDevice device, String node, FenceAgentMetadata metadata) {
-    // Another action may switch something, and its exit code 2 may have another meaning.
-    boolean hasStatus =
-        metadata.supports(FenceAgentAction.STATUS)
-            && !device.options().hasCustomName(FenceAgentAction.STATUS);
+    if (!mayAsk(device, metadata, FenceAgentAction.STATUS)) {
+      return answerWith(Kind.UNSUPPORTED);
+    }
     Duration timeout = device.options().timeout(FenceAgentAction.STATUS, TIMEOUT);
-    CompletableFuture<Boolean> areAllOff = CompletableFuture.completedFuture(hasStatus);
+    CompletableFuture<PowerAnswer> answer = answerWith(Kind.OFF);
     for (FenceAgentCall call :
         FenceAgentCallBuilder.buildForEachOutlet(
             device, FenceAgentAction.STATUS, node, metadata, timeout)) {
-      areAllOff =
-          areAllOff.thenCompose(
-              areOff -> areOff ? ask(device, call) : CompletableFuture.completedFuture(false));
+      answer =
+          answer.thenCompose(
+              before ->
+                  before.kind() == Kind.OFF
+                      ? ask(device, call)
+                      : CompletableFuture.completedFuture(before));
     }
-    return areAllOff;
+    return answer;
   }
 
-  private CompletableFuture<Boolean> ask(FencingDevice device, FenceAgentCall call) {
+  private static CompletableFuture<PowerAnswer> answerWith(Kind kind) {
+    return CompletableFuture.completedFuture(PowerAnswer.of(kind));
+  }
+
+  private CompletableFuture<PowerAnswer> ask(FencingDevice device, FenceAgentCall call) {
     Query query = new Query(device.id(), new CompletableFuture<>());
     if (!add(query)) {
-      return CompletableFuture.completedFuture(false);
+      return answerWith(Kind.UNSUPPORTED);
     }
     var unused =
         deviceQueues
@@ -93,34 +149,48 @@ final class PowerStatusQueries {
             .thenCompose(
                 isAcquired ->
                     isAcquired
-                        ? run(call, query.isOff())
-                            .whenComplete((isOff, failure) -> deviceQueues.release(device))
-                        : CompletableFuture.completedFuture(false))
-            .whenComplete((isOff, failure) -> query.isOff().complete(false));
-    return query.isOff();
+                        ? run(call, query.answer())
+                            .whenComplete((answer, failure) -> deviceQueues.release(device))
+                        : CompletableFuture.completedFuture(silence("it is busy with other actions")))
+            .whenComplete(
+                (answer, failure) -> query.answer().complete(failure == null ? answer : PowerAnswer.of(Kind.UNSUPPORTED)));
+    return query.answer();
   }
 
   /** Runs a call until it ends or the query is cancelled. */
-  private CompletableFuture<Boolean> run(FenceAgentCall call, CompletableFuture<Boolean> isOff) {
-    if (isOff.isDone()) {
-      return isOff;
+  private CompletableFuture<PowerAnswer> run(
+      FenceAgentCall call, CompletableFuture<PowerAnswer> answer) {
+    if (answer.isDone()) {
+      return answer;
     }
     CompletableFuture<FenceAgentResult> running = fenceAgent.run(call);
-    var unused = running.thenAccept(result -> isOff.complete(result.isStatusOff()));
-    return isOff.whenComplete((answer, failure) -> running.cancel(false));
+    var unused = running.thenAccept(result -> answer.complete(interpret(call, result)));
+    return answer.whenComplete((given, failure) -> running.cancel(false));
+  }
+
+  private PowerAnswer interpret(FenceAgentCall call, FenceAgentResult result) {
+    if (result.isStatusOff() && call.actionName().equals(FenceAgentAction.STATUS.apiName())) {
+      return PowerAnswer.of(Kind.OFF);
+    }
+    return result.hasSucceeded() ? PowerAnswer.of(Kind.ON) : silence(result.reason());
+  }
+
+  private PowerAnswer silence(String reason) {
+    lastSilence = timer.now();
+    return PowerAnswer.silent(reason);
   }
 
   private synchronized boolean add(Query query) {
-    queries.removeIf(earlier -> earlier.isOff().isDone());
+    queries.removeIf(earlier -> earlier.answer().isDone());
     return queries.size() < MAX_QUERIES && queries.offerFirst(query);
   }
 
   /** Cancels the queries of a device, the waiting ones first, so that none of them starts. */
-  void cancel(FencingDevice device) {
+  public void cancel(FencingDevice device) {
     List<Query> cancelled;
     synchronized (this) {
       cancelled = queries.stream().filter(query -> query.device().equals(device.id())).toList();
     }
-    cancelled.forEach(query -> query.isOff().complete(false));
+    cancelled.forEach(query -> query.answer().complete(PowerAnswer.of(Kind.INTERRUPTED)));
   }
 }

@@ -362,6 +362,11 @@ public final class RaftReplica implements AutoCloseable {
     }
   }
 
+  /** Checks whether {@link #recordContact} has written in this process. */
+  public boolean hasRecordedContact() {
+    return recordedContact != null;
+  }
+
   /** Makes {@link #recordContact} write again, because the disk no longer has its record. */
   public void contactErased() {
     recordedContact = null;

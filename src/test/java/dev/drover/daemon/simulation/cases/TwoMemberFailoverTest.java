@@ -354,19 +354,66 @@ class TwoMemberFailoverTest {
     }
   }
 
+  /** Returns a pair in which n1 has two power supplies, so that its fencing is not interrupted. */
+  private static ScriptedCluster startWithTwoOutlets() {
+    ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0));
+    String outlet =
+        "{primitive: outlet, agent: \"stonith:fence_simulated\", parameters: {pcmk_host_list: n1}}";
+    return cluster.start(
+        cluster.configuration().replaceFirst("resources:(\\s+- )", "resources:$1" + outlet + "$1")
+            + "fencing: [{node: n1, level: 1, devices: [power, outlet]}]\n");
+  }
+
+  private static void awaitDeviceCall(ScriptedCluster cluster) {
+    cluster.await(
+        "the device is called", () -> cluster.simulation.powerSwitch.askedNodes.contains("n1"));
+  }
+
   @Test
-  void memberThatAnswersWhileTheDeviceWorksIsFencedOnce() {
+  void memberThatAnswersBeforeTheDeviceHasActedIsSpared() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       cluster.simulation.powerSwitch.actionDelay = Duration.ofSeconds(6);
       Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
-      cluster.awaitLog("n2: fence n1");
+      awaitDeviceCall(cluster);
+
+      reconnect.run();
+
+      cluster.awaitLog("the agent was killed");
+      cluster.awaitAllOnline();
+      cluster.assertFenced();
+      assertEquals(1, cluster.countCalls("start web"), cluster::log);
+    }
+  }
+
+  @Test
+  void serviceRecoversIfTheAgentIsKilledAfterTheDeviceHasActed() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.simulation.powerSwitch.resultDelay = Duration.ofSeconds(40);
+      Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
+      cluster.awaitLog("n1: is fenced");
+
+      reconnect.run();
+
+      cluster.awaitLog("the device may have acted");
+      cluster.awaitRunning("web", "n1");
+      cluster.awaitAllOnline();
+      cluster.assertFenced("n1");
+    }
+  }
+
+  @Test
+  void memberThatAnswersWhileTwoDevicesWorkIsFencedOnce() {
+    try (ScriptedCluster cluster = startWithTwoOutlets()) {
+      cluster.simulation.powerSwitch.actionDelay = Duration.ofMillis(2_400);
+      Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
+      awaitDeviceCall(cluster);
 
       reconnect.run();
 
       cluster.awaitRunning("web", "n2");
       cluster.assertLogged("n2: fence n1", "n2: n1 is reachable", "n1: is fenced");
       assertEquals(1, cluster.countLogLines("n2: fence n1"), cluster::log);
-      cluster.assertFenced("n1");
+      cluster.assertFenced("n1", "n1");
       assertEquals(
           List.of("reboot"),
           cluster
@@ -384,12 +431,13 @@ class TwoMemberFailoverTest {
 
   @Test
   void rebootedMemberWaitsForTheResultOfItsFencing() {
-    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+    try (ScriptedCluster cluster = startWithTwoOutlets()) {
       cluster.simulation.powerSwitch.resultDelay = Duration.ofSeconds(40);
       Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
-      cluster.awaitLog("n1: is fenced");
+      cluster.awaitLog("n1: is fenced", 2);
 
       reconnect.run();
+      cluster.boot("n1");
 
       cluster.awaitLog("n1 is a member");
       cluster.assertLogged(
@@ -397,7 +445,7 @@ class TwoMemberFailoverTest {
           "n1: waiting for one of [n2]",
           "n2: fencing n1 done",
           "n2 continues alone");
-      cluster.assertFenced("n1");
+      cluster.assertFenced("n1", "n1");
     }
   }
 
@@ -423,10 +471,12 @@ class TwoMemberFailoverTest {
   @Test
   void stallAfterAFailedCallDoesNotRepeatTheDelay() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.PRIORITY_DELAY)) {
-      Runnable repair = cluster.breakFencing();
       cluster.cutPower("n1");
       cluster.awaitLog("n2: fence n1");
-      cluster.runFor(Duration.ofMillis(15_200));
+      cluster.runFor(Duration.ofMillis(14_800));
+      Runnable repair = cluster.breakFencing();
+      awaitDeviceCall(cluster);
+      cluster.runFor(Duration.ofMillis(200));
       cluster.machine("n2").pause(DaemonProcess.EVENT_LOOP, Duration.ofSeconds(6));
 
       repair.run();

@@ -1,0 +1,75 @@
+package dev.drover.daemon.simulation.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Step;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests the time in which the backup of a pair is online again, but has no vote yet. */
+class ReturningBackupTest {
+  private static ScriptedCluster withBackupOff() {
+    ScriptedCluster cluster = ScriptedCluster.started(2);
+    Runnable powerSupply = cluster.cutPower("n2");
+    cluster.awaitLog("n1 continues alone");
+    cluster.awaitRunning("web", "n1");
+    cluster.awaitIdle();
+    powerSupply.run();
+    return cluster;
+  }
+
+  private static String statusOn(ScriptedCluster cluster, String member) {
+    return cluster.sendTo(member, "status", Map.of()).text().replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void backupCanTakeOverHalfASecondAfterItIsOnline() {
+    try (ScriptedCluster cluster = withBackupOff()) {
+      cluster.awaitLog("n2: joined the cluster", 2);
+      cluster.runFor(Duration.ofMillis(500));
+
+      cluster.cutPower("n1");
+
+      cluster.awaitLog("n2 continues alone");
+      cluster.awaitRunning("web", "n2");
+    }
+  }
+
+  @Test
+  void statusSaysThatNoFailoverIsPossibleAndAdvisesNoRestart() {
+    try (ScriptedCluster cluster = withBackupOff()) {
+      cluster.begin(Step.Kind.BLOCK_REPLICATION, "n2");
+      cluster.awaitLog("n2: joined the cluster", 2);
+      cluster.runFor(Duration.ofSeconds(5));
+
+      assertThat(statusOn(cluster, "n1"))
+          .contains("n2 currently has no vote, so no failover is possible", "is catching up")
+          .doesNotContain("systemctl restart", "firewall");
+
+      cluster.runFor(Duration.ofSeconds(30));
+
+      assertThat(statusOn(cluster, "n1"))
+          .contains("so no failover is possible", "firewall", "$ nc -zv 10.0.0.2 7801")
+          .doesNotContain("systemctl restart");
+    }
+  }
+
+  @Test
+  void backupWithoutAVoteWaitsAndSaysWhy() {
+    try (ScriptedCluster cluster = withBackupOff()) {
+      cluster.begin(Step.Kind.BLOCK_REPLICATION, "n2");
+      cluster.awaitLog("n2: joined the cluster", 2);
+
+      cluster.cutPower("n1");
+      cluster.runFor(Duration.ofSeconds(60));
+
+      assertThat(cluster.isRunning("web", "n2")).isFalse();
+      assertThat(statusOn(cluster, "n2"))
+          .contains(
+              "n2 waits for n1, which was lost before n2 had regained its vote",
+              "$ drover stonith confirm --it-is-off --accept-data-loss n1");
+    }
+  }
+}
