@@ -70,6 +70,24 @@ remove_tool_links() {
   done
 }
 
+# without Drover, nothing could start the units of resources with `refuse-foreign-starts`
+remove_start_guards() {
+  for guard in /etc/systemd/system/*.d/zz-drover-guard.conf; do
+    if [ -e "$guard" ]; then
+      rm -f "$guard"
+      rmdir "${guard%/*}" 2>/dev/null || :
+    fi
+  done
+}
+
+# runs when the files of another version have replaced those of this one; an older release could not remove the guards
+remove_start_guards_after_downgrade() {
+  if ! grep -qs '^X-DroverStartGuards=yes' /usr/lib/systemd/system/drover.service; then
+    remove_start_guards
+    reload_systemd
+  fi
+}
+
 remove_cache() {
   rm -rf /var/cache/drover
 }

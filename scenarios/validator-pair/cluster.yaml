@@ -31,6 +31,8 @@ resources:
         operations: {monitor: 10s}
       - primitive: peerservice
         agent: systemd:peer
+        # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
+        options: {refuse-foreign-starts: true}
         operations: {monitor: 1min}
 
   - group: Ctz

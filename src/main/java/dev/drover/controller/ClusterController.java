@@ -76,6 +76,7 @@ public final class ClusterController {
   private final SequelLimiter sequelLimiter = new SequelLimiter();
   private final WorkingState current;
   private final ClaimEnforcer claims;
+  private final ForeignStartRecorder foreignStarts;
   private final ActionStarter actionStarter;
   private final MemoryRecorder memoryRecorder;
   private final WaitTimer waitTimer;
@@ -113,6 +114,7 @@ public final class ClusterController {
     this.token = token;
     this.current = new WorkingState(state);
     this.claims = new ClaimEnforcer(current, operationTracker);
+    this.foreignStarts = new ForeignStartRecorder(current, operationTracker);
     this.sessions = new WorkerSessions(current, operationTracker, dispatcher);
     this.connectionAgent =
         new ConnectionAgent(current, operationTracker, dispatcher, this::operationUnanswered);
@@ -490,10 +492,17 @@ public final class ClusterController {
       return;
     }
     current.set(updated);
+    PlannedOperation operation = operationReport.operationToRecord();
+    boolean isForeignStart = operationReport.reportsForeignStart();
+    if (isForeignStart
+        && !foreignStarts.counts(
+            operation, executionPolicy().orElse(ExecutionPolicy.UNLIMITED).unmanaged())) {
+      return;
+    }
     PendingOperation pending =
         operationReport.isMonitorChange() ? null : operationTracker.remove(assignment);
-    finishOperation(
-        pending, assignment, operationReport.operationToRecord(), operationReport.result(), now);
+    finishOperation(pending, assignment, operation, operationReport.result(), now);
+    foreignStarts.operationEnded(updated, operation, operationReport.result(), isForeignStart, now);
   }
 
   /**

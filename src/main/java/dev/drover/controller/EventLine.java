@@ -75,6 +75,20 @@ public record EventLine(
                 String.join(", ", refusal.holders())));
   }
 
+  /**
+   * Describes the start of a unit by something outside the cluster.
+   *
+   * @param owner the node on which the cluster runs the unit; null if there is none
+   */
+  static EventLine foreignStart(PlannedOperation probe, @Nullable String owner) {
+    return problem(
+        "%s on %s: started outside the cluster%s"
+            .formatted(
+                probe.entry().resource(),
+                probe.node(),
+                owner == null ? "" : " (it already runs on %s)".formatted(owner)));
+  }
+
   /** Describes the result of an operation that belongs to a decision. */
   static EventLine operationFinished(
       PlannedOperation operation, OperationResult result, LeaderToken decision) {

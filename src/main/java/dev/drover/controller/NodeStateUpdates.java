@@ -116,6 +116,7 @@ final class NodeStateUpdates {
         }
       }
       FormerStopOrder.keep(history, node);
+      ForeignStartRecorder.keep(history, node);
     }
   }
 

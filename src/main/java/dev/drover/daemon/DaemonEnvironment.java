@@ -7,6 +7,8 @@ import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.StartGuards;
+import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
@@ -39,6 +41,10 @@ public interface DaemonEnvironment extends AutoCloseable {
 
   /** Returns the agent that runs all resources except fencing devices. */
   ResourceAgent resourceAgent();
+
+  UnitWatch unitWatch();
+
+  StartGuards startGuards();
 
   FenceAgent fenceAgent();
 

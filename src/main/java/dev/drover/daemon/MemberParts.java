@@ -8,6 +8,7 @@ import dev.drover.daemon.alerts.AlertSender;
 import dev.drover.daemon.command.ClusterObserver;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.CommandRouter;
+import dev.drover.daemon.command.StartGuardDistributor;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -222,6 +223,7 @@ final class MemberParts {
             new CommandDependencies.LocalNode(
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
     observer = new ClusterObserver(commands);
+    new StartGuardDistributor(commands).start();
     commandRouter = new CommandRouter(commands, observer, failureDetector);
   }
 

@@ -74,7 +74,7 @@ final class NodeRuntime implements AutoCloseable {
     this.resourceAgent = fencingService.withDevices(environment.resourceAgent(), startRecords);
     this.agentQuestions =
         new AgentQuestionHandler(
-            context, environment.installedAgents(), resourceAgent, environment.autostartFinder());
+            context, environment.installedAgents(), resourceAgent, environment.autostartFinder(), environment.startGuards());
     this.stopRequests = new StopRequestHandler(site.node(), logger);
     this.leaseClock = new LeaseClock(machine.monotonicClock(), machine.random());
     this.watchdogFeeder =
@@ -90,7 +90,7 @@ final class NodeRuntime implements AutoCloseable {
   NodeWorker createWorker(MessageSender messageSender, OperationLog operationListener) {
 
     NodeWorker created =
-        new NodeWorker(context, resourceAgent, startRecords, messageSender, operationListener);
+        new NodeWorker(context, resourceAgent, environment.unitWatch(), startRecords, messageSender, operationListener);
     worker = created;
     parts.register(environment.watchPacemaker(created::pacemakerChanged));
     var unused =

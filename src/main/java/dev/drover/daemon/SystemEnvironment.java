@@ -22,6 +22,8 @@ import dev.drover.daemon.watchdog.WatchdogFeeder;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ProcFsProcessTable;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.StartGuards;
+import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.local.PacemakerDetector;
 import dev.drover.executor.tools.AgentTools;
@@ -127,6 +129,16 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public ResourceAgent resourceAgent() {
     return executor.resourceAgent();
+  }
+
+  @Override
+  public UnitWatch unitWatch() {
+    return executor.unitWatch();
+  }
+
+  @Override
+  public StartGuards startGuards() {
+    return executor.startGuards();
   }
 
   @Override

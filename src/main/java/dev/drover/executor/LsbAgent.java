@@ -166,7 +166,7 @@ public final class LsbAgent implements ResourceAgent {
   }
 
   /** Checks whether there is a script with the agent's name, even if it is not executable. */
-  boolean isInstalled(AgentId agent) {
+  public boolean isInstalled(AgentId agent) {
     Path file = AgentScriptRunner.resolveSafely(folder, agent.type());
     return file != null && Files.isRegularFile(file);
   }

@@ -23,6 +23,11 @@ public record AgentId(String standard, @Nullable String provider, String type) {
     return standard.equals("stonith");
   }
 
+  /** True if systemd runs the service. For {@code service}, an init script may do so instead. */
+  public boolean mayBeUnit() {
+    return standard.equals("systemd") || standard.equals("service");
+  }
+
   /** True for the agent of connections to remote nodes. */
   public boolean isRemoteConnection() {
     return standard.equals("ocf") && "pacemaker".equals(provider) && type.equals("remote");

@@ -22,7 +22,7 @@ record CheckRunner(RuleEngine rules, UnaryOperator<List<Object>> allFacts)
     implements ConfigurationChecks {
   private static final Pattern REPORTED_FACT =
       Pattern.compile(
-          "\\b(?:AdvisedTimeout|MigratedAgent|MissingAgent|MissingSecretFile|ParameterMistake|ReportedUnit|StartsAtBoot)\\s*\\(");
+          "\\b(?:AdvisedTimeout|MigratedAgent|MissingAgent|MissingSecretFile|ParameterMistake|ReportedUnit|StartedByOtherUnit|StartsAtBoot)\\s*\\(");
 
   @Override
   public Result run(List<Object> reportedFacts) {

@@ -5,6 +5,7 @@ import dev.drover.model.fact.ExecutionLimit;
 import dev.drover.model.fact.ExecutionLimitKind;
 import dev.drover.model.fact.FailureIsFatal;
 import dev.drover.model.fact.FencingTimeout;
+import dev.drover.model.fact.ForeignStartsIgnored;
 import dev.drover.model.fact.ManuallyOperatedResource;
 import dev.drover.model.fact.NodeFencingLevel;
 import dev.drover.model.fact.QuorumLossGracePeriod;
@@ -78,9 +79,16 @@ final class ExecutionPolicyBuilder {
   }
 
   private static UnmanagedResources unmanagedResources(RuleSession session, NodeTable nodes) {
+    Map<String, Set<String>> unwatched = new TreeMap<>();
+    for (ForeignStartsIgnored fact : session.facts(ForeignStartsIgnored.class)) {
+      unwatched
+          .computeIfAbsent(nodes.nameOf(fact.node()), node -> new TreeSet<>())
+          .add(fact.baseName());
+    }
     return new UnmanagedResources(
         new TreeSet<>(session.values(UnmanagedNode.class, fact -> nodes.nameOf(fact.node()))),
-        new TreeSet<>(session.values(ManuallyOperatedResource.class, fact -> fact.baseName())));
+        new TreeSet<>(session.values(ManuallyOperatedResource.class, fact -> fact.baseName())),
+        unwatched);
   }
 
   /** Returns the shortest grace period of each node, by node name. */

@@ -9,6 +9,8 @@ import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.StartGuards;
+import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.systemd.FakeSystemctl;
 import dev.drover.model.PacemakerState;
@@ -22,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -95,6 +98,17 @@ public final class TestEnvironment extends SystemEnvironment {
   @Override
   public @Nullable InstalledAgents installedAgents() {
     return simulatedAgents == null ? super.installedAgents() : null;
+  }
+
+  @Override
+  public UnitWatch unitWatch() {
+    return UnitWatch.NONE;
+  }
+
+  /** Leaves the units of the machine that runs the tests alone. */
+  @Override
+  public StartGuards startGuards() {
+    return (resources, whenEnded) -> whenEnded.accept(Optional.empty());
   }
 
   /** Ignores a Pacemaker on the machine that runs the tests. */

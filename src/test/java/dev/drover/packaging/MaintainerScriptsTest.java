@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.executor.process.TimeLimitedProgram;
+import dev.drover.executor.systemd.UnitGuards;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,8 @@ class MaintainerScriptsTest {
       """;
 
   private static final List<String> DATA = List.of("etc/drover", "var/lib/drover");
+
+  private static final String GUARD = "etc/systemd/system/peer.service.d/" + UnitGuards.FILE_NAME;
 
   @TempDir private Path root;
   private String purgeData = "";
@@ -136,6 +139,39 @@ class MaintainerScriptsTest {
         .doesNotContain("home.xml");
   }
 
+  @ParameterizedTest
+  @CsvSource({"debian/postrm, remove", "rpm/postun, 0"})
+  void removalLiftsOnlyTheStartGuards(String script, String argument) throws Exception {
+    createGuard();
+    Files.createFile(root.resolve(GUARD).resolveSibling("override.conf"));
+
+    run(script, argument);
+
+    assertThat(exists(GUARD)).isFalse();
+    assertThat(root.resolve(GUARD).resolveSibling("override.conf")).exists();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"debian/postrm, upgrade", "rpm/postun, 1"})
+  void startGuardsOutlastAnUpgradeButNoDowngrade(String script, String argument) throws Exception {
+    createGuard();
+    Path unit = root.resolve("usr/lib/systemd/system/drover.service");
+    Files.createDirectories(unit.getParent());
+
+    Files.copy(Path.of("packaging/drover.service"), unit);
+    run(script, argument);
+    assertThat(exists(GUARD)).isTrue();
+
+    Files.writeString(unit, "[Unit]\nDescription=Drover cluster manager\n");
+    run(script, argument);
+    assertThat(exists(GUARD)).isFalse();
+  }
+
+  private void createGuard() throws IOException {
+    Files.createDirectories(root.resolve(GUARD).getParent());
+    Files.createFile(root.resolve(GUARD));
+  }
+
   private void createData() throws IOException {
     for (String folder : DATA) {
       Files.createDirectories(root.resolve(folder));
@@ -175,7 +211,7 @@ class MaintainerScriptsTest {
   private String run(String name, String... arguments) throws Exception {
     String script =
         readScript(name)
-            .replaceAll(" /(run|var|etc)/", " \"\\$ROOT\"/$1/")
+            .replaceAll(" /(run|var|etc|usr/lib/systemd)/", " \"\\$ROOT\"/$1/")
             .replace("deb-systemd-", "deb_systemd_")
             .replace("drover.service >/dev/null", "drover.service");
     String prefix =

@@ -12,6 +12,7 @@ import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
+import dev.drover.model.fact.StartedByOtherUnit;
 import dev.drover.model.fact.StartsAtBoot;
 import dev.drover.model.fact.Voters;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -444,6 +445,16 @@ class BuiltInChecksTest {
               .butNot(new ParameterMistake("ip", "nic", false, "")),
           reports("secret-file-missing", "off-a", new MissingSecretFile("off-a", "b", "password"))
               .butNot(),
+          reports(
+                  "started-by-other-unit",
+                  "web",
+                  new StartedByOtherUnit("web", "a", "exporter.service (Wants=)", true))
+              .butNot(new StartedByOtherUnit("web", "a", "web.socket (trigger)", false)),
+          reports(
+                  "stop-undone-by-trigger",
+                  "web",
+                  new StartedByOtherUnit("web", "a", "web.socket (trigger)", false))
+              .butNot(new StartedByOtherUnit("web", "a", "web.socket (trigger)", true)),
           reports("starts-at-boot", "web", new StartsAtBoot("web", "a", "systemctl disable web"))
               .butNot(),
           reports(

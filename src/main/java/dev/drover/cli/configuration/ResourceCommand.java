@@ -2,6 +2,7 @@ package dev.drover.cli.configuration;
 
 import dev.drover.cli.agents.ResourceAgentCommands;
 import dev.drover.cli.agents.ResourceDebugCommand;
+import dev.drover.cli.agents.ResourceUnguardCommand;
 import picocli.CommandLine.Command;
 
 /** Implements {@code drover resource}, which changes, lists, moves and bans resources. */
@@ -10,6 +11,7 @@ import picocli.CommandLine.Command;
     description = "Create, change, move, clean up or debug resources.",
     subcommands = {
       ResourceDebugCommand.class,
+      ResourceUnguardCommand.class,
       LocationCommands.MoveCommand.class,
       LocationCommands.BanCommand.class,
       LocationCommands.ClearCommand.class,

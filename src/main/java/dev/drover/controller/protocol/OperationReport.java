@@ -4,6 +4,7 @@ import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.executor.NonReloadableParameters;
 import dev.drover.executor.StartRecord;
 import dev.drover.model.StoredName;
+import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param serial numbers the results of a node's daemon from 1, so that the leader can confirm them;
  *     {@link #NO_SERIAL} if the result does not come from the node
  * @param isMonitorChange whether a recurring monitor has a result that differs from its previous
- *     one
+ *     one; also true for a {@link #foreignStart}
  * @param nonReloadable the parameters that take effect only after a restart; null if the agent
  *     cannot reload, or if the operation does not need them
  * @param startRecord what the service was started with, if a probe found it running with another
@@ -40,6 +41,24 @@ public record OperationReport(
       OperationAssignment assignment,
       OperationResult result) {
     this(serial, isMonitorChange, assignment, result, null, null, null);
+  }
+
+  /**
+   * Reports that something outside the cluster has started a unit, as the changed result of a
+   * probe. A leader of an older release records it like any probe that finds a service running.
+   *
+   * @param last the probe or stop after which the unit was stopped
+   */
+  public static OperationReport foreignStart(long serial, OperationAssignment last) {
+    OperationAssignment probe =
+        new OperationAssignment(
+            last.token(), last.number(), last.operation().asProbe(), last.call());
+    return new OperationReport(serial, true, probe, OperationResult.exited(OcfExitCode.OK));
+  }
+
+  /** Whether this reports a {@link #foreignStart}. */
+  public boolean reportsForeignStart() {
+    return isMonitorChange && assignment.operation().entry().intervalMs() == 0;
   }
 
   /**

@@ -6,6 +6,8 @@ import dev.drover.model.StoredName;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.digest.ParameterDigests;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,6 +63,15 @@ public record PlannedOperation(
 
   /** Returns a probe for which a stopped service is no failure. */
   public PlannedOperation expectingStopped() {
+    return expectingStopped(entry.task());
+  }
+
+  /** Returns a probe of the same resource, which expects it to be stopped. */
+  public PlannedOperation asProbe() {
+    return expectingStopped(Task.MONITOR);
+  }
+
+  private PlannedOperation expectingStopped(TaskName task) {
     return new PlannedOperation(
         node,
         remoteNode,
@@ -68,7 +79,7 @@ public record PlannedOperation(
             entry.resource(),
             entry.historyName(),
             entry.agent(),
-            entry.task(),
+            task,
             0,
             OcfExitCode.NOT_RUNNING),
         isRemoteConnection,

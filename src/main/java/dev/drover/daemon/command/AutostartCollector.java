@@ -5,8 +5,11 @@ import dev.drover.daemon.command.NodeSurvey.Question;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.diagnosis.SingleNodeServices;
+import dev.drover.daemon.diagnosis.UnitStarters;
+import dev.drover.executor.systemd.UnitStarter;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.fact.StartedByOtherUnit;
 import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Asks nodes which services they start at boot by themselves, although the cluster may run them on
+ * Asks nodes which services they start by themselves, at boot or because of other units, although the cluster may run them on
  * another node. On the event loop only.
  *
  * <p>Every member asks, not only the leader: if the leader is fenced, the next one must know which
@@ -53,14 +56,16 @@ final class AutostartCollector {
 
   private void askIfDue() {
     Configuration configuration = replicatedState.current().state().configuration();
-    Set<String> services = SingleNodeServices.find(configuration).keySet();
+    UnitStarters starters = new UnitStarters(configuration);
+    Set<String> services = starters.servicesToAskAbout();
     ObservationSurvey observations = new ObservationSurvey(survey.answeringNodes(configuration));
     observations.askAboutBoot(services);
     List<Question> questions = observations.questions();
     autostartedServices.replaceAll(
         (node, found) ->
-            found.stream().filter(services::contains).collect(Collectors.toUnmodifiableSet()));
-    boolean isWrong = autostartedServices.values().stream().anyMatch(found -> !found.isEmpty());
+            found.stream().filter(line -> services.contains(serviceOf(line))).collect(Collectors.toUnmodifiableSet()));
+    boolean isWrong = !SingleNodeServices.startedAtBoot(configuration, autostartedServices).isEmpty()
+            || starters.find(autostartedServices).stream().anyMatch(StartedByOtherUnit::runsOnce);
     if (questions.equals(lastQuestions) && !isWrong && skippedCount < MAX_SKIPPED) {
       skippedCount++;
       return;
@@ -79,11 +84,15 @@ final class AutostartCollector {
                     autostartedServices.put(question.node(), readServices(response))));
   }
 
+  private static String serviceOf(String line) {
+    return UnitStarter.parse(line).map(UnitStarter::unit).orElse(line);
+  }
+
   private static Set<String> readServices(CommandResponse response) {
     return response.text().lines().collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Returns the services that each node starts at boot, if it has answered. */
+  /** Returns the lines of the last answer of each node. */
   Map<String, Set<String>> autostartedServices() {
     return Map.copyOf(autostartedServices);
   }

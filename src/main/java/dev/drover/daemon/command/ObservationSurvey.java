@@ -6,6 +6,7 @@ import dev.drover.change.ObservationCollector;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.command.NodeSurvey.Question;
 import dev.drover.daemon.diagnosis.SingleNodeServices;
+import dev.drover.daemon.diagnosis.UnitStarters;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.executor.SecretFiles;
@@ -189,10 +190,11 @@ final class ObservationSurvey {
               .forEach((agent, similar) -> collector.addMissing(agent, node, similar));
       case AgentQuestionHandler.METADATA_COMMAND ->
           collector.addMetadata(agentOf(question), answer.text());
-      case AgentQuestionHandler.AUTOSTART_COMMAND ->
-          SingleNodeServices.startedAtBoot(
-                  configuration, Map.of(node, answer.text().lines().toList()))
-              .forEach(collector::addFact);
+      case AgentQuestionHandler.AUTOSTART_COMMAND -> {
+        Map<String, List<String>> lines = Map.of(node, answer.text().lines().toList());
+        SingleNodeServices.startedAtBoot(configuration, lines).forEach(collector::addFact);
+        new UnitStarters(configuration).findUnguarded(lines).forEach(collector::addFact);
+      }
       case SECRETS_COMMAND ->
           secretFiles(configuration)
               .filter(each -> question.arguments().containsKey(each.value()))

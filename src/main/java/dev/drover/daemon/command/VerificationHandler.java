@@ -13,6 +13,7 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.diagnosis.SingleNodeServices;
+import dev.drover.daemon.diagnosis.UnitStarters;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.format.StatePositionFinder;
@@ -137,8 +138,12 @@ final class VerificationHandler {
       LeaderCommandContext request,
       Consumer<Answers> onAnswered) {
     Configuration after = state.configuration();
-    Set<String> services = SingleNodeServices.find(after).keySet();
-    services.removeAll(SingleNodeServices.find(before).keySet());
+    Set<String> services = new UnitStarters(after).servicesToAskAbout();
+    Set<String> known = new UnitStarters(before).servicesToAskAbout();
+    // A unit that is no longer cloned must be checked like a new one.
+    Set<String> newlySingle = SingleNodeServices.find(after).keySet();
+    newlySingle.removeAll(SingleNodeServices.find(before).keySet());
+    services.removeIf(service -> known.contains(service) && !newlySingle.contains(service));
     ObservationSurvey questions = new ObservationSurvey(survey.answeringNodes(after));
     questions.askAboutAgents(after, isWanted);
     questions.askAboutBoot(services);

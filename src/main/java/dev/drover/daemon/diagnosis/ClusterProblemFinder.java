@@ -31,6 +31,7 @@ public final class ClusterProblemFinder {
             new MembershipProblems(observation).find(),
             new NodeProblems(observation).find(),
             new SafetyGateProblems(observation).find(),
+            new ForeignStartProblems(observation).find(),
             new ResourceProblems(observation).find(),
             new LocationProblems(observation).find(),
             Instability.findAll(observation.state().status(), observation.now()).stream()

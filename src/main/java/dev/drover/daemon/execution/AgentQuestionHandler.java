@@ -2,6 +2,7 @@ package dev.drover.daemon.execution;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.ResponseData;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
@@ -10,6 +11,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.SecretFiles;
+import dev.drover.executor.StartGuards;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,12 @@ public final class AgentQuestionHandler {
   /** Asks which of the arguments refer to a secret file that this node can read. */
   public static final String SECRETS_COMMAND = "member-secret-files";
 
+  /**
+   * Asks to guard some units and no others; the arguments are the names of their resources with
+   * their agents, and {@link #NODE}.
+   */
+  public static final String GUARD_COMMAND = "member-guard-units";
+
   /** All questions. */
   public static final List<String> COMMANDS =
       List.of(
@@ -57,7 +66,8 @@ public final class AgentQuestionHandler {
           AUTOSTART_COMMAND,
           UNITS_COMMAND,
           UPTIME_COMMAND,
-          SECRETS_COMMAND);
+          SECRETS_COMMAND,
+          GUARD_COMMAND);
 
   /** The argument with the name of an agent. */
   public static final String AGENT = "agent";
@@ -74,6 +84,7 @@ public final class AgentQuestionHandler {
   private final @Nullable InstalledAgents installedAgents;
   private final ResourceAgent resourceAgent;
   private final @Nullable AutostartFinder autostartFinder;
+  private final StartGuards startGuards;
 
   /**
    * Creates a handler.
@@ -86,7 +97,8 @@ public final class AgentQuestionHandler {
       NodeContext context,
       @Nullable InstalledAgents installedAgents,
       ResourceAgent resourceAgent,
-      @Nullable AutostartFinder autostartFinder) {
+      @Nullable AutostartFinder autostartFinder,
+      StartGuards startGuards) {
     this.node = context.node();
     this.loop = context.loop();
     this.machine = context.machine();
@@ -94,6 +106,7 @@ public final class AgentQuestionHandler {
     this.installedAgents = installedAgents;
     this.resourceAgent = resourceAgent;
     this.autostartFinder = autostartFinder;
+    this.startGuards = startGuards;
   }
 
   /**
@@ -116,6 +129,7 @@ public final class AgentQuestionHandler {
       case UPTIME_COMMAND ->
           respond.accept(CommandResponse.ok(Long.toString(machine.uptime().toMillis())));
       case SECRETS_COMMAND -> fileReader.execute(() -> listReadableSecrets(request, respond));
+      case GUARD_COMMAND -> guardUnits(request.arguments(), respond);
       case METADATA_COMMAND ->
           requestMetadata(request.arguments().getOrDefault(AGENT, ""), respond);
       case AUTOSTART_COMMAND, UNITS_COMMAND -> {
@@ -140,6 +154,26 @@ public final class AgentQuestionHandler {
       }
     }
     return true;
+  }
+
+  private void guardUnits(Map<String, String> arguments, Consumer<CommandResponse> respond) {
+    if (!node.equals(arguments.get(NODE))) {
+      // A member of an older release has forwarded it, as it does with every unknown command.
+      respond.accept(
+          CommandResponse.rejected("the request is for another node")
+              .withData(ResponseData.UNKNOWN_COMMAND));
+      return;
+    }
+    Map<String, AgentId> resources = new TreeMap<>();
+    arguments.forEach((resource, agent) -> resources.put(resource, AgentId.parse(agent)));
+    resources.remove(NODE);
+    startGuards.replaceAll(
+        resources,
+        failure ->
+            loop.execute(
+                () ->
+                    respond.accept(
+                        failure.map(CommandResponse::rejected).orElse(CommandResponse.ok("")))));
   }
 
   /** Runs outside the event loop, because a file system may hang. */

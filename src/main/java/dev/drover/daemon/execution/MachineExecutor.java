@@ -3,21 +3,30 @@ package dev.drover.daemon.execution;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.StartGuards;
+import dev.drover.executor.UnitWatch;
 import dev.drover.executor.XmlReloadSupportReader;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.local.LocalAgentRunner;
 import dev.drover.executor.local.RunningAgentFiles;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
+import dev.drover.executor.systemd.SystemdAgent;
+import dev.drover.executor.systemd.UnitGuards;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.fencing.SelfFencing;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentProgram;
+import dev.drover.model.AgentId;
 import dev.drover.transport.peer.SiteConfiguration;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
 
 /** Runs resource agents and fencing devices on this machine, and can reboot it. */
 public final class MachineExecutor implements AutoCloseable {
@@ -43,10 +52,13 @@ public final class MachineExecutor implements AutoCloseable {
   private final LocalProgramRunner rebootSupervisor =
       new LocalProgramRunner(ProcessLimits.defaults(1));
   private final LocalProgramRunner autostartQueries = new LocalProgramRunner(AUTOSTART_LIMITS);
+  private final LocalProgramRunner guardCommands = new LocalProgramRunner(AUTOSTART_LIMITS);
+  private final ExecutorService guardThread;
 
   /** Creates an executor with the directories and limits of a site file. */
   public MachineExecutor(SiteConfiguration site, Machine machine, DaemonLogger daemonLogger) {
     this.daemonLogger = daemonLogger;
+    guardThread = machine.newThread("start-guards");
     SiteConfiguration.ResourceAgents agents = site.resourceAgents();
     runningAgents =
         new RunningAgentFiles(
@@ -68,6 +80,32 @@ public final class MachineExecutor implements AutoCloseable {
   /** Returns the agent that runs all resources except fencing devices. */
   public ResourceAgent resourceAgent() {
     return agentRunner;
+  }
+
+  public UnitWatch unitWatch() {
+    return agentRunner::watchUnit;
+  }
+
+  /** Returns the guards of this machine's units. Without systemd, nothing can start a unit. */
+  public StartGuards startGuards() {
+    return (resources, whenEnded) ->
+        guardThread.execute(
+            () ->
+                whenEnded.accept(
+                    SystemdAgent.isAvailable() ? guardUnits(resources) : Optional.empty()));
+  }
+
+  private Optional<String> guardUnits(Map<String, AgentId> resources) {
+    Map<String, String> resourcesByUnit = new TreeMap<>();
+    resources.forEach(
+        (resource, agent) ->
+            agentRunner.unitOf(agent).ifPresent(unit -> resourcesByUnit.put(unit, resource)));
+    try {
+      new UnitGuards(UnitGuards.FOLDER, guardCommands).replaceAll(resourcesByUnit);
+      return Optional.empty();
+    } catch (IOException failure) {
+      return Optional.of(String.valueOf(failure.getMessage()));
+    }
   }
 
   public FenceAgent fenceAgent() {
@@ -104,5 +142,7 @@ public final class MachineExecutor implements AutoCloseable {
     fenceAgentPrograms.close();
     rebootSupervisor.close();
     autostartQueries.close();
+    guardThread.shutdown();
+    guardCommands.close();
   }
 }

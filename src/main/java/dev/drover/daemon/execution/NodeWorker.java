@@ -16,6 +16,7 @@ import dev.drover.executor.DelayedResourceAgent;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.UnitWatch;
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.model.PacemakerState;
@@ -46,6 +47,7 @@ public final class NodeWorker implements AutoCloseable {
   private final ScheduledExecutorService monitorTimer;
   private final SystemTimer processTimer;
   private final ProcessWatch processWatch;
+  private final UnitWatch unitWatch;
   private final StartRecords startRecords;
   private OperationExecutor executor;
   private @Nullable String leader;
@@ -68,6 +70,7 @@ public final class NodeWorker implements AutoCloseable {
   public NodeWorker(
       NodeContext context,
       ResourceAgent resourceAgent,
+      UnitWatch unitWatch,
       StartRecords startRecords,
       MessageSender messageSender,
       OperationLog operationListener) {
@@ -93,6 +96,7 @@ public final class NodeWorker implements AutoCloseable {
             machine.processes(),
             processTimer,
             context.site().resourceAgents().processCheckInterval());
+    this.unitWatch = unitWatch;
     this.startRecords = startRecords;
     SystemTimer checkTimer = new SystemTimer(monitorTimer, machine.monotonicClock());
     this.checks = new CheckService(context, resourceAgent, startRecords, checkTimer);
@@ -114,6 +118,7 @@ public final class NodeWorker implements AutoCloseable {
         startRecords,
         new RecurringMonitors(monitorTimer, checks),
         processWatch,
+        unitWatch,
         loop,
         this::sendResult,
         operationLog);

@@ -9,6 +9,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.UnitWatch;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.Role;
 import dev.drover.model.status.Interruption;
@@ -76,6 +77,7 @@ public final class OperationExecutor {
   private final Consumer<OperationReport> resultListener;
   private final OperationLog operationLog;
   private final ProcessExitTrigger processExits;
+  private final ForeignStartDetector foreignStarts;
   private final LocalRoles roles = new LocalRoles();
   private final Map<String, ResourceOperationQueue> queues = new LinkedHashMap<>();
   private final Map<Long, OperationReport> unconfirmedResults = new LinkedHashMap<>();
@@ -91,6 +93,7 @@ public final class OperationExecutor {
    * @param daemonStartId a new id for each executor
    * @param records the parameters with which services on this node were started
    * @param processes reports when a process of a resource has exited
+   * @param units reports when a stopped unit has started
    * @param eventLoop the thread on which all methods are called
    * @param resultListener receives each result, which is also kept until {@link #confirmResults}
    */
@@ -101,6 +104,7 @@ public final class OperationExecutor {
       StartRecords records,
       RecurringMonitors monitors,
       ProcessWatch processes,
+      UnitWatch units,
       Executor eventLoop,
       Consumer<OperationReport> resultListener,
       OperationLog operationLog) {
@@ -113,6 +117,7 @@ public final class OperationExecutor {
     this.operationLog = operationLog;
     this.processExits =
         new ProcessExitTrigger(processes, eventLoop, queues::containsKey, this::runMonitorsNow);
+    this.foreignStarts = new ForeignStartDetector(units, eventLoop, this::reportForeignStart);
     this.monitors =
         new AssignedMonitors(
             agents,
@@ -229,11 +234,13 @@ public final class OperationExecutor {
     } else if (entry.task() == Task.DELETE) {
       monitors.removeAll(resource);
       processExits.forget(resource);
+      foreignStarts.operationAssigned(assignment);
       addResult(false, assignment, OperationResult.exited(0));
     } else if (entry.intervalMs() > 0) {
       monitors.add(assignment);
     } else {
       prepareMonitors(assignment);
+      foreignStarts.operationAssigned(assignment);
       queues
           .computeIfAbsent(
               resource, name -> new ResourceOperationQueue(runner, eventLoop, this::operationEnded))
@@ -288,6 +295,14 @@ public final class OperationExecutor {
     }
     processExits.resultReceived(ResourceOperationQueue.toAgentCall(assignment), result, false);
     processExits.operationEnded(resource);
+    if (!queues.containsKey(resource)) {
+      foreignStarts.operationEnded(assignment, result);
+    }
+  }
+
+  /** The unit gets no role here, so that load balancers send it no clients. */
+  private void reportForeignStart(OperationAssignment last) {
+    keepAndSend(OperationReport.foreignStart(++lastSerial, last));
   }
 
   /** Whether a leader demotes a service because it does not know that this node has stopped it. */
@@ -367,6 +382,10 @@ public final class OperationExecutor {
 
   private void addResult(OperationReport operationReport) {
     roles.resultReceived(operationReport.assignment().operation(), operationReport.result());
+    keepAndSend(operationReport);
+  }
+
+  private void keepAndSend(OperationReport operationReport) {
     unconfirmedResults.put(operationReport.serial(), operationReport);
     if (unconfirmedResults.size() > MAX_RESULTS) {
       unconfirmedResults.remove(unconfirmedResults.keySet().iterator().next());
@@ -377,6 +396,7 @@ public final class OperationExecutor {
   /** Cancels all operations and monitors. */
   public void close() {
     processExits.close();
+    foreignStarts.close();
     monitors.close();
     queues.values().forEach(ResourceOperationQueue::close);
   }

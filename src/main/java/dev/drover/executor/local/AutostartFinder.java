@@ -6,6 +6,8 @@ import dev.drover.executor.compose.RestartedProjectFinder;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.systemd.EnabledUnitFinder;
 import dev.drover.executor.systemd.UnitDefinitions;
+import dev.drover.executor.systemd.UnitStarter;
+import dev.drover.executor.systemd.UnitStarterFinder;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.AgentId;
 import java.util.Collection;
@@ -15,17 +17,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** Finds the services that this machine starts at boot by itself: units and Compose projects. */
+/** Finds the units and Compose projects that this machine starts by itself. */
 public final class AutostartFinder {
   private final ProgramRunner programRunner;
   private final EnabledUnitFinder units;
+  private final UnitStarterFinder starters;
   private final RestartedProjectFinder projects;
 
   /** Creates a finder that looks for docker in the usual directories. */
   public AutostartFinder(ProgramRunner programRunner) {
     this.programRunner = programRunner;
     units = new EnabledUnitFinder(programRunner);
+    starters = new UnitStarterFinder(programRunner);
     projects = new RestartedProjectFinder(ComposeAgent.DEFAULT_FOLDERS, programRunner);
   }
 
@@ -55,15 +60,15 @@ public final class AutostartFinder {
   }
 
   /**
-   * Finds out which of some services start at boot, without blocking.
+   * Finds out which of some services start at boot or because of other units, without blocking.
    *
    * @param services names as {@link #serviceOf} returns them
-   * @param whenFound receives their names, on any thread; empty if that is unknown
+   * @param whenFound receives the names of the former, and a {@linkplain UnitStarter#toLine line} for each of the latter, on any thread; empty if that is unknown
    */
   public void find(Collection<String> services, Consumer<Optional<Set<String>>> whenFound) {
     List<String> unitNames = services.stream().filter(AutostartFinder::isUnit).toList();
     List<String> projectNames = services.stream().filter(service -> !isUnit(service)).toList();
-    units.find(
+    findUnits(
         unitNames,
         foundUnits ->
             projects.find(
@@ -72,6 +77,23 @@ public final class AutostartFinder {
                     whenFound.accept(
                         foundUnits.flatMap(
                             some -> foundProjects.map(others -> union(some, others))))));
+  }
+
+  private void findUnits(List<String> names, Consumer<Optional<Set<String>>> whenFound) {
+    units.find(
+        names,
+        answer ->
+            answer.ifPresentOrElse(
+                enabled ->
+                    starters.find(
+                        names,
+                        enabled,
+                        found -> whenFound.accept(found.map(all -> union(enabled, linesOf(all))))),
+                () -> whenFound.accept(Optional.empty())));
+  }
+
+  private static Set<String> linesOf(List<UnitStarter> found) {
+    return found.stream().map(UnitStarter::toLine).collect(Collectors.toSet());
   }
 
   /** Asks how units are defined: see {@link UnitDefinitions#query}. */

@@ -11,12 +11,15 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.SerialResourceAgent;
 import dev.drover.executor.ServiceAgent;
+import dev.drover.executor.UnitName;
+import dev.drover.executor.UnitWatch;
 import dev.drover.executor.check.RequestAgent;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRegistry;
 import dev.drover.executor.systemd.SystemdAgent;
+import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
@@ -26,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -58,6 +62,7 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
   private final List<LocalProgramRunner> supervisors = new ArrayList<>();
   private final EndpointClient endpoints = new EndpointClient();
   private final SystemdAgent systemdAgent;
+  private final LsbAgent initScripts;
   private final Map<String, ResourceAgent> checkAgents;
   private final Map<String, ResourceAgent> stopAgents;
   private final Map<String, ResourceAgent> monitorAgents;
@@ -111,8 +116,10 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
               Map.entry("compose", new ComposeAgent(ComposeAgent.DEFAULT_FOLDERS, supervisor)),
               Map.entry("check", new RequestAgent(supervisor, endpoints)));
         };
+    LocalProgramRunner monitorPrograms = new LocalProgramRunner(limits);
+    initScripts = new LsbAgent(initScriptFolder, monitorPrograms, unitsOfScripts);
     stopAgents = createAgents.apply(new LocalProgramRunner(limits, registry));
-    monitorAgents = createAgents.apply(new LocalProgramRunner(limits));
+    monitorAgents = createAgents.apply(monitorPrograms);
     checkAgents = createAgents.apply(new LocalProgramRunner(limits));
     metadataAgents = createAgents.apply(new LocalProgramRunner(metadataLimits(limits)));
     otherAgents = createAgents.apply(new LocalProgramRunner(limits, registry));
@@ -158,6 +165,22 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
           whenEnded);
     }
     return agent.start(call, whenEnded);
+  }
+
+  /** Returns the unit that an agent runs on this machine; empty if it runs something else. */
+  public Optional<String> unitOf(AgentId agent) {
+    return Optional.of(agent)
+        .filter(AgentId::mayBeUnit)
+        .filter(each -> each.standard().equals("systemd") || !initScripts.isInstalled(each))
+        .map(each -> UnitName.complete(each.type()))
+        .filter(unit -> UnitName.findProblem(unit) == null);
+  }
+
+  /** Implements {@link UnitWatch}. */
+  public RunningCall watchUnit(AgentCall call, Runnable whenStarted) {
+    return unitOf(call.agent())
+        .map(unit -> systemdAgent.watch(unit, whenStarted))
+        .orElse(() -> {});
   }
 
   /** Cancels all running operations. */

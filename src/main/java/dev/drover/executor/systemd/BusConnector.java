@@ -32,6 +32,7 @@ final class BusConnector {
   private final ExecutorService connectThread =
       Executors.newSingleThreadExecutor(DaemonThreads.named("systemd-connect"));
 
+  private Consumer<String> whenJobChanged = unit -> {};
   private @Nullable CompletableFuture<SystemdConnection> connection;
 
   /**
@@ -45,6 +46,11 @@ final class BusConnector {
     this.address = address;
     this.agentThread = agentThread;
     this.whenJobRemoved = whenJobRemoved;
+  }
+
+  /** Passes the unit of each job that is queued or ends to a listener, on the agent's thread. */
+  void onJobChange(Consumer<String> listener) {
+    whenJobChanged = listener;
   }
 
   /** Returns the open connection, or fails with the reason why it cannot be opened. */
@@ -109,7 +115,16 @@ final class BusConnector {
       connection.addSigHandler(
           SystemdManager.JobRemoved.class,
           owner,
-          signal -> agentThread.execute(() -> whenJobRemoved.accept(signal)));
+          signal ->
+              agentThread.execute(
+                  () -> {
+                    whenJobRemoved.accept(signal);
+                    whenJobChanged.accept(signal.unit());
+                  }));
+      connection.addSigHandler(
+          SystemdManager.JobNew.class,
+          owner,
+          signal -> agentThread.execute(() -> whenJobChanged.accept(signal.unit())));
       return new SystemdConnection(connection, manager, agentThread, lost);
     } catch (DBusException | DBusExecutionException e) {
       connection.disconnect();

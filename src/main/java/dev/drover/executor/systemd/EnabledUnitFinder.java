@@ -2,9 +2,7 @@ package dev.drover.executor.systemd;
 
 import dev.drover.executor.process.ProgramRunner;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,27 +46,19 @@ public final class EnabledUnitFinder {
 
   private static Set<String> read(String answer, List<String> units) {
     Set<String> enabled = new TreeSet<>();
-    for (String block : answer.split("\n\n")) {
-      Map<String, String> properties = new HashMap<>();
-      block
-          .lines()
-          .map(line -> line.split("=", 2))
-          .filter(words -> words.length == 2)
-          .forEach(words -> properties.put(words[0], words[1]));
-      if (isEnabled(properties)) {
-        enabled.addAll(List.of(properties.getOrDefault("Names", "").split(" ")));
-      }
-    }
+    UnitProperties.readAll(answer).stream()
+        .filter(EnabledUnitFinder::isEnabled)
+        .forEach(properties -> enabled.addAll(properties.words("Names")));
     enabled.retainAll(units);
     return enabled;
   }
 
-  private static boolean isEnabled(Map<String, String> properties) {
-    return switch (properties.getOrDefault("UnitFileState", "")) {
+  private static boolean isEnabled(UnitProperties properties) {
+    return switch (properties.value("UnitFileState")) {
       case "enabled" -> true;
       case "generated" ->
-          INIT_SCRIPT.matcher(properties.getOrDefault("SourcePath", "")).matches()
-              && !properties.getOrDefault("WantedBy", "").isEmpty();
+          INIT_SCRIPT.matcher(properties.value("SourcePath")).matches()
+              && !properties.value("WantedBy").isEmpty();
       default -> false;
     };
   }

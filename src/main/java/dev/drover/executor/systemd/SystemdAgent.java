@@ -57,6 +57,8 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   private final ScheduledThreadPoolExecutor agentThread;
   private final BusConnector bus;
   private final UnitOperation.SharedState sharedState;
+  private final StoppedUnitWatch stoppedUnits;
+  private final StartPermits permits;
 
   /** Only the agent's thread uses this field. */
   private final Set<UnitOperation> runningOperations = new HashSet<>();
@@ -76,6 +78,9 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
     agentThread.setRemoveOnCancelPolicy(true);
     PendingJobs jobs = new PendingJobs();
     bus = new BusConnector(address, task -> onAgentThread(task), jobs::jobRemoved);
+    stoppedUnits = new StoppedUnitWatch(bus, agentThread);
+    bus.onJobChange(stoppedUnits::jobChanged);
+    permits = new StartPermits(dropInFolder);
     sharedState =
         new UnitOperation.SharedState(
             bus,
@@ -83,7 +88,7 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
             agentThread,
             reconnectTimeout,
             new UnitDropIns(dropInFolder),
-            runningOperations::remove);
+            this::operationEnded);
   }
 
   /** Checks whether this machine was booted with systemd, and has a system bus. */
@@ -104,6 +109,17 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
           AgentResult.error("operations cannot start after the shutdown", Duration.ZERO));
     }
     return () -> onAgentThread(operation::cancel);
+  }
+
+  /**
+   * Watches a stopped unit until it starts, or the result is cancelled.
+   *
+   * @param unit a full and valid name
+   * @param whenStarted runs at most once, and must not block
+   */
+  public RunningCall watch(String unit, Runnable whenStarted) {
+    onAgentThread(() -> stoppedUnits.add(unit, whenStarted));
+    return () -> onAgentThread(() -> stoppedUnits.remove(unit, whenStarted));
   }
 
   /** Cancels all operations, reports their results and closes the connection. */
@@ -140,7 +156,17 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
       operation.finish(
           AgentResult.error(MAX_OPERATIONS + " operations are already running", Duration.ZERO));
     } else {
+      if (operation.call.task() == Task.START) {
+        permits.grant(operation.unit);
+      }
       operation.start();
+    }
+  }
+
+  private void operationEnded(UnitOperation operation) {
+    runningOperations.remove(operation);
+    if (operation.call.task() == Task.START) {
+      permits.revoke(operation.unit);
     }
   }
 

@@ -96,6 +96,11 @@ final class SystemdConnection {
         });
   }
 
+  /** Returns the states in the order of the units. */
+  CompletableFuture<List<UnitStatus>> requestStatuses(List<String> units) {
+    return call(manager, "listUnitsByNames", units);
+  }
+
   CompletableFuture<List<UnitStatus>> requestStoppingUnits() {
     return call(manager, "listUnitsFiltered", List.of("deactivating"));
   }

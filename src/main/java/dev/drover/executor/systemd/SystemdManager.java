@@ -59,10 +59,27 @@ public interface SystemdManager extends DBusInterface {
   @DBusMemberName("ListUnitsFiltered")
   List<UnitStatus> listUnitsFiltered(List<String> states);
 
+  /** Signals that a job was queued. */
+  @DBusMemberName("JobNew")
+  class JobNew extends DBusSignal {
+    private final String unit;
+
+    /** Creates the signal, with its parts in the order of the protocol. */
+    public JobNew(String path, UInt32 id, DBusPath job, String unit) throws DBusException {
+      super(path, id, job, unit);
+      this.unit = unit;
+    }
+
+    String unit() {
+      return unit;
+    }
+  }
+
   /** Signals that a job has completed. */
   @DBusMemberName("JobRemoved")
   class JobRemoved extends DBusSignal {
     private final DBusPath job;
+    private final String unit;
     private final String result;
 
     /**
@@ -74,7 +91,12 @@ public interface SystemdManager extends DBusInterface {
         throws DBusException {
       super(path, id, job, unit, result);
       this.job = job;
+      this.unit = unit;
       this.result = result;
+    }
+
+    String unit() {
+      return unit;
     }
 
     DBusPath job() {

@@ -18,7 +18,7 @@ final class UnitDropIns {
   /** The only start command of a service after {@link #writeEmptyStart}. */
   static final String EMPTY_COMMAND = "/bin/true";
 
-  private static final String FILE_NAME = "50-drover.conf";
+  private static final String FILE_NAME = "50-drover-order.conf";
 
   /** Drop-ins apply in the order of their names, and this one must follow {@code override.conf}. */
   private static final String EMPTY_START_FILE_NAME = "zzz-drover-stop.conf";
@@ -28,6 +28,7 @@ final class UnitDropIns {
       # Made by Drover for a moment, so that systemd runs the stop commands of this unit.
       [Unit]
       StartLimitIntervalSec=0
+      AssertPathExists=
       [Service]
       Type=oneshot
       RemainAfterExit=yes
@@ -70,8 +71,8 @@ final class UnitDropIns {
    */
   boolean write(String unit) {
     String text = unit.endsWith(".service") ? ORDERING_SECTION + SERVICE_SECTION : ORDERING_SECTION;
-    boolean hadEmptyStart = removeEmptyStart(unit);
-    return writeFile(fileOf(unit, FILE_NAME), text) || hadEmptyStart;
+    boolean hadOthers = removeEmptyStart(unit) | removeFormer(unit);
+    return writeFile(fileOf(unit, FILE_NAME), text) || hadOthers;
   }
 
   /**
@@ -89,13 +90,18 @@ final class UnitDropIns {
    * @return whether systemd must read its units again
    */
   boolean remove(String unit) {
-    boolean hadEmptyStart = removeEmptyStart(unit);
-    return deleteFile(fileOf(unit, FILE_NAME)) || hadEmptyStart;
+    boolean hadOthers = removeEmptyStart(unit) | removeFormer(unit);
+    return deleteFile(fileOf(unit, FILE_NAME)) || hadOthers;
   }
 
   /** Deletes the drop-in of {@link #writeEmptyStart}, and returns whether it existed. */
   boolean removeEmptyStart(String unit) {
     return deleteFile(fileOf(unit, EMPTY_START_FILE_NAME));
+  }
+
+  /** Deletes the drop-in of release 0.4.0, which would let foreign starts pass a guard. */
+  private boolean removeFormer(String unit) {
+    return deleteFile(fileOf(unit, UnitGuards.FORMER_DROP_IN));
   }
 
   private static boolean writeFile(@Nullable Path file, String text) {

@@ -21,6 +21,11 @@ public record UnconditionalStop(
     return new UnconditionalStop(resource, node, false);
   }
 
+  /** Like the remains of a migration, a foreign copy stops without effect on other nodes. */
+  public static UnconditionalStop ofForeignCopy(String resource, String node) {
+    return new UnconditionalStop(resource, node, true);
+  }
+
   public static UnconditionalStop ofMigrationRemains(String resource, String node) {
     return new UnconditionalStop(resource, node, true);
   }

@@ -83,9 +83,11 @@ public record ExecutionPolicy(
    *
    * @param nodes the nodes on which this applies to all resources
    * @param resources the primitives to which this applies on all nodes, without instance number
+   * @param unwatched by node name, the further primitives whose foreign starts do not count there
    */
-  public record UnmanagedResources(Set<String> nodes, Set<String> resources) {
+  public record UnmanagedResources(
+      Set<String> nodes, Set<String> resources, Map<String, Set<String>> unwatched) {
     /** All resources are managed. */
-    public static final UnmanagedResources NONE = new UnmanagedResources(Set.of(), Set.of());
+    public static final UnmanagedResources NONE = new UnmanagedResources(Set.of(), Set.of(), Map.of());
   }
 }

@@ -115,6 +115,12 @@ public record NodeFlag<T>(
       new NodeFlag<>(
           "pacemaker", text -> PacemakerState.parse(text).orElse(null), PacemakerState::text);
 
+  /** The flag of a node that was asked to guard units, until it has removed all guards. */
+  public static final NodeFlag<Boolean> HAS_START_GUARDS = mark("start-guards");
+
+  /** The flag with the reason why a node could not write or remove the guards of its units. */
+  public static final NodeFlag<String> START_GUARD_FAILURE = text("start-guard-failure");
+
   private static NodeFlag<String> text(String name) {
     return new NodeFlag<>(name, text -> text, text -> text);
   }

@@ -34,9 +34,23 @@ public record ResourceHistory(
   /** The attribute with the node from which a live migration may have moved the resource here. */
   public static final String MIGRATION_SOURCE = "migration-source";
 
+  /**
+   * The attribute with the time at which something outside the cluster last started the unit here,
+   * in seconds since 1970.
+   */
+  public static final String FOREIGN_START = "foreign-start";
+
+  /** The attribute with the node on which the cluster ran the unit when it also started here. */
+  public static final String COPY_OF = "copy-of";
+
   /** Returns the name of the configured primitive. */
   public String primitive() {
     return InstanceName.primitiveOf(resource);
+  }
+
+  /** Whether the unit was started here from outside while the cluster ran it on another node. */
+  public boolean isForeignCopy() {
+    return attributes.containsKey(COPY_OF);
   }
 
   /** Returns the running operation, or else the last one whose agent ran. */

@@ -136,6 +136,8 @@ public final class EvaluatedHistories {
         history ->
             !trustedNodes.contains(history.node())
                 || evaluatedHistoryNumbers.get(history.number()));
+    // If a clone has too many instances, the one that the cluster has not started is the surplus.
+    unread.sort(Comparator.comparing(history -> history.recordedHistory().isForeignCopy()));
     return unread;
   }
 

@@ -24,6 +24,7 @@ import dev.drover.daemon.noquorum.LocalController;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.UnitWatch;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.AgentId;
@@ -115,7 +116,7 @@ class NodeWorkerTest {
     MessageSender messageSender = new MessageSender(site.identity(), loop, null, new Leader());
     NodeContext context = TestContexts.of(site, loop, new LocalMachine(), daemonLogger);
     return new NodeWorker(
-        context, this::startAgent, StartRecords.of(context), messageSender, OperationLog.NONE);
+        context, this::startAgent, UnitWatch.NONE, StartRecords.of(context), messageSender, OperationLog.NONE);
   }
 
   private static OperationAssignment stopOperation() {

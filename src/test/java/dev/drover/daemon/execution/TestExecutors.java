@@ -5,6 +5,7 @@ import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartRecord;
+import dev.drover.executor.UnitWatch;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -48,6 +49,7 @@ public final class TestExecutors {
         new StartRecords(NO_STORE),
         monitors,
         processes,
+        UnitWatch.NONE,
         eventLoop,
         resultListener,
         OperationLog.NONE);

@@ -25,6 +25,7 @@ import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.execution.OperationLog;
 import dev.drover.daemon.execution.StartRecords;
 import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.executor.UnitWatch;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
@@ -155,6 +156,7 @@ class LocalControllerTest {
                   calls.add(call.task() + " " + call.resource());
                   return () -> {};
                 },
+                UnitWatch.NONE,
                 StartRecords.of(
                     TestContexts.of(
                         cluster.site("b", PeerRole.MEMBER),

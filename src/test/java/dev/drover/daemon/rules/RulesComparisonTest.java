@@ -71,7 +71,7 @@ class RulesComparisonTest {
             Duration.ZERO,
             Set.of(),
             Set.of(),
-            new UnmanagedResources(Set.of(), Set.of()),
+            UnmanagedResources.NONE,
             Map.of(),
             Map.of("a", List.of(devices)),
             Set.of(),

@@ -59,6 +59,9 @@ public final class ClusterFile {
     if (setup.has(Feature.VALIDATOR)) {
       edit("validator");
     }
+    if (setup.has(Feature.GUARDED_UNIT)) {
+      edit("refuse-foreign-starts=true");
+    }
     if (setup.has(Feature.RECORDINGS)) {
       webParameters.put("password", Setup.PASSWORD);
     }
@@ -98,7 +101,7 @@ public final class ClusterFile {
         options.remove("maintenance-mode");
         webOptions.keySet().removeAll(List.of("is-managed", "maintenance"));
       }
-      case "target-role", "is-managed", "maintenance", "requires" -> webOptions.put(name, value);
+      case "target-role", "is-managed", "maintenance", "requires", "refuse-foreign-starts" -> webOptions.put(name, value);
       case "on-fail" -> onFail.put("monitor", value);
       case "start-on-fail" -> onFail.put("start", value);
       case "stop-on-fail" -> onFail.put("stop", value);
@@ -270,8 +273,12 @@ public final class ClusterFile {
 
   private String webResource() {
     String primitive =
-        "primitive: %s, agent: \"ocf:simulated:%s\", operations: %s"
-                .formatted(web, webAgent, webOperations())
+        "primitive: %s, agent: \"%s:%s\", operations: %s"
+                .formatted(
+                    web,
+                    setup.has(Feature.UNIT) ? "systemd" : "ocf:simulated",
+                    webAgent,
+                    webOperations())
             + (setup.has(Feature.CHECKS) ? SimulatedRequests.CHECKS : "");
     String parameters = webParameters.isEmpty() ? "" : ", parameters: " + mapping(webParameters);
     return setup.has(Feature.VALIDATOR)

@@ -12,6 +12,8 @@ import dev.drover.executor.ProcFsProcessTable;
 import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.SerialResourceAgent;
+import dev.drover.executor.StartGuards;
+import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
@@ -184,6 +186,16 @@ public final class DaemonProcess implements DaemonEnvironment {
         (call, whenEnded) ->
             machine.services.requests.run(
                 this, call, result -> results.execute(() -> whenEnded.accept(result))));
+  }
+
+  @Override
+  public UnitWatch unitWatch() {
+    return (call, whenStarted) -> machine.units.watch(this, call, whenStarted);
+  }
+
+  @Override
+  public StartGuards startGuards() {
+    return machine.units::guard;
   }
 
   @Override

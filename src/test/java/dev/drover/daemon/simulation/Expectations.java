@@ -27,6 +27,12 @@ final class Expectations {
     }
   }
 
+  void requireAbsent(SimulatedMachine machine, String service) {
+    if (machine.services.runs(service)) {
+      cluster.violate(Violation.Guarantee.ACTIVE_ONCE, service + " still runs on " + machine.name);
+    }
+  }
+
   /** Lets the cluster catch up on what it was not allowed to do during maintenance. */
   void endProtection() {
     protectedServices.clear();

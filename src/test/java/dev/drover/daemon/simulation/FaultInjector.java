@@ -271,6 +271,8 @@ public final class FaultInjector {
       case CONFIRM_ACCEPTING_LOSS -> once(() -> confirmAcceptingLoss(machine));
       case LOSE_LOG -> once(machine::wipeDisk);
       case MOVE_BY_HAND -> once(() -> moveByHand(argument, machine));
+      case FOREIGN_START -> once(() -> machine.units.startFromOutside(argument));
+      case EXPECT_ABSENT -> once(() -> cluster.expectations.requireAbsent(machine, argument));
       case DECISION_THROWS -> once(() -> cluster.failsNextDecision = true);
       case EXPECT_RUNNING -> once(() -> cluster.expectations.requireRunning(argument));
       case EXPECT_STOPPED -> once(() -> cluster.expectations.requireStopped(argument));

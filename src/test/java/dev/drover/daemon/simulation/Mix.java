@@ -14,6 +14,8 @@ public enum Mix {
   MEMBERS(MembersMix.FEATURES),
   /** Watchdog levels, dead devices and requests for fencing: see {@link FencingMix}. */
   FENCING(Set.of(Setup.Feature.WATCHDOG_LEVEL)),
+  /** Starts of {@code web} from outside the cluster: see {@link ForeignStartMix}. */
+  FOREIGN(Set.of(Setup.Feature.UNIT, Setup.Feature.GUARDED_UNIT)),
   /** A node timeout of 20 s. */
   PATIENCE(Set.of(Setup.Feature.NODE_TIMEOUT)),
   /** Health checks and role commands: see {@link SimulatedRequests}. */

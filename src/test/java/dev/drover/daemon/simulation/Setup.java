@@ -75,6 +75,10 @@ public record Setup(long seed, int members, int workers, Set<Feature> features) 
     NO_ORDERING_RULES,
     /** Only a health check notices a failure of {@code web}, and {@code db} has role commands. */
     CHECKS,
+    /** {@code web} is a systemd unit. */
+    UNIT,
+    /** With {@link #UNIT}, {@code web} has the option {@code refuse-foreign-starts}. */
+    GUARDED_UNIT,
     /** With {@link #WATCHDOGS}, the device stays, and the watchdog is the second fencing level. */
     WATCHDOG_LEVEL,
     /** The sites are those of {@code cluster init --node-timeout 20s}. */

@@ -70,6 +70,7 @@ public final class SimulatedMachine implements Closeable {
   public SiteConfiguration site;
   public final PeerIdentity identity;
   public final SimulatedServices services;
+  public final SimulatedUnits units;
   final SimulatedWatchdog watchdog;
   int boot;
   long bootMillis;
@@ -106,6 +107,7 @@ public final class SimulatedMachine implements Closeable {
     this.site = cluster.setup.site(name, disk.getPath("/data"));
     this.identity = site.identity();
     this.services = new SimulatedServices(cluster, this);
+    this.units = new SimulatedUnits(cluster, this);
     this.watchdog =
         new SimulatedWatchdog(
             time,
@@ -339,6 +341,7 @@ public final class SimulatedMachine implements Closeable {
     if (ended != null) {
       process = null;
       ended.threads.kill();
+      units.daemonEnded();
       List.copyOf(ended.connections).forEach(SimulatedConnection::close);
       watchdog.close();
     }

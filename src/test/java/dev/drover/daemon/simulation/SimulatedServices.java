@@ -121,6 +121,7 @@ public final class SimulatedServices {
     if (states.put(service, state) != state) {
       stoppedAs.remove(service);
     }
+    machine.units.stateChanged(service);
     if (service.equals(Setup.VM)) {
       cluster.hypervisor.update(machine);
     }

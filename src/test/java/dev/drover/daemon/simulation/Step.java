@@ -127,6 +127,10 @@ public record Step(
     MOVE_BY_HAND,
     /** The same, but only if the cluster does not manage the service, and no agent is at work. */
     MOVE_IF_UNMANAGED,
+    /** Something outside the cluster starts the service in the argument on the node. */
+    FOREIGN_START,
+    /** The service in the argument must not run on the node, but may still be stopping. */
+    EXPECT_ABSENT,
     /** If the cluster waits for an operator, applies the remedy: see {@link Remedies}. */
     FOLLOW_STATUS,
     /** The next decision of any member throws an exception. */

@@ -50,6 +50,11 @@ public final class StoryGenerator {
     if (mixes.contains(Mix.CHECKS)) {
       setup = setup.with(Feature.CHECKS);
     }
+    if (mixes.contains(Mix.FOREIGN)) {
+      ForeignStartMix foreignMix = new ForeignStartMix(dice);
+      setup = foreignMix.addUnit(setup);
+      return inOrder(setup, foreignMix.steps(setup));
+    }
     List<Step> steps = new ArrayList<>(new ConfigurationGenerator(setup, dice).draw());
     BurstGenerator bursts = new BurstGenerator(setup, dice);
     for (long start : StepGenerator.BURST_STARTS) {

@@ -1,0 +1,57 @@
+package dev.drover.executor.systemd;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the starts of this process pass the {@link UnitGuards}.
+ *
+ * <p>A permit exists only during a start. It is a link to the calling thread's directory in {@code
+ * /proc}, so it becomes invalid at once if the process is killed.
+ */
+final class StartPermits {
+  private static final Path OWN_THREAD = Path.of("/proc/thread-self");
+
+  private final @Nullable Path folder;
+
+  /**
+   * Creates an instance for a directory.
+   *
+   * @param folder {@code /run/systemd/system}; null if units must not be changed
+   */
+  StartPermits(@Nullable Path folder) {
+    this.folder = folder;
+  }
+
+  /** Returns the permit of a unit. systemd ignores it, because it is no {@code .conf} file. */
+  static Path fileOf(Path folder, String unit) {
+    return folder.resolve(unit + ".d").resolve("drover-permit");
+  }
+
+  /** Creates a permit. If that fails, a guard refuses the start, which reports the failure. */
+  void grant(String unit) {
+    if (folder == null || !Files.isDirectory(folder)) {
+      return;
+    }
+    Path permit = fileOf(folder, unit);
+    try {
+      Files.createDirectories(permit.getParent());
+      Files.deleteIfExists(permit);
+      Files.createSymbolicLink(permit, OWN_THREAD.toRealPath());
+    } catch (IOException unwritable) {
+      // A unit without a guard needs no permit.
+    }
+  }
+
+  void revoke(String unit) {
+    try {
+      if (folder != null) {
+        Files.deleteIfExists(fileOf(folder, unit));
+      }
+    } catch (IOException unwritable) {
+      // Then no permit was created either.
+    }
+  }
+}

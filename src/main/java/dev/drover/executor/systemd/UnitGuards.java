@@ -1,0 +1,189 @@
+package dev.drover.executor.systemd;
+
+import dev.drover.executor.process.ProgramRunner;
+import dev.drover.executor.process.ProgramRunner.Program;
+import dev.drover.executor.process.ProgramRunner.ProgramResult;
+import dev.drover.format.DurableFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Writes and removes the drop-ins with which systemd refuses each start of a unit that has no
+ * {@linkplain StartPermits permit}. They are on disk, so they need no daemon and outlast a reboot.
+ *
+ * <p>All methods block. The messages of their exceptions are for people.
+ */
+public final class UnitGuards {
+  /** The directory for drop-ins that outlast a reboot. */
+  public static final Path FOLDER = Path.of("/etc/systemd/system");
+
+  /**
+   * Follows {@code override.conf}, and precedes the drop-in of an empty start, which resets it. The
+   * scripts of the packages know this name too.
+   */
+  public static final String FILE_NAME = "zz-drover-guard.conf";
+
+  /** Release 0.4.0 has this drop-in while it runs a unit. It knows no permits. */
+  static final String FORMER_DROP_IN = "50-drover.conf";
+
+  private static final String TEXT =
+      """
+      # Made by Drover, because the resource %s has the option `refuse-foreign-starts`.
+      # Only Drover can start this unit: it may be running on another node.
+      # To remove this file: drover resource unguard %s
+      [Unit]
+      AssertPathExists=|%s
+      # Lets Drover 0.4.0 start the unit after a downgrade.
+      AssertPathExists=|%s
+      """;
+
+  private static final Duration RELOAD_TIMEOUT = Duration.ofSeconds(30);
+
+  private final Path folder;
+  private final ProgramRunner programs;
+
+  /**
+   * Creates an instance for a directory.
+   *
+   * @param folder such as {@link #FOLDER}
+   */
+  public UnitGuards(Path folder, ProgramRunner programs) {
+    this.folder = folder;
+    this.programs = programs;
+  }
+
+  /** Returns the guarded units in alphabetical order. */
+  public List<String> list() throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries
+          .filter(entry -> Files.exists(entry.resolve(FILE_NAME)))
+          .map(entry -> entry.getFileName().toString().replaceFirst("\\.d$", ""))
+          .sorted()
+          .toList();
+    }
+  }
+
+  /**
+   * Guards these units and no others, and makes sure that systemd applies the guards.
+   *
+   * @param resources the names of the resources by the full names of their units
+   */
+  public void replaceAll(Map<String, String> resources) throws IOException {
+    boolean hasChanged = false;
+    for (String unit : list()) {
+      if (!resources.containsKey(unit)) {
+        delete(unit);
+        hasChanged = true;
+      }
+    }
+    for (Map.Entry<String, String> each : resources.entrySet()) {
+      hasChanged |= write(each.getKey(), each.getValue());
+    }
+    // A reload without need would make systemd forget failed stop commands.
+    if (hasChanged || !findUnguarded(resources.keySet()).isEmpty()) {
+      reloadSystemd();
+      List<String> unguarded = findUnguarded(resources.keySet());
+      if (!unguarded.isEmpty()) {
+        throw new IOException("systemd does not read `%s`".formatted(fileOf(unguarded.get(0))));
+      }
+    }
+  }
+
+  /** Removes the guard of a unit. */
+  public void remove(String unit) throws IOException {
+    delete(unit);
+    reloadSystemd();
+  }
+
+  private Path fileOf(String unit) {
+    return folder.resolve(unit + ".d").resolve(FILE_NAME);
+  }
+
+  /** Writes a guard, and returns whether it has changed. */
+  private boolean write(String unit, String resource) throws IOException {
+    Path permit = StartPermits.fileOf(SystemdAgent.DROP_IN_FOLDER, unit);
+    String text = TEXT.formatted(resource, unit, permit, permit.resolveSibling(FORMER_DROP_IN));
+    Path file = fileOf(unit);
+    Path directory = folder.resolve(unit + ".d");
+    try {
+      if (Files.exists(file) && Files.readString(file).equals(text)) {
+        return false;
+      }
+      if (!Files.isDirectory(directory)) {
+        Files.createDirectories(directory);
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        DurableFiles.syncFolder(folder);
+      }
+      DurableFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+      return true;
+    } catch (IOException failure) {
+      throw new IOException("cannot write `%s`: %s".formatted(file, reasonOf(failure)), failure);
+    }
+  }
+
+  private void delete(String unit) throws IOException {
+    try {
+      DurableFiles.delete(fileOf(unit));
+    } catch (IOException failure) {
+      throw new IOException(
+          "cannot remove `%s`: %s".formatted(fileOf(unit), reasonOf(failure)), failure);
+    }
+  }
+
+  private static String reasonOf(IOException failure) {
+    if (failure instanceof AccessDeniedException) {
+      return "permission denied";
+    }
+    return failure instanceof FileSystemException known && known.getReason() != null
+        ? known.getReason()
+        : failure.toString();
+  }
+
+  /** Returns the units that systemd could start without their guard. */
+  private List<String> findUnguarded(Set<String> units) throws IOException {
+    List<String> unguarded = new ArrayList<>();
+    for (String unit : units) {
+      CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
+      UnitDefinitions.show(programs, List.of(unit), "LoadState,DropInPaths", answer::complete);
+      String text = answer.join().orElseThrow(() -> new IOException("systemd does not answer"));
+      for (UnitProperties properties : UnitProperties.readAll(text)) {
+        if (properties.value("LoadState").equals("loaded") && !isGuarded(properties)) {
+          unguarded.add(unit);
+        }
+      }
+    }
+    return unguarded;
+  }
+
+  static boolean isGuarded(UnitProperties unit) {
+    return unit.words("DropInPaths").stream().anyMatch(path -> path.contains("/" + FILE_NAME));
+  }
+
+  private void reloadSystemd() throws IOException {
+    CompletableFuture<ProgramResult> ended = new CompletableFuture<>();
+    programs.start(
+        Program.of(List.of("/usr/bin/systemctl", "daemon-reload"), RELOAD_TIMEOUT),
+        ended::complete);
+    ProgramResult result = ended.join();
+    if (result.endKind() != ProgramResult.EndKind.EXITED || result.exitCode() != 0) {
+      throw new IOException("`systemctl daemon-reload` failed");
+    }
+  }
+}

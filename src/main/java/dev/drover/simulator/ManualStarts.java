@@ -1,0 +1,73 @@
+package dev.drover.simulator;
+
+import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.controller.protocol.OperationReport;
+import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
+import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.model.AgentId;
+import dev.drover.model.Role;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.GuardedUnits;
+import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.simulator.cluster.Partition;
+import dev.drover.simulator.cluster.SimulatedWorld;
+import java.util.Map;
+import java.util.Set;
+
+/** Starts services without the cluster. A node refuses or notices that if the service is a unit. */
+final class ManualStarts {
+  private ManualStarts() {}
+
+  static void start(
+      SimulatedWorld world,
+      Configuration configuration,
+      String service,
+      String node,
+      String description) {
+    if (GuardedUnits.of(configuration).containsKey(InstanceName.primitiveOf(service))) {
+      return;
+    }
+    world.machines().setRole(node, service, Role.STARTED, description, false);
+    world
+        .membership()
+        .partitionOf(node)
+        .ifPresent(
+            partition ->
+                partition
+                    .state()
+                    .status()
+                    .findNode(node)
+                    .flatMap(recorded -> recorded.findHistory(service))
+                    .filter(history -> !history.mayBeActive())
+                    .ifPresent(history -> reportIfUnit(world, partition, node, history)));
+  }
+
+  private static void reportIfUnit(
+      SimulatedWorld world, Partition partition, String node, ResourceHistory history) {
+    AgentId agent = history.agent();
+    if (agent == null || !agent.mayBeUnit()) {
+      return;
+    }
+    String name = history.resource();
+    HistoryEntry entry =
+        HistoryEntry.simple(name, name, agent, Task.MONITOR, 0, OcfExitCode.NOT_RUNNING);
+    Map<String, String> digests =
+        history.digest().isEmpty() ? Map.of() : Map.of("op-digest", history.digest());
+    OperationAssignment probe =
+        new OperationAssignment(
+            LeaderToken.NONE,
+            0,
+            new PlannedOperation(node, false, entry, false, null, false, digests),
+            new PlannedAgentCall(agent, Map.of(), Map.of(), 0, 0, history.digest(), Set.of()));
+    partition
+        .controller()
+        .resultReceived(
+            OperationReport.foreignStart(OperationReport.NO_SERIAL, probe),
+            world.machines().clock());
+  }
+}

@@ -1,0 +1,84 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.ResourceAgent.RunningCall;
+import dev.drover.model.AgentId;
+import dev.drover.model.status.InstanceName;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * What systemd does on one machine apart from Drover's operations: it starts a service for someone
+ * else, refuses that if the unit has a guard, and lets the daemon notice the start.
+ */
+public final class SimulatedUnits {
+  /** If the signal is lost, the daemon notices a start at its next query. */
+  private static final int MAX_NOTICE_MILLIS = 1_000;
+
+  /** Why guards cannot be written; empty if they can. */
+  public Optional<String> guardFailure = Optional.empty();
+
+  private final SimulatedCluster cluster;
+  private final SimulatedMachine machine;
+  private final Map<String, Runnable> watchers = new HashMap<>();
+
+  /** On disk, so they outlast a loss of power. */
+  private Set<String> guardedServices = Set.of();
+
+  SimulatedUnits(SimulatedCluster cluster, SimulatedMachine machine) {
+    this.cluster = cluster;
+    this.machine = machine;
+  }
+
+  public boolean isGuarded(String service) {
+    return guardedServices.contains(service);
+  }
+
+  /** Starts a service as another unit, a socket or a person does, wherever else it runs. */
+  public void startFromOutside(String service) {
+    if (!machine.isOn() || machine.services.state(service).isActive()) {
+      return;
+    }
+    if (isGuarded(service)) {
+      cluster.log(machine.name, "systemd refuses to start " + service);
+    } else {
+      cluster.log(machine.name, service + " is started from outside");
+      machine.services.adopt(service, SimulatedServices.State.STARTED);
+    }
+  }
+
+  void guard(Map<String, AgentId> resources, Consumer<Optional<String>> whenEnded) {
+    if (guardFailure.isEmpty()) {
+      guardedServices =
+          resources.keySet().stream().map(ClusterFile::serviceOf).collect(Collectors.toSet());
+    }
+    whenEnded.accept(guardFailure);
+  }
+
+  RunningCall watch(DaemonProcess daemon, AgentCall call, Runnable whenStarted) {
+    String service = ClusterFile.serviceOf(InstanceName.primitiveOf(call.resource()));
+    Runnable watcher =
+        () -> {
+          Duration delay = cluster.time.between(5, MAX_NOTICE_MILLIS);
+          daemon.networkThread.after(delay, whenStarted);
+        };
+    watchers.put(service, watcher);
+    stateChanged(service);
+    return () -> watchers.remove(service, watcher);
+  }
+
+  void stateChanged(String service) {
+    if (machine.services.state(service).isActive()) {
+      Optional.ofNullable(watchers.remove(service)).ifPresent(Runnable::run);
+    }
+  }
+
+  void daemonEnded() {
+    watchers.clear();
+  }
+}
