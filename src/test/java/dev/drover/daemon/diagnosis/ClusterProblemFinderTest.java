@@ -549,6 +549,37 @@ class ClusterProblemFinderTest {
   }
 
   @Test
+  void unitThatOtherUnitsCanStart() throws InputException {
+    start(
+        """
+        nodes: [a, b]
+        resources:
+          - group: ledger
+            members:
+              - {primitive: Peer, agent: "systemd:validator"}
+              - {primitive: proxy, agent: "systemd:proxy"}
+          - {primitive: relay, agent: "systemd:relay"}
+          - clone: engines
+            of: {primitive: engine, agent: "systemd:docker"}
+          - primitive: power
+            agent: stonith:fence_acme
+            parameters: {pcmk_host_list: "a,b"}
+        constraints:
+          - {colocate: relay, with: ledger, score: INFINITY}
+        """);
+    autostartedServices.put(
+        "a",
+        Set.of(
+            "validator.service RequiredBy proxy.service",
+            "validator.service WantedBy relay.service",
+            "docker.service TriggeredBy docker.socket"));
+    assertProblems();
+    autostartedServices.put("b", Set.of("validator.service WantedBy exporter.service"));
+    assertProblems(
+        "WARNING Peer: exporter.service (Wants=) can start Peer on b, even while it runs on another node. $ drover resource meta Peer refuse-foreign-starts=true");
+  }
+
+  @Test
   void serviceThatNodeStartsAtBoot() throws InputException {
     start(
         """

@@ -65,7 +65,7 @@ class SystemdAgentTest {
   void writesDropInForStartedService() throws Exception {
     systemd.addUnit("a.service", "inactive dead");
     runTask("a", "start");
-    String dropIn = Files.readString(dropInFolder.resolve("a.service.d/50-drover.conf"));
+    String dropIn = Files.readString(dropInFolder.resolve("a.service.d/50-drover-order.conf"));
     assertTrue(dropIn.contains("Restart=no"), dropIn);
     assertTrue(dropIn.contains("Before=drover.service"), dropIn);
     runTask("a", "start");
@@ -75,7 +75,7 @@ class SystemdAgentTest {
   @Test
   void unitThatWasFoundRunningGetsDropInWithRecurringMonitor() {
     systemd.addUnit("a.service", "active running");
-    Path dropIn = dropInFolder.resolve("a.service.d/50-drover.conf");
+    Path dropIn = dropInFolder.resolve("a.service.d/50-drover-order.conf");
     runTask("a", "monitor");
     assertTrue(Files.notExists(dropIn));
 
@@ -92,7 +92,7 @@ class SystemdAgentTest {
   void writesOnlyOrderingForOtherUnitTypes() throws Exception {
     systemd.addUnit("a.mount", "inactive dead").stateAfterJob = "active mounted";
     runTask("a.mount", "start");
-    String dropIn = Files.readString(dropInFolder.resolve("a.mount.d/50-drover.conf"));
+    String dropIn = Files.readString(dropInFolder.resolve("a.mount.d/50-drover-order.conf"));
     assertTrue(dropIn.contains("Before=drover.service"), dropIn);
     assertTrue(!dropIn.contains("[Service]"), dropIn);
   }
@@ -103,7 +103,7 @@ class SystemdAgentTest {
     runTask("a", "start");
     systemd.stateAfterJob = "inactive dead";
     runTask("a", "stop");
-    assertTrue(Files.notExists(dropInFolder.resolve("a.service.d/50-drover.conf")));
+    assertTrue(Files.notExists(dropInFolder.resolve("a.service.d/50-drover-order.conf")));
     List<String> stop =
         systemd.requests.subList(systemd.requests.size() - 2, systemd.requests.size());
     assertEquals(List.of("Reload", "stop a.service replace"), stop);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
@@ -111,6 +112,14 @@ class SimulationTest {
         Optional.empty(),
         StoryGenerator.generate(1, Set.of(Mix.REMOTE)).run(StoryGenerator.LENGTH, line -> {}),
         "src/test/simulation/run --mix remote --from 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void seedWithForeignStartsKeepsAllGuarantees(long seed) {
+    assertEquals(
+        Optional.empty(),
+        StoryGenerator.generate(seed, Set.of(Mix.FOREIGN)).run(StoryGenerator.LENGTH, line -> {}));
   }
 
   @Test

@@ -1,0 +1,85 @@
+package dev.drover.executor.systemd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.drover.executor.process.ProgramRunner.Program;
+import dev.drover.executor.process.ProgramRunner.ProgramResult;
+import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
+import dev.drover.executor.process.ProgramRunner.RunningProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UnitGuardsTest {
+  private static final Map<String, String> PEER = Map.of("peer.service", "validator");
+
+  @TempDir Path folder;
+
+  private int reloadCount;
+  private boolean readsFolder = true;
+
+  /** The drop-ins that systemd has read. */
+  private String dropInPaths = "";
+
+  private UnitGuards guards() {
+    return new UnitGuards(folder, this::systemctl);
+  }
+
+  private Path guardOfPeer() {
+    return folder.resolve("peer.service.d").resolve(UnitGuards.FILE_NAME);
+  }
+
+  private RunningProgram systemctl(Program program, Consumer<ProgramResult> whenEnded) {
+    if (program.command().contains("daemon-reload")) {
+      reloadCount++;
+      dropInPaths = readsFolder && Files.exists(guardOfPeer()) ? guardOfPeer().toString() : "";
+    }
+    String output = "LoadState=loaded\nDropInPaths=" + dropInPaths + "\n";
+    whenEnded.accept(new ProgramResult(EndKind.EXITED, 0, output, "", Duration.ZERO));
+    return () -> {};
+  }
+
+  @Test
+  void reloadsOnlyIfSystemdLacksAGuard() throws IOException {
+    guards().replaceAll(PEER);
+    guards().replaceAll(PEER);
+    assertThat(reloadCount).isEqualTo(1);
+
+    dropInPaths = "";
+    guards().replaceAll(PEER);
+    assertThat(reloadCount).isEqualTo(2);
+  }
+
+  @Test
+  void removesOnlyItsOwnFiles() throws IOException {
+    guards().replaceAll(PEER);
+    Path override = Files.createFile(guardOfPeer().resolveSibling("override.conf"));
+    assertThat(guards().list()).containsExactly("peer.service");
+
+    guards().replaceAll(Map.of());
+
+    assertThat(guards().list()).isEmpty();
+    assertThat(dropInPaths).isEmpty();
+    assertThat(override).exists();
+  }
+
+  @Test
+  void reportsAGuardThatHasNoEffect() {
+    readsFolder = false;
+    assertThatThrownBy(() -> guards().replaceAll(PEER))
+        .hasMessage("systemd does not read `%s`", guardOfPeer());
+  }
+
+  @Test
+  void reportsAGuardThatCannotBeWritten() throws IOException {
+    Files.createFile(folder.resolve("peer.service.d"));
+    assertThatThrownBy(() -> guards().replaceAll(PEER))
+        .hasMessageStartingWith("cannot write `%s`", guardOfPeer());
+  }
+}
