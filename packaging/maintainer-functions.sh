@@ -70,7 +70,7 @@ remove_tool_links() {
   done
 }
 
-# without Drover, nothing could start the units of resources with `x-refuse-foreign-starts`
+# without Drover, nothing could start the units of resources with `x-drover-refuse-foreign-starts`
 remove_start_guards() {
   for guard in /etc/systemd/system/*.d/zz-drover-guard.conf; do
     if [ -e "$guard" ]; then

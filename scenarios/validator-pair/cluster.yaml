@@ -32,7 +32,7 @@ resources:
       - primitive: peerservice
         agent: systemd:peer
         # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
-        options: {x-refuse-foreign-starts: true}
+        options: {x-drover-refuse-foreign-starts: true}
         operations: {monitor: 1min}
 
   - group: Ctz

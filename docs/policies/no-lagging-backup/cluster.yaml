@@ -36,7 +36,7 @@ resources:
       - primitive: peerservice
         agent: systemd:peer
         # More than the blocks of 15 s, because the nodes publish their heights at different times.
-        options: {x-max-lag: 30, x-refuse-foreign-starts: true}
+        options: {x-max-lag: 30, x-drover-refuse-foreign-starts: true}
         checks:
           height: &height
             http: http://127.0.0.1:8545

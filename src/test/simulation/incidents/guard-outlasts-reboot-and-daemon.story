@@ -1,4 +1,4 @@
-# With `x-refuse-foreign-starts`, systemd refuses a second validator on a backup that has no daemon, and on one that boots.
+# With `x-drover-refuse-foreign-starts`, systemd refuses a second validator on a backup that has no daemon, and on one that boots.
 seed 1, members 2, workers 0, priority-delay, validator, unit, guarded-unit
 55s protect host web
 60s shut-down bystander

@@ -79,7 +79,7 @@ resource:
   migration-threshold: {type: score, default: INFINITY, meaning: "After how many failures on a node the resource may no longer run there; 0 for never."}
   failure-timeout: {type: duration, default: "0", meaning: "After how long a failure is forgotten; 0 for never."}
   multiple-active: {type: choice, values: [block, stop_only, stop_start, stop_unexpected], default: stop_start, meaning: "What to do with a resource that is found active on more than one node."}
-  x-refuse-foreign-starts: {type: boolean, default: "false", meaning: "For a systemd unit: whether systemd refuses each start that does not come from Drover, on every node."}
+  x-drover-refuse-foreign-starts: {type: boolean, default: "false", meaning: "For a systemd unit: whether systemd refuses each start that does not come from Drover, on every node."}
   allow-migrate: {type: boolean, meaning: "Whether the resource is migrated live where it has to move; true for connections to remote nodes, false for others unless it is set."}
   allow-unhealthy-nodes: {type: boolean, default: "false", meaning: "Whether the resource may run on a node whose health would keep it away."}
   container: {type: text, meaning: "The resource that this one runs inside; that one starts first, and failures count against both."}

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "unguard",
     description = {
-      "Let systemd on this machine start a unit again that `x-refuse-foreign-starts` has guarded.",
+      "Let systemd on this machine start a unit again that `x-drover-refuse-foreign-starts` has guarded.",
       "Use it where no daemon runs. Make sure that the unit runs on no other node before you start it."
     },
     footer = "  drover resource unguard peer.service")

@@ -41,7 +41,7 @@ public final class UnitGuards {
 
   private static final String TEXT =
       """
-      # Made by Drover, because the resource %s has the option `x-refuse-foreign-starts`.
+      # Made by Drover, because the resource %s has the option `x-drover-refuse-foreign-starts`.
       # Only Drover can start this unit: it may be running on another node.
       # To remove this file: drover resource unguard %s
       [Unit]

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 
 /** Finds the units that only Drover may start. */
 public final class GuardedUnits {
-  /** The resource option that asks for this. Release 0.4.0 accepts it only with this prefix. */
-  public static final String OPTION = "x-refuse-foreign-starts";
+  /** The resource option that asks for this. Release 0.4.0 accepts it only with the prefix `x-`. */
+  public static final String OPTION = "x-drover-refuse-foreign-starts";
 
   private GuardedUnits() {}
 

@@ -576,7 +576,7 @@ class ClusterProblemFinderTest {
     assertProblems();
     autostartedServices.put("b", Set.of("validator.service WantedBy exporter.service"));
     assertProblems(
-        "WARNING Peer: exporter.service (Wants=) can start Peer on b, even while it runs on another node. $ drover resource meta Peer x-refuse-foreign-starts=true");
+        "WARNING Peer: exporter.service (Wants=) can start Peer on b, even while it runs on another node. $ drover resource meta Peer x-drover-refuse-foreign-starts=true");
   }
 
   @Test

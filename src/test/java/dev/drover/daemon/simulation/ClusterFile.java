@@ -60,7 +60,7 @@ public final class ClusterFile {
       edit("validator");
     }
     if (setup.has(Feature.GUARDED_UNIT)) {
-      edit("x-refuse-foreign-starts=true");
+      edit("x-drover-refuse-foreign-starts=true");
     }
     if (setup.has(Feature.RECORDINGS)) {
       webParameters.put("password", Setup.PASSWORD);
@@ -101,7 +101,7 @@ public final class ClusterFile {
         options.remove("maintenance-mode");
         webOptions.keySet().removeAll(List.of("is-managed", "maintenance"));
       }
-      case "target-role", "is-managed", "maintenance", "requires", "x-refuse-foreign-starts" -> webOptions.put(name, value);
+      case "target-role", "is-managed", "maintenance", "requires", "x-drover-refuse-foreign-starts" -> webOptions.put(name, value);
       case "on-fail" -> onFail.put("monitor", value);
       case "start-on-fail" -> onFail.put("start", value);
       case "stop-on-fail" -> onFail.put("stop", value);

@@ -77,7 +77,7 @@ public record Setup(long seed, int members, int workers, Set<Feature> features) 
     CHECKS,
     /** {@code web} is a systemd unit. */
     UNIT,
-    /** With {@link #UNIT}, {@code web} has the option {@code x-refuse-foreign-starts}. */
+    /** With {@link #UNIT}, {@code web} has the option {@code x-drover-refuse-foreign-starts}. */
     GUARDED_UNIT,
     /** With {@link #WATCHDOGS}, the device stays, and the watchdog is the second fencing level. */
     WATCHDOG_LEVEL,

@@ -59,7 +59,7 @@ class ForeignStartTest {
       assertThat(cluster.countCalls("stop web")).isEqualTo(1);
       assertThat(cluster.isRunning("web", "n1")).isTrue();
 
-      configure(cluster, "x-refuse-foreign-starts=true");
+      configure(cluster, "x-drover-refuse-foreign-starts=true");
       assertThat(isGuarded(cluster, "w1")).isTrue();
     }
   }
@@ -123,7 +123,7 @@ class ForeignStartTest {
       configure(cluster, "maintenance-mode=true");
       assertThat(isGuarded(cluster, "n2")).isTrue();
 
-      configure(cluster, "x-refuse-foreign-starts=false");
+      configure(cluster, "x-drover-refuse-foreign-starts=false");
       assertThat(isGuarded(cluster, "n2")).isFalse();
     }
   }
@@ -147,10 +147,10 @@ class ForeignStartTest {
   void guardThatCannotBeWrittenIsReportedAndRetried() {
     try (ScriptedCluster cluster = ScriptedCluster.started(3, UNIT)) {
       cluster.machine("n2").units.guardFailure = Optional.of("Read-only file system");
-      configure(cluster, "x-refuse-foreign-starts=true");
+      configure(cluster, "x-drover-refuse-foreign-starts=true");
       assertThat(cluster.status())
           .containsIgnoringWhitespaces(
-              "n2 cannot apply the option `x-refuse-foreign-starts`: Read-only file system.");
+              "n2 cannot apply the option `x-drover-refuse-foreign-starts`: Read-only file system.");
 
       cluster.machine("n2").units.guardFailure = Optional.empty();
 
