@@ -19,8 +19,10 @@ import dev.drover.controller.transition.Transition;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.controller.transition.UnmanagedResourceRecorder;
 import dev.drover.model.PacemakerState;
+import dev.drover.model.RoleCommand;
 import dev.drover.model.SessionState;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -36,6 +38,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -68,6 +71,9 @@ public final class ClusterController {
   private static final Duration MAX_RECHECK_INTERVAL = Duration.ofMinutes(1);
 
   private static final Duration FAILED_DECISION_DELAY = Duration.ofSeconds(2);
+
+  /** How long an instance that has started waits for a better one that started with it. */
+  private static final Duration CONCURRENT_START_GRACE = Duration.ofSeconds(2);
 
   private final ActionDispatcher dispatcher;
   private final TransitionListener listener;
@@ -603,6 +609,23 @@ public final class ClusterController {
     needsSequel |=
         activeTransition.releasesHeldActions(action, operation.instance())
             || claims.isStopOfRemoved(operation);
+    Map<String, String> options = assignment.call().meta();
+    if (operation.entry().task() == Task.START
+        && options.containsKey(RoleCommand.QUERY.option())
+        && !ValueParser.isTrue(options.getOrDefault("notify", "false"))) {
+      dispatcher.schedule(CONCURRENT_START_GRACE, this::offerStartedInstance);
+    }
+  }
+
+  /**
+   * Plans again if a transition is still running, which may be waiting for a slower instance. A
+   * service with role commands sets no promotion score, so no other event would lead to a plan.
+   */
+  private void offerStartedInstance(Instant now) {
+    if (activeTransition != null) {
+      needsSequel = true;
+      planAndDispatch(now);
+    }
   }
 
   /**

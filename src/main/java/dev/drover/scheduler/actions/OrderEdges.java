@@ -3,6 +3,7 @@ package dev.drover.scheduler.actions;
 import dev.drover.model.fact.Obstructed;
 import dev.drover.model.fact.OwnTaskOrder;
 import dev.drover.model.fact.Precedes;
+import dev.drover.model.fact.PromotesDuringStarts;
 import dev.drover.model.fact.UsesHostAttributes;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
@@ -59,11 +60,21 @@ final class OrderEdges {
     List<OwnTaskOrder> ownOrders = new ArrayList<>(session.facts(OwnTaskOrder.class));
     ownOrders.sort(
         Comparator.comparing(OwnTaskOrder::firstTask).thenComparing(OwnTaskOrder::nextTask));
+    Set<String> promotingDuringStarts =
+        session.values(PromotesDuringStarts.class, PromotesDuringStarts::resource);
     for (OwnTaskOrder order : ownOrders) {
       TaskName firstTask = TaskName.of(order.firstTask());
       TaskName nextTask = TaskName.of(order.nextTask());
       for (ScheduledResource resource : resources) {
-        steps.graph.order(steps.endOf(resource, firstTask), steps.of(resource, nextTask), true);
+        ScheduledResource clone = resource.isClone() ? resource : resource.enclosingClone();
+        boolean overlaps =
+            firstTask == Task.START
+                && nextTask == Task.PROMOTE
+                && clone != null
+                && promotingDuringStarts.contains(clone.id());
+        List<Step> firsts =
+            overlaps ? findAwaitedStarts(resource) : steps.endOf(resource, firstTask);
+        steps.graph.order(firsts, steps.of(resource, nextTask), true);
         // An instance may start although another cannot stop, but none is promoted in its place.
         if (resource.isPrimitive()
             ? firstTask == Task.STOP && nextTask == Task.START
@@ -82,6 +93,19 @@ final class OrderEdges {
       }
     }
     return obstructions;
+  }
+
+  /** Returns what a promotion follows in a clone that does not wait for all its starts. */
+  private List<Step> findAwaitedStarts(ScheduledResource resource) {
+    if (resource.isClone()) {
+      // Probes and orders precede the beginning of the starts, and so still the promotion.
+      return steps.of(resource, Task.START);
+    }
+    // An idle promotion would pass its wait on to all that follows the clone's promotion.
+    boolean isIdle =
+        steps.within(resource, Task.PROMOTE).stream()
+            .allMatch(step -> step.status() == Step.Status.IDLE);
+    return isIdle ? List.of() : steps.endOf(resource, Task.START);
   }
 
   private void add(

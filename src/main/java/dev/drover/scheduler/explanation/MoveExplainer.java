@@ -50,13 +50,24 @@ record MoveExplainer(
                     .or(() -> findConflict(first))
                     .or(() -> findObstacle(primitives, true))
                     .orElse(Condition.MOVE_OUTWEIGHED)
-                : stay.or(() -> findConflict(first)).orElse(Condition.PROMOTION_OUTWEIGHED);
+                : stay.or(() -> findConflict(first))
+                    .or(this::findDeferral)
+                    .orElse(Condition.PROMOTION_OUTWEIGHED);
     return Optional.of(
         new IneffectiveMove(
             Sentences.ineffectiveMove(resource, node, hasRole, !placed.isEmpty(), reason),
             context.get().citations.referencesOf(reason).stream()
                 .sorted(Comparator.comparing(StateReference::kind))
                 .toList()));
+  }
+
+  private Optional<Reason> findDeferral() {
+    ExplanationContext known = context.get();
+    return known.findPromotableClone(resource).stream()
+        .flatMap(clone -> known.trace.scores().candidates(clone.id()).stream())
+        .filter(candidate -> known.nodeName(candidate.node()).equals(node))
+        .flatMap(candidate -> new PromotionObstacleFinder(known).findDeferral(candidate).stream())
+        .findFirst();
   }
 
   /** Colocations come last, because a member of a group may only follow one with an obstacle. */

@@ -1,7 +1,10 @@
 package dev.drover.scheduler.explanation;
 
 import dev.drover.model.Role;
+import dev.drover.model.fact.AwaitsSuccessor;
 import dev.drover.model.fact.Frozen;
+import dev.drover.model.fact.HasReason;
+import dev.drover.model.fact.LimitedReadiness;
 import dev.drover.model.fact.PromotionNotAllowed;
 import dev.drover.model.fact.RoleLimit;
 import dev.drover.model.fact.Stays;
@@ -32,7 +35,19 @@ record PromotionObstacleFinder(ExplanationContext context) {
         ? Optional.empty()
         : findRule(instance)
             .or(() -> findStoppedMember(instance, candidate))
+            .or(() -> findDeferral(candidate))
             .or(() -> findByScore(clone, instance, candidate));
+  }
+
+  /** Returns why an instance has given way to a readier one; empty if it has not. */
+  Optional<Reason> findDeferral(Candidate candidate) {
+    String node = context.nodeName(candidate.node());
+    return candidate.terms().stream()
+        .map(ScoreTerm::cause)
+        .filter(cause -> cause instanceof LimitedReadiness || cause instanceof AwaitsSuccessor)
+        .map(HasReason.class::cast)
+        .findFirst()
+        .map(cause -> Relation.PROMOTION_DEFERRED.of(node, cause.reason()).citing(List.of(cause)));
   }
 
   /** A cloned group is promoted only where all its members run. */

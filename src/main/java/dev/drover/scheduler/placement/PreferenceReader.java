@@ -3,9 +3,11 @@ package dev.drover.scheduler.placement;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.AvoidsNode;
+import dev.drover.model.fact.AwaitsSuccessor;
 import dev.drover.model.fact.Ban;
 import dev.drover.model.fact.ConfinedToNode;
 import dev.drover.model.fact.DefaultNodeScore;
+import dev.drover.model.fact.LimitedReadiness;
 import dev.drover.model.fact.NodeScoreForAllResources;
 import dev.drover.model.fact.PromotionScoreOnNode;
 import dev.drover.model.fact.ScoreOnAllNodes;
@@ -90,6 +92,7 @@ final class PreferenceReader {
     for (AvoidsNode fact : avoided) {
       apply(fact.resource(), fact.node(), (each, node) -> avoid(each, node, fact));
     }
+    readReadiness();
     readSeparations(domains);
     readConfinements();
     omitUnnamedNodes();
@@ -162,6 +165,26 @@ final class PreferenceReader {
       resource.promotionPreferences = resource.preferences.blank();
     }
     return resource.promotionPreferences;
+  }
+
+  /** Of several facts about an instance, the last one in a fixed order counts. */
+  private void readReadiness() {
+    List<LimitedReadiness> limits = session.facts(LimitedReadiness.class);
+    limits.sort(
+        Comparator.comparing(LimitedReadiness::readiness).thenComparing(LimitedReadiness::reason));
+    for (LimitedReadiness fact : limits) {
+      apply(
+          fact.resource(),
+          fact.node(),
+          (resource, node) ->
+              resource.primitives().forEach(each -> each.limitedReadiness.put(node, fact)));
+    }
+    List<AwaitsSuccessor> holders = session.facts(AwaitsSuccessor.class);
+    holders.sort(Comparator.comparing(AwaitsSuccessor::reason));
+    for (AwaitsSuccessor fact : holders) {
+      Objects.requireNonNull(named.get(fact.resource()), fact.resource())
+          .forEach(resource -> resource.primitives().forEach(each -> each.awaitsSuccessor = fact));
+    }
   }
 
   /** Bans resources from every node of the location that they are separated from. */

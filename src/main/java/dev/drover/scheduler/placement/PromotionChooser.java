@@ -4,6 +4,7 @@ import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.AvoidsNode;
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.HasReason;
 import dev.drover.model.fact.PromotionCriterion;
 import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *
  * <p>An instance may be promoted if the sum of its agent's score and the constraints for the
  * promoted role is not negative. The scores of the clone and of its dependents then only rank the
- * instances.
+ * instances, and readier ones come first: see {@link ReadinessOrder}.
  */
 final class PromotionChooser {
   private final PlacementInput input;
@@ -37,8 +38,10 @@ final class PromotionChooser {
    * An instance that has a node.
    *
    * @param own the score that decides whether it may be promoted
+   * @param agentScore the part of that score that its agent has set, or else the default
    */
-  record RankedInstance(ScoredResource instance, TargetNode node, int own, NodeScores total) {
+  record RankedInstance(
+      ScoredResource instance, TargetNode node, int own, int agentScore, NodeScores total) {
     int score() {
       return total.on(node);
     }
@@ -61,8 +64,7 @@ final class PromotionChooser {
     for (ScoredResource instance : clone.members) {
       TargetNode node = instance.primitives().get(0).node;
       if (node != null) {
-        NodeScores scores = ownScores(instance, node);
-        ranked.add(new RankedInstance(instance, node, scores.on(node), scores));
+        ranked.add(rank(instance, node));
       }
     }
     List<RankedInstance> candidates =
@@ -70,6 +72,7 @@ final class PromotionChooser {
     Unit unit = addSharedScores(candidates);
     ranked.sort(order());
     moveAvoidedBack(ranked, unit);
+    Map<RankedInstance, HasReason> overtaken = ReadinessOrder.apply(ranked);
     List<TargetNode> promotedNodes = new ArrayList<>();
     ranked.stream()
         .filter(PromotionChooser::staysPromoted)
@@ -90,6 +93,8 @@ final class PromotionChooser {
             .forEach(member -> member.role = Role.PROMOTED);
       }
     }
+    overtaken.keySet().removeIf(each -> each.first().role == Role.PROMOTED);
+    overtaken.forEach((each, cause) -> each.total().add(each.node(), NodeScores.BAN, cause));
     clone.isDecided = true;
     return ranked;
   }
@@ -99,7 +104,7 @@ final class PromotionChooser {
         .anyMatch(primitive -> primitive.isHeld() && primitive.role == Role.PROMOTED);
   }
 
-  private static boolean mayBePromoted(RankedInstance ranked) {
+  static boolean mayBePromoted(RankedInstance ranked) {
     return ranked.own() >= 0
         && ranked.node().canRunResources()
         && (ranked.node().container == null || ranked.node().container.node != null)
@@ -107,16 +112,14 @@ final class PromotionChooser {
             .allMatch(each -> each.node != null && each.isPromotionAllowed && !each.isHeld());
   }
 
-  private NodeScores ownScores(ScoredResource instance, TargetNode node) {
+  private RankedInstance rank(ScoredResource instance, TargetNode node) {
     NodeScores scores = instance.preferences.blank();
     Optional<Score> agentScore =
         instance.primitives().stream()
             .flatMap(each -> input.agentScores().read(each, node).stream())
             .reduce(Score::plus);
-    scores.add(
-        node,
-        agentScore.map(Score::value).orElse(options.defaultPromotionScore()),
-        new AgentScore(agentScore.isPresent()));
+    int ofAgent = agentScore.map(Score::value).orElse(options.defaultPromotionScore());
+    scores.add(node, ofAgent, new AgentScore(agentScore.isPresent()));
     for (ScoredResource owner :
         Stream.of(instance.members, List.of(instance), owners).flatMap(List::stream).toList()) {
       if (owner.promotionPreferences != null) {
@@ -128,7 +131,7 @@ final class PromotionChooser {
         }
       }
     }
-    return scores;
+    return new RankedInstance(instance, node, scores.on(node), ofAgent, scores);
   }
 
   /** A colocation of the unpromoted role has the opposite effect on promotion. */

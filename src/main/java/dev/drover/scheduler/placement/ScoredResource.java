@@ -2,7 +2,9 @@ package dev.drover.scheduler.placement;
 
 import dev.drover.model.Role;
 import dev.drover.model.fact.AvoidsNode;
+import dev.drover.model.fact.AwaitsSuccessor;
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.LimitedReadiness;
 import dev.drover.model.fact.Stays;
 import dev.drover.scheduler.resources.PrimitiveState;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -32,6 +34,8 @@ final class ScoredResource {
   final List<ScoredResource> leadingMembers = new ArrayList<>(0);
   final List<ScoredResource> requiredMembers = new ArrayList<>(0);
   final Map<TargetNode, AvoidsNode> avoidedNodes = new LinkedHashMap<>();
+  final Map<TargetNode, LimitedReadiness> limitedReadiness = new LinkedHashMap<>();
+  @Nullable AwaitsSuccessor awaitsSuccessor;
 
   /** The scores for the promoted role; null if there are none. */
   @Nullable NodeScores promotionPreferences;

@@ -32,6 +32,9 @@ public final class ClusterFile {
   private String group = "stack";
   private String preferredNode;
   private String preference = "50";
+  private String dbChecks = "";
+  private String dbStart = "";
+  private String preferredPrimary = "";
   private boolean hasWeb = true;
   private boolean hasGroup;
   private boolean isUngrouped;
@@ -105,6 +108,10 @@ public final class ClusterFile {
       case "parameters" -> webParameters.put("port", value);
       case "agent" -> webAgent = value;
       case "prefer" -> preferredNode = value;
+      case "prefer-primary" -> preferredPrimary = value;
+      case "db-start-timeout" -> dbStart = "{operation: start, timeout: %s}, ".formatted(value);
+      case "db-check" ->
+          dbChecks = " checks: {%s: {http: \"http://192.0.2.1/\", startup: 20min}},".formatted(value);
       case "score" -> preference = value;
       case "ban" -> bannedNodes.add(value);
       case "ban-undiscovered" -> undiscoveredNodes.add(value);
@@ -258,11 +265,15 @@ public final class ClusterFile {
     }
     if (setup.has(Feature.PROMOTABLE)) {
       resources.add(
-          "{clone: db-clone, options: {promotable: true, notify: true}, of: {primitive: db, "
+          "{clone: db-clone, options: {promotable: true, notify: %s}, of: {primitive: db, "
+                  .formatted(!setup.has(Feature.READY_SPARES))
               + (setup.has(Feature.CHECKS)
                   ? SimulatedRequests.ROLES
                   : "agent: \"ocf:simulated:database\",")
-              + " operations: [{operation: monitor, interval: 9s, role: Promoted}, {operation: monitor, interval: 10s, role: Unpromoted}]}}");
+              + dbChecks
+              + " operations: ["
+              + dbStart
+              + "{operation: monitor, interval: 9s, role: Promoted}, {operation: monitor, interval: 10s, role: Unpromoted}]}}");
       resources.add(primitive("address", ""));
     }
     return resources;
@@ -362,6 +373,10 @@ public final class ClusterFile {
     if (setup.has(Feature.PROMOTABLE)) {
       constraints.add("{colocate: address, with: db-clone, with-role: Promoted, score: INFINITY}");
       constraints.add("{order: [promote db-clone, start address]}");
+      if (!preferredPrimary.isEmpty()) {
+        constraints.add(
+            "{locate: db-clone, on: %s, role: Promoted, score: 500}".formatted(preferredPrimary));
+      }
     }
     return constraints;
   }

@@ -19,6 +19,13 @@ final class Expectations {
     }
   }
 
+  void requirePromoted(SimulatedMachine machine, String service) {
+    if (machine.services.state(service) != SimulatedServices.State.PROMOTED) {
+      cluster.violate(
+          Violation.Guarantee.PROGRESS, service + " is not promoted on " + machine.name);
+    }
+  }
+
   void requireStopped(String service) {
     for (SimulatedMachine machine : cluster.machines()) {
       if (machine.services.state(service).isActive()) {

@@ -230,6 +230,17 @@ public final class FaultInjector {
           add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.ACTS_SILENTLY);
       case KILL_SERVICE ->
           once(() -> cluster.machines().forEach(each -> each.services.kill(argument)));
+      case KILL_INSTANCE -> once(() -> machine.services.kill(argument));
+      case START_SLOWLY -> {
+        machine.services.callTimes.put("start " + argument, Duration.ofSeconds(90));
+        yield () -> machine.services.callTimes.remove("start " + argument);
+      }
+      case CHECKS_FAIL -> {
+        machine.services.requests.isRefusing = true;
+        yield () -> machine.services.requests.isRefusing = false;
+      }
+      case MOVE_PROMOTED -> once(() -> movePromotedRole(argument, node));
+      case EXPECT_PROMOTED -> once(() -> cluster.expectations.requirePromoted(machine, argument));
       case AGENT_FAILS -> add(machine.services.failingTasks, argument);
       case AGENT_HANGS -> add(machine.services.hangingTasks, argument);
       case APPLY -> once(() -> operator.apply(node, withOtherPreference(), () -> {}));
@@ -417,6 +428,13 @@ public final class FaultInjector {
   private Runnable dropReceived(String node, String number) {
     int broken = Integer.parseInt(number);
     return add(network.cuts, (from, to, link) -> link == broken && to.equals(node));
+  }
+
+  private void movePromotedRole(String clone, String node) {
+    Map<String, String> request =
+        Map.of(
+            "kind", "PLACE", "subject", clone, "name", node, "value", "INFINITY", "role", "Promoted");
+    operator.change(node, "amend", request, () -> {});
   }
 
   private static <T> Runnable add(List<T> list, T element) {

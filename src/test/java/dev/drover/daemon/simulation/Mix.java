@@ -17,7 +17,7 @@ public enum Mix {
   /** A node timeout of 20 s. */
   PATIENCE(Set.of(Setup.Feature.NODE_TIMEOUT)),
   /** Health checks and role commands: see {@link SimulatedRequests}. */
-  CHECKS(Set.of(Setup.Feature.CHECKS));
+  CHECKS(Set.of(Setup.Feature.CHECKS, Setup.Feature.READY_SPARES));
 
   /** The features that only this mix draws. */
   @SuppressWarnings("ImmutableEnumChecker")

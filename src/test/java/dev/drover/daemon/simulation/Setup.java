@@ -75,6 +75,8 @@ public record Setup(long seed, int members, int workers, Set<Feature> features) 
     NO_ORDERING_RULES,
     /** Only a health check notices a failure of {@code web}, and {@code db} has role commands. */
     CHECKS,
+    /** With {@link #CHECKS}, {@code db} needs no notifications, so its spare waits for no start. */
+    READY_SPARES,
     /** With {@link #WATCHDOGS}, the device stays, and the watchdog is the second fencing level. */
     WATCHDOG_LEVEL,
     /** The sites are those of {@code cluster init --node-timeout 20s}. */

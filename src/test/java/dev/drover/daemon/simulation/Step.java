@@ -150,6 +150,16 @@ public record Step(
     DAMAGE_SNAPSHOT,
     /** Each daemon exits after the seconds in the argument, or after up to 3 s without one. */
     CRASH_LOOP,
+    /** Ends the service in the argument on the node only. */
+    KILL_INSTANCE,
+    /** Until the step ends, a start of the service in the argument takes 90 s on the node. */
+    START_SLOWLY,
+    /** The health checks fail on the node, although its services run. */
+    CHECKS_FAIL,
+    /** Moves the promoted role of the clone in the argument to the node. */
+    MOVE_PROMOTED,
+    /** The service in the argument must be promoted on the node. */
+    EXPECT_PROMOTED,
     /** Runs {@code stonith fence}. */
     FENCE
   }

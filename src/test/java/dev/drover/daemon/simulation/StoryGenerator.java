@@ -49,6 +49,7 @@ public final class StoryGenerator {
     }
     if (mixes.contains(Mix.CHECKS)) {
       setup = setup.with(Feature.CHECKS);
+      setup = seed % 2 == 0 ? setup.with(Feature.READY_SPARES) : setup;
     }
     List<Step> steps = new ArrayList<>(new ConfigurationGenerator(setup, dice).draw());
     BurstGenerator bursts = new BurstGenerator(setup, dice);

@@ -203,6 +203,7 @@ public sealed interface Reason {
     GUEST_LOST,
     RAN_WITHOUT_TICKET,
     SCORE_NOT_SET,
+    PROMOTION_DEFERRED,
     HOST_LIST,
     HOST_MAP;
 
