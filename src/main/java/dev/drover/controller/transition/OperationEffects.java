@@ -2,6 +2,7 @@ package dev.drover.controller.transition;
 
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeFlag;
@@ -75,11 +76,26 @@ public final class OperationEffects {
       connected.remove(NodeFlag.FENCED);
       connected.markConnected();
     }
+    if (started) {
+      outdateCheckResults(node, entry.resource());
+    }
     updateShutdownLock(node, plannedOperation, result, asExpected);
     if (entry.task() == Task.STOP && asExpected) {
       node.removeOperations(entry.historyName(), OperationEffects::isRecurring);
       node.removeOperations(
           entry.historyName(), operation -> isCompletedMigration(status, operation));
+    }
+  }
+
+  /**
+   * Notes that earlier results of health checks say nothing about a service that has just started.
+   * The time of the last pass stays, because it has resolved the failures before it.
+   */
+  private static void outdateCheckResults(NodeDraft node, String resource) {
+    node.attributes().remove(CheckConfig.FAILING_AT + resource);
+    String passedAt = node.attributes().get(CheckConfig.PASSED_AT + resource);
+    if (passedAt != null) {
+      node.attributes().put(CheckConfig.OUTDATED_PASS + resource, passedAt);
     }
   }
 

@@ -42,6 +42,7 @@ public final class ResourceChecks {
   private final Map<String, Published> published = new HashMap<>();
   private @Nullable String failure;
   private @Nullable String passedAt;
+  private @Nullable String failingAt;
   private boolean isCancelled;
 
   private record Published(String value, Duration time) {}
@@ -134,6 +135,7 @@ public final class ResourceChecks {
     private @Nullable BigDecimal lastValue;
     private Duration advancedAt = startTime;
     private int failures;
+    private int failuresInStartup;
 
     /**
      * Whether it has passed since it began, or last failed. A value must have advanced for that.
@@ -207,6 +209,7 @@ public final class ResourceChecks {
         failures++;
       }
       hasPassed &= !hasFailed();
+      countRunsInStartup(problem);
       if (isAboutNode) {
         if (problem == null || hasFailed()) {
           publish(healthAttribute(check), hasFailed() ? "red" : "green", Duration.ZERO);
@@ -224,6 +227,18 @@ public final class ResourceChecks {
         }
       }
       scheduleNextRun();
+    }
+
+    /** A check of only the promoted role says nothing about which instance is better. */
+    private void countRunsInStartup(@Nullable String problem) {
+      failuresInStartup = problem == null || failures > 0 ? 0 : failuresInStartup + 1;
+      if (failuresInStartup > 0
+          && failuresInStartup % check.failures() == 0
+          && check.appliesTo(false)
+          && !isAboutNode) {
+        failingAt = Objects.requireNonNullElse(failingAt, Long.toString(host.currentTimeMillis()));
+        publish(CheckConfig.FAILING_AT + resource, failingAt, Duration.ZERO);
+      }
     }
 
     private void scheduleNextRun() {

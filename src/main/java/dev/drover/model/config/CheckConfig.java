@@ -28,6 +28,12 @@ public record CheckConfig(String name, Map<String, String> settings) {
   /** Likewise, for the time since which all its checks have passed. */
   public static final String PASSED_AT = "#check-passed-";
 
+  /** Likewise, for the time at which one would have failed, but for its startup period. */
+  public static final String FAILING_AT = "#check-failing-";
+
+  /** Likewise, for the value of {@link #PASSED_AT} that the resource's latest start has outdated. */
+  public static final String OUTDATED_PASS = "#check-outdated-";
+
   public static final List<String> KINDS = List.of("http", "tcp", "command");
   private static final List<String> RUN_KEYS =
       List.of("post", "token", "interval", "timeout", "startup", "failures", "role");

@@ -59,6 +59,14 @@ public record Resource(
     return options.keySet().stream().anyMatch(name -> name.startsWith(CHECK_PREFIX));
   }
 
+  /** Whether it has health checks that are not only for the promoted role. */
+  public boolean hasChecksWhileUnpromoted() {
+    return options.keySet().stream()
+        .filter(name -> name.startsWith(CHECK_PREFIX))
+        .map(name -> name.substring(0, name.lastIndexOf('.')) + ".role")
+        .anyMatch(role -> !"Promoted".equals(options.get(role)));
+  }
+
   /** Whether commands promote and demote it, instead of its agent. */
   public boolean hasRoleCommands() {
     return has(RoleCommand.QUERY.option());

@@ -1,11 +1,16 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.gate.ClaimRecorder;
+import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.OperationEffects.FailureCounter;
 import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.executor.check.CheckReading;
 import dev.drover.model.Role;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
@@ -79,6 +84,41 @@ public final class SimulatedMonitors {
 
   public void setCheckResult(ScenarioEvent.CheckReturns event) {
     checkAnswers.add(new SimulatedChecks.Answer(event, machines.clock()));
+  }
+
+  /**
+   * Lets the checks of a promotable instance pass with the first run of its monitor, unless the
+   * scenario has given one another result. A promotion may wait for that, although no time passes.
+   */
+  void monitorBegan(OperationAssignment monitor) {
+    PlannedOperation operation = monitor.operation();
+    String service = operation.entry().resource();
+    int expected = operation.entry().expectedRc();
+    Map<String, String> options = monitor.call().meta();
+    List<CheckConfig> applying =
+        CheckConfig.in(options).stream()
+            .filter(check -> check.appliesTo(expected == OcfExitCode.PROMOTED))
+            .toList();
+    if (!applying.isEmpty()
+        && OcfExitCode.isRunning(expected)
+        && ValueParser.isTrue(options.getOrDefault("promotable", "false"))
+        && applying.stream().allMatch(check -> passesAtOnce(check, service, operation.node()))) {
+      String now = Long.toString(machines.clock().toEpochMilli());
+      membership.setAttribute(operation.node(), CheckConfig.PASSED_AT + service, now);
+    }
+  }
+
+  private boolean passesAtOnce(CheckConfig check, String service, String node) {
+    return checkAnswers.stream()
+        .map(SimulatedChecks.Answer::event)
+        .filter(event -> event.appliesTo(check.name(), service, node))
+        .reduce((earlier, later) -> later)
+        .map(last -> last.value() == null ? !last.fails() : isAccepted(check, last.value()))
+        .orElse(true);
+  }
+
+  private static boolean isAccepted(CheckConfig check, String value) {
+    return check.advancesWithin().isZero() && CheckReading.ofValue(check, value).problem() == null;
   }
 
   /** Starts and ends checks with their monitors, once a scenario has set any result. */

@@ -174,6 +174,9 @@ public final class SimulatedNodes {
       stopGuestNodes(operation.started, planned.node());
     }
     send(partition.get(), operation, result);
+    if (planned.isExpectedResult(result) && planned.entry().intervalMs() > 0) {
+      world.monitors().monitorBegan(operation.assignment);
+    }
   }
 
   private void send(Partition partition, RunningOperation operation, OperationResult result) {
