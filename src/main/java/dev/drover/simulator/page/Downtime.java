@@ -2,10 +2,15 @@ package dev.drover.simulator.page;
 
 import dev.drover.model.Role;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.SimulatedMachines;
+import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
+import dev.drover.simulator.scenario.ScenarioEvent.CheckReturns;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,11 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds up the outages of a service after its first start, by the true state of the machines. Once
- * it was promoted, it is available only in that role.
+ * it was promoted, it is available only in that role. It is not available where a health check
+ * fails.
  */
 final class Downtime {
   private final String service;
+  private final FailingChecks checks;
   private boolean wasPromoted;
+  private boolean hasRole;
   private Set<String> servingNodes = Set.of();
   private @Nullable Instant lastStart;
   private @Nullable Instant downSince;
@@ -26,9 +34,31 @@ final class Downtime {
 
   Downtime(String service, List<StepReport> steps) {
     this.service = service;
-    for (StepReport step : steps) {
-      observe(step, step.startTime(), step.servicesBefore());
-      step.stateChanges().forEach(change -> observe(step, change.time(), change.runningServices()));
+    this.checks = new FailingChecks(service);
+    steps.forEach(this::observeStep);
+  }
+
+  private void observeStep(StepReport step) {
+    Deque<AppliedEvent> events = new ArrayDeque<>(step.appliedEvents());
+    Map<String, Map<String, Role>> running = step.servicesBefore();
+    observe(step, step.startTime(), running);
+    for (StateChange change : step.stateChanges()) {
+      while (!events.isEmpty() && !events.getFirst().time().isAfter(change.time())) {
+        observeEvent(step, events.removeFirst(), running);
+      }
+      running = change.runningServices();
+      observe(step, change.time(), running);
+    }
+    for (AppliedEvent event : events) {
+      observeEvent(step, event, running);
+    }
+  }
+
+  private void observeEvent(
+      StepReport step, AppliedEvent applied, Map<String, Map<String, Role>> running) {
+    if (applied.event() instanceof CheckReturns result) {
+      checks.add(result);
+      observe(step, applied.time(), running);
     }
   }
 
@@ -36,12 +66,19 @@ final class Downtime {
     Map<String, Role> roles = SimulatedMachines.rolesByMachine(running, service);
     wasPromoted |= roles.containsValue(Role.PROMOTED);
     roles.values().removeIf(role -> wasPromoted && role != Role.PROMOTED);
+    hasRole = !roles.isEmpty();
+    roles
+        .entrySet()
+        .removeIf(place -> checks.failsOn(place.getKey(), place.getValue(), step.configuration()));
     if (!servingNodes.containsAll(roles.keySet())) {
       total = downSince == null ? total : total.plus(Duration.between(downSince, time));
       downSince = null;
       lastStart = time;
     } else if (roles.isEmpty() && !servingNodes.isEmpty()) {
-      downSince = findOutageStart(step, time);
+      downSince = hasRole ? time : findOutageStart(step, time);
+    } else if (hasRole && lastStart == null) {
+      lastStart = time;
+      downSince = time;
     }
     servingNodes = roles.keySet();
   }
@@ -61,8 +98,17 @@ final class Downtime {
       return service + " never ran";
     }
     Duration sum = downSince == null ? total : total.plus(Duration.between(downSince, end));
-    String outlook = wasPromoted ? " (still not promoted)" : " (still down)";
     return "%s %d s%s"
-        .formatted(service, sum.plusMillis(999).toSeconds(), downSince == null ? "" : outlook);
+        .formatted(service, sum.plusMillis(999).toSeconds(), describeOutlook());
+  }
+
+  private String describeOutlook() {
+    if (downSince == null) {
+      return "";
+    }
+    if (hasRole) {
+      return " (a check still fails)";
+    }
+    return wasPromoted ? " (still not promoted)" : " (still down)";
   }
 }

@@ -85,6 +85,31 @@ class TimelineOptionTest {
   }
 
   @Test
+  void failingCheckCountsAsDowntimeAlthoughTheClusterToleratesIt() throws IOException {
+    String scenario =
+        """
+        scenario: slow-to-answer
+        cluster:
+          nodes: [a]
+          options: {fencing-enabled: false}
+          resources:
+            - primitive: web
+              agent: systemd:nginx
+              checks:
+                up: {tcp: "127.0.0.1:80", startup: 1h}
+                primary: {tcp: "127.0.0.1:81", role: Promoted}
+        steps:
+          - when: [{check: {name: up, fails: true}}, {check: {name: primary, fails: true}}]
+          - when: [{time-passes: 5min}]
+        """;
+    Path file = Files.writeString(folder.resolve("slow.yaml"), scenario);
+    assertThat(onTerminal(file.toString())).contains("Downtime: web 300 s (a check still fails)");
+
+    Files.writeString(file, scenario + "  - when: [{check: {name: up}}, {time-passes: 5min}]\n");
+    assertThat(onTerminal(file.toString())).contains("Downtime: web 300 s\n");
+  }
+
+  @Test
   void showsOnlyTheFailedExpectationsOfEachScenario() throws IOException {
     Files.writeString(
         folder.resolve("cluster.yaml"),
