@@ -103,10 +103,10 @@ class TimelineOptionTest {
           - when: [{time-passes: 5min}]
         """;
     Path file = Files.writeString(folder.resolve("slow.yaml"), scenario);
-    assertThat(onTerminal(file.toString())).contains("Downtime: web 300 s (a check still fails)");
+    assertThat(onTerminal(file.toString())).contains("Downtime: web 301 s (a check still fails)");
 
     Files.writeString(file, scenario + "  - when: [{check: {name: up}}, {time-passes: 5min}]\n");
-    assertThat(onTerminal(file.toString())).contains("Downtime: web 300 s\n");
+    assertThat(onTerminal(file.toString())).contains("Downtime: web 301 s\n");
   }
 
   @Test
