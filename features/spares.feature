@@ -131,7 +131,7 @@ Feature: A ready spare takes over at once
 
   Rule: An agent that sets promotion scores
 
-    Scenario: The primary keeps its role until the preferred instance runs
+    Background:
       Given the cluster
         """
         nodes: [ash, elm]
@@ -143,9 +143,19 @@ Feature: A ready spare takes over at once
         constraints:
           - {locate: databases, on: ash, role: Promoted, score: 500}
         """
+
+    Scenario: The primary keeps its role until the preferred instance runs
       When node "elm" reports "master-db" as "10"
       And node "ash" loses power
       Then "db" is promoted on "elm"
       When the start of "db" hangs on "ash"
       And node "ash" comes up
       Then "db" was not demoted on "elm"
+
+    Scenario: A higher score from the agent counts although its instance has to start first
+      When node "elm" reports "master-db" as "10"
+      And node "ash" goes into standby
+      Then "db" is promoted on "elm"
+      When node "ash" reports "master-db" as "20"
+      And node "ash" leaves standby
+      Then "db" was demoted on "elm" before "db" was started on "ash"

@@ -45,11 +45,12 @@ final class ReadinessOrder {
 
   /** Returns why an instance gives way to another one; empty if it does not. */
   private static Optional<HasReason> findCause(RankedInstance one, RankedInstance other) {
-    if (!PromotionChooser.mayBePromoted(one) || !mayOvertake(other)) {
+    if (!PromotionChooser.mayBePromoted(one)
+        || !mayOvertake(other)
+        || other.agentScore() < one.agentScore()) {
       return Optional.empty();
     }
-    if (readinessOf(other).compareTo(readinessOf(one)) < 0
-        && other.agentScore() >= one.agentScore()) {
+    if (readinessOf(other).compareTo(readinessOf(one)) < 0) {
       return findLimit(one).map(HasReason.class::cast);
     }
     if (hasToStart(one) && isPromoted(other)) {
