@@ -44,6 +44,17 @@ Feature: Failover never runs the validator twice
     Then node "pcmk1" was fenced before "VIP1" was started on "pcmk2"
     And "Peer" runs on "pcmk2"
 
+  Scenario: The citizen follows the chain for as long as fencing fails
+    When fencing device "fence-pcmk1" fails
+    And node "pcmk1" loses power
+    And 10 minutes pass
+    Then "Ctz" runs on "pcmk2"
+    And "ctzservice" was not stopped
+    When fencing device "fence-pcmk1" is repaired
+    And 1 minute passes
+    Then node "pcmk1" was fenced before "ctzservice" was stopped on "pcmk2"
+    And "ctzservice" was stopped on "pcmk2" before "VIP1" was started there
+
   Scenario: An operator confirms that a machine is off
     When fencing device "fence-pcmk1" fails
     And node "pcmk1" loses power

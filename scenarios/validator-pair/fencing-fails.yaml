@@ -2,7 +2,8 @@
 scenario: fencing-fails
 about: >
   The machine that runs the peer loses power, and its fencing device does not answer. The peer may still be signing, so it
-  does not start on the other machine, and the report contains the reason. It starts as soon as the device works.
+  does not start on the other machine, and the report contains the reason. The citizen keeps following the chain. The
+  peer starts as soon as the device works.
 cluster: cluster.yaml
 always:
   - never-active-twice: [Peer, Ctz]
@@ -18,6 +19,7 @@ steps:
     then:
       - {node: pcmk1, is: unclean}
       - stopped: Peer
+      - {runs: Ctz, on: pcmk2}
       - never: [start VIP1 on pcmk2, start peerservice on pcmk2]
       - {because: pcmk1, says: no longer part of the cluster}
       - {because: start VIP1 on pcmk2, says: pcmk1}
@@ -25,6 +27,6 @@ steps:
       - fence-device-repaired: fence-pcmk1
     then:
       - {node: pcmk1, is: offline}
-      - in-order: [fence pcmk1, start VIP1 on pcmk2, start peerservice on pcmk2]
+      - in-order: [fence pcmk1, stop ctzservice on pcmk2, start VIP1 on pcmk2, start peerservice on pcmk2]
       - {runs: Peer, on: pcmk2}
       - stopped: Ctz

@@ -3,6 +3,8 @@ package dev.drover.controller;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +19,11 @@ import java.util.function.Consumer;
  * noticing has no effect.
  */
 public interface ActionDispatcher {
+  /** Whether an operation may be sent now. If not, it waits, and so does all that follows it. */
+  default boolean mayStart(TaskName task, Instance instance) {
+    return true;
+  }
+
   /** Sends an operation to its node. */
   void startOperation(OperationAssignment assignment);
 

@@ -70,8 +70,14 @@ record ActionStarter(
     if (action.kind() == Action.ExecutorKind.PSEUDO) {
       return action.task() != Task.FENCE || node == null || isGuestOff(transition, node, now);
     }
-    if (action.kind() != Action.ExecutorKind.RESOURCE
-        || !(action.task().isStartOrPromote() || action.task() == Task.MIGRATE_TO)) {
+    if (action.kind() != Action.ExecutorKind.RESOURCE) {
+      return true;
+    }
+    NotificationRound.Instance instance = transition.recorder.names().instanceOf(action);
+    if (instance != null && !dispatcher.mayStart(action.task(), instance)) {
+      return false;
+    }
+    if (!action.task().isStartOrPromote() && action.task() != Task.MIGRATE_TO) {
       return true;
     }
     PlannedOperation operation =

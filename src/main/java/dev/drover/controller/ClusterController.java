@@ -398,7 +398,7 @@ public final class ClusterController {
               current.messageQueued();
               dispatcher.reassignOperation(assignment);
             });
-    current.edit(status -> RecordedOperations.recordRunning(status, report, now));
+    current.edit(status -> RecordedOperations.recordRunning(status, withResults, report, now));
     ClusterState beforeReverts = state();
     current.set(
         recordedOperations.reconcile(

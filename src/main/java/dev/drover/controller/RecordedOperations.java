@@ -69,17 +69,30 @@ final class RecordedOperations {
   }
 
   /**
-   * Records the stops and demotions that a node has begun without a leader, so that an interruption
-   * is noticed, and the claims of all its operations.
+   * Records the stops, demotions and restarts that a node has begun without a leader, so that an
+   * interruption is noticed, and the claims of all its operations.
    */
-  static void recordRunning(StatusDraft status, NodeReport report, Instant now) {
+  static void recordRunning(
+      StatusDraft status, ClusterState state, NodeReport report, Instant now) {
     for (OperationAssignment assignment : report.runningOperations()) {
       PlannedOperation operation = assignment.operation();
       ClaimRecorder.operationStarted(status, operation);
-      if (!operation.remoteNode() && operation.entry().task().isStopOrDemote()) {
+      if (!operation.remoteNode()
+          && (operation.entry().task().isStopOrDemote() || isUnrecordedStart(operation, state))) {
         OperationHistoryWriter.recordStart(status.node(report.node()), operation.entry(), now);
       }
     }
+  }
+
+  /** Whether the rules would take a service for stopped, although it is starting. */
+  private static boolean isUnrecordedStart(PlannedOperation operation, ClusterState state) {
+    return operation.entry().task() == Task.START
+        && state
+            .status()
+            .findNode(operation.node())
+            .flatMap(node -> node.findHistory(operation.entry().historyName()))
+            .filter(history -> !history.mayBeActive())
+            .isPresent();
   }
 
   /**

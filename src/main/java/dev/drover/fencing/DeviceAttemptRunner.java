@@ -145,6 +145,10 @@ final class DeviceAttemptRunner {
    * this is unknown.
    */
   CompletableFuture<Boolean> cutsPower(FencingDevice device) {
+    return cutsPower(device, runner);
+  }
+
+  static CompletableFuture<Boolean> cutsPower(FencingDevice device, DeviceRunner runner) {
     if (device.agent().equals(KDUMP_AGENT)) {
       return CompletableFuture.completedFuture(true);
     }

@@ -178,6 +178,21 @@ public final class FencingExecutor {
     return hasDevice;
   }
 
+  /** Checks whether there are devices, and all of them cut power. The future never fails. */
+  public CompletableFuture<Boolean> hasOnlyPowerDevices() {
+    List<FencingDevice> devices;
+    synchronized (this) {
+      devices = configuration.devices();
+    }
+    CompletableFuture<Boolean> allCutPower = CompletableFuture.completedFuture(!devices.isEmpty());
+    for (FencingDevice device : devices) {
+      allCutPower =
+          allCutPower.thenCombine(
+              DeviceAttemptRunner.cutsPower(device, runner), Boolean::logicalAnd);
+    }
+    return allCutPower;
+  }
+
   /**
    * Records that a person has confirmed that a node is down. Requests to fence the node end with
    * {@link Certainty#CONFIRMED}.

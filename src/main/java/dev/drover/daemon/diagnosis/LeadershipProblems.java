@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds out why no member leads, and what may soon end the present leadership. */
 final class LeadershipProblems extends ProblemSearch {
   private static final String NOTHING_HAPPENS = "no service is started, moved or recovered";
+  private static final String ONLY_RESTARTS = "services are at most restarted in place";
+  private static final String NO_QUORUM = "There is no quorum (%s): %s until ";
 
   private final ReplicationState replication;
 
@@ -154,7 +156,7 @@ final class LeadershipProblems extends ProblemSearch {
   }
 
   private void addLostQuorum() {
-    String text = "There is no quorum (%s): %s until ".formatted(countedVotes(), NOTHING_HAPPENS);
+    String text = NO_QUORUM.formatted(countedVotes(), NOTHING_HAPPENS);
     List<String> missing =
         observation.otherNodes().stream()
             .filter(node -> node.isMissing() && !node.isWorkerNode())
@@ -167,6 +169,7 @@ final class LeadershipProblems extends ProblemSearch {
     }
     String other = missing.get(0);
     String problem = replication.continueAloneProblem();
+    String inPlace = NO_QUORUM.formatted(countedVotes(), ONLY_RESTARTS);
     if (problem != null) {
       addError(
           "%s%s is back. %s does not continue alone: %s. If %s is off and will never return, you can continue without the changes that only it has."
@@ -176,14 +179,14 @@ final class LeadershipProblems extends ProblemSearch {
       addError(
           "%s%s is back, or this node has a network: it does not fence %s, because none of %s answers."
               .formatted(
-                  text,
+                  inPlace,
                   other,
                   other,
                   ClusterObservation.join(
                       replication.silentNetwork().stream().map(Address::toString).toList())),
           "ping " + replication.silentNetwork().get(0).host());
     } else if (isToBeFenced(other)) {
-      addError("%s%s is back or fenced.".formatted(text, other), null);
+      addError("%s%s is back or fenced.".formatted(inPlace, other), null);
     } else {
       addError(
           "%s%s is back, or you have checked and confirmed that it is off.".formatted(text, other),

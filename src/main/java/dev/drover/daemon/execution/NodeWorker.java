@@ -21,6 +21,7 @@ import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.model.PacemakerState;
 import dev.drover.transport.peer.PeerRole;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -59,6 +60,7 @@ public final class NodeWorker implements AutoCloseable {
   private boolean hasIgnoredConfirmation;
 
   private @Nullable Consumer<OperationReport> localListener;
+  private long leaderContactCount;
 
   /**
    * Creates a worker without operations.
@@ -155,6 +157,7 @@ public final class NodeWorker implements AutoCloseable {
     if (message instanceof ClusterMessage.LeaderAnnouncement announcement) {
       leaderAnnounced(sender, announcement.token());
     } else if (message instanceof ClusterMessage.OperationAssignmentMessage assigned) {
+      leaderContactCount++;
       // The leader asks for a report, and then repeats an ignored operation if it still needs it.
       if (!executor.mayOverlookLocalChanges(assigned.assignment())
           && !executor.startOperation(assigned.assignment())) {
@@ -290,6 +293,16 @@ public final class NodeWorker implements AutoCloseable {
     return leader;
   }
 
+  /** Returns a number that grows with each report to a leader, and each assignment from one. */
+  public long leaderContactCount() {
+    return leaderContactCount;
+  }
+
+  /** Returns the resources that were started here since the boot, and whose stop has not begun. */
+  public Set<String> startedResources() {
+    return startRecords.resourcesWithoutStop();
+  }
+
   /** Returns the executor that runs this node's operations. */
   public OperationExecutor executor() {
     return executor;
@@ -307,6 +320,7 @@ public final class NodeWorker implements AutoCloseable {
   /** Sends a leader the running operations and unconfirmed results of this node. */
   public void sendReport(String newLeader) {
     leader = newLeader;
+    leaderContactCount++;
     if (!isWitness) {
       messageSender.send(newLeader, truncate(createReport(), MAX_REPORT_BYTES));
     }

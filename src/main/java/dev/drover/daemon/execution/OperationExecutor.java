@@ -5,12 +5,14 @@ import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.Role;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.Interruption;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
@@ -204,6 +206,31 @@ public final class OperationExecutor {
   /** Removes all results up to a serial number, because the leader has recorded them. */
   void confirmResults(long serial) {
     unconfirmedResults.keySet().removeIf(recorded -> recorded <= serial);
+  }
+
+  /**
+   * Removes the failures of a primitive that a stop has followed, because they have expired without
+   * a leader. A result has no time, so the next leader would count them as new.
+   *
+   * @param local the token under which this node decides for itself
+   */
+  public void discardExpiredFailures(String primitive, LeaderToken local) {
+    List<Long> failures = new ArrayList<>();
+    for (OperationReport report : List.copyOf(unconfirmedResults.values())) {
+      PlannedOperation operation = report.assignment().operation();
+      if (!InstanceName.primitiveOf(operation.entry().resource()).equals(primitive)) {
+        continue;
+      }
+      boolean isStop = operation.entry().task() == Task.STOP;
+      // A leader may still wait for any other result.
+      boolean isOwn = report.isMonitorChange() || report.assignment().token().isSameTerm(local);
+      if (isStop && operation.isExpectedResult(report.result())) {
+        failures.forEach(unconfirmedResults::remove);
+        failures.clear();
+      } else if (!isStop && isOwn && !operation.isExpectedResult(report.result())) {
+        failures.add(report.serial());
+      }
+    }
   }
 
   /**

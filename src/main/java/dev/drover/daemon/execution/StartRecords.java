@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +79,15 @@ public final class StartRecords {
     return Set.copyOf(records.keySet());
   }
 
-  /** Returns the services among them, in the order of their starts. */
+  /** Returns those among them whose stop has not begun. */
+  synchronized Set<String> resourcesWithoutStop() {
+    return records.values().stream()
+        .filter(each -> each.stopBegun() == null)
+        .map(StartRecord::resource)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the services among all, in the order of their starts. */
   synchronized List<Claim> claims() {
     return records.values().stream()
         .filter(each -> Claim.appliesTo(each.agent()))

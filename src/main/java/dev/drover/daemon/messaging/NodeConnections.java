@@ -186,6 +186,9 @@ public final class NodeConnections implements ConnectionListener {
       connection.close();
       return;
     }
+    // Safety: a grant of the vote is handled before its sender's next connection, because both pass
+    // through this queue. A reboot erases the sender's promise, so it must not get the status of
+    // the old log while its grant can still be used.
     loop.execute(
         () -> {
           flowControl.handled(size);

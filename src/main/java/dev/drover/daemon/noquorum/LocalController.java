@@ -23,7 +23,6 @@ import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OperationResult;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -36,14 +35,12 @@ public final class LocalController implements ActionDispatcher {
   /** Why a node decides for itself, which determines the operations that it may run. */
   private enum Purpose {
     NO_QUORUM,
-    SHUTDOWN,
-    PEER_FENCING;
+    SHUTDOWN;
 
     boolean allows(OperationHistoryWriter.HistoryEntry operation) {
       return switch (operation.task().known()) {
-        case STOP, DEMOTE -> true;
-        case CANCEL, NOTIFY -> this != PEER_FENCING;
-        case MONITOR -> this == NO_QUORUM || (this == SHUTDOWN && operation.intervalMs() == 0);
+        case STOP, DEMOTE, CANCEL, NOTIFY -> true;
+        case MONITOR -> this == NO_QUORUM || operation.intervalMs() == 0;
         default -> this == NO_QUORUM;
       };
     }
@@ -54,9 +51,6 @@ public final class LocalController implements ActionDispatcher {
   private final NodeWorker nodeWorker;
   private final Consumer<String> rebootOrPowerOff;
   private final ClusterController controller;
-
-  /** Results and event lines for this node's next leader, in their order. */
-  private final List<Consumer<ClusterController>> eventsForLeader = new ArrayList<>();
 
   private LeaderToken latestLeaderToken;
 
@@ -75,9 +69,14 @@ public final class LocalController implements ActionDispatcher {
     this.nodeWorker = nodeWorker;
     this.rebootOrPowerOff = rebootOrPowerOff;
     this.latestLeaderToken = nodeWorker.latestLeaderToken();
-    // An unused term, so that results of earlier operations are not mistaken.
-    LeaderToken token = new LeaderToken(latestLeaderToken.epoch(), latestLeaderToken.term() + 1, 0);
-    this.controller = new ClusterController(planner, this, TransitionListener.NONE, token, state);
+    this.controller =
+        new ClusterController(
+            planner, this, TransitionListener.NONE, tokenAfter(latestLeaderToken), state);
+  }
+
+  /** Returns a token of an unused term, so that results of earlier operations are not mistaken. */
+  static LeaderToken tokenAfter(LeaderToken latest) {
+    return new LeaderToken(latest.epoch(), latest.term() + 1, 0);
   }
 
   /**
@@ -167,29 +166,13 @@ public final class LocalController implements ActionDispatcher {
         .start();
   }
 
-  /**
-   * Stops what the rules want stopped whatever the fencing of the other member brings, so that
-   * resources which need the room can start right after it.
-   *
-   * @param state the state in which the other member is lost
-   */
-  static LocalController stopDuringFencing(
-      NodeContext context, NodeWorker nodeWorker, TransitionPlanner planner, ClusterState state) {
-    return new LocalController(
-            Purpose.PEER_FENCING, context, nodeWorker, planner, state, action -> {})
-        .start();
-  }
-
   private LocalController start() {
     Instant now = context.clock().instant();
     // Some results arrive at once, while the controller is still starting their operations.
     nodeWorker.reportLocally(result -> context.loop().execute(() -> resultReceived(result)));
     NodeReport report = nodeWorker.createReport();
-    report.unconfirmedResults().forEach(this::keepForLeader);
     controller.nodeReported(report, now);
-    if (purpose != Purpose.PEER_FENCING) {
-      UnrecordedStarts.probe(controller, report, now);
-    }
+    UnrecordedStarts.probe(controller, report, now);
     if (purpose == Purpose.NO_QUORUM) {
       controller.quorumLost(report);
     }
@@ -210,14 +193,7 @@ public final class LocalController implements ActionDispatcher {
 
   private void resultReceived(OperationReport report) {
     if (!isEnded) {
-      keepForLeader(report);
       controller.resultReceived(report, context.clock().instant());
-    }
-  }
-
-  private void keepForLeader(OperationReport report) {
-    if (purpose == Purpose.PEER_FENCING) {
-      eventsForLeader.add(leader -> leader.resultReceived(report, context.clock().instant()));
     }
   }
 
@@ -226,7 +202,7 @@ public final class LocalController implements ActionDispatcher {
     PlannedOperation operation = assignment.operation();
     if (mayRun(operation)) {
       nodeWorker.executor().startOperation(assignment);
-    } else if (purpose != Purpose.PEER_FENCING) {
+    } else {
       String reason =
           operation.node().equals(context.node())
               ? "a node that shuts down without a leader starts nothing"
@@ -253,7 +229,7 @@ public final class LocalController implements ActionDispatcher {
     needsFencing |= assignment.target().equals(context.node());
     if (purpose == Purpose.NO_QUORUM && assignment.target().equals(context.node())) {
       rebootOrPowerOff.accept(assignment.action());
-    } else if (purpose != Purpose.PEER_FENCING) {
+    } else {
       context
           .logger()
           .warn(
@@ -299,15 +275,7 @@ public final class LocalController implements ActionDispatcher {
 
   @Override
   public void replicate(ClusterState state, List<EventLine> eventLines) {
-    for (EventLine line : eventLines) {
-      if (purpose != Purpose.PEER_FENCING) {
-        context.logger().log(line);
-      } else if (line.requested() != null && mayRun(line.requested())) {
-        context.logger().log(line);
-        eventsForLeader.add(
-            leader -> leader.changeStatus(status -> {}, line, context.clock().instant()));
-      }
-    }
+    eventLines.forEach(context.logger()::log);
   }
 
   @Override
@@ -336,11 +304,6 @@ public final class LocalController implements ActionDispatcher {
   /** Whether a leader's token is not older than that of the last leader before this controller. */
   boolean yieldsTo(LeaderToken token) {
     return token.compareTo(latestLeaderToken) >= 0;
-  }
-
-  /** Reports to this node's next leader what was stopped here, why, and with which results. */
-  void replayTo(ClusterController leader) {
-    eventsForLeader.forEach(event -> event.accept(leader));
   }
 
   /** Ends this controller, and leaves its operations to a later one on this node. */

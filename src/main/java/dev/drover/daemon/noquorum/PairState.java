@@ -31,18 +31,11 @@ sealed interface PairState {
   /** This member finds out whether it has lost its own network. */
   record CheckingNetwork(Waiting before) implements PairState {}
 
-  /**
-   * The other member is fenced until that succeeds.
-   *
-   * @param stops null if the rules do not have it fenced, or if it is back
-   */
-  record Fencing(Loss loss, TwoMemberFencing fencing, @Nullable LocalController stops)
-      implements PairState {}
+  /** The other member is fenced until that succeeds. */
+  record Fencing(Loss loss, TwoMemberFencing fencing) implements PairState {}
 
   /** The other member is off, and this one begins a new log. */
-  record SwitchingLog(
-      Loss loss, TwoMemberFailover.LostMember member, @Nullable LocalController stops)
-      implements PairState {}
+  record SwitchingLog(Loss loss, TwoMemberFailover.LostMember member) implements PairState {}
 
   /** The other member has given up its vote in this epoch, and this one begins a new log. */
   record TakingVote(String member, long epoch) implements PairState {}

@@ -1,7 +1,6 @@
 package dev.drover.daemon.noquorum;
 
 import dev.drover.controller.ClusterController;
-import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
@@ -63,6 +62,7 @@ public final class TwoMemberFailover {
   private final Consumer<PeerIdentity> onAbsentMember;
   private final BooleanSupplier isClosed;
   private final HostProbe hostProbe;
+  private final InPlaceRecovery recovery;
   private final ExecutorService blockingTasks;
   private final Set<String> reachableNodes = new HashSet<>();
 
@@ -125,6 +125,9 @@ public final class TwoMemberFailover {
     this.leadership = leadership;
     this.onAbsentMember = onAbsentMember;
     this.isClosed = isClosed;
+    this.recovery =
+        new InPlaceRecovery(
+            context, replicatedState, rules, logSelection, nodeWorker, fencingService);
   }
 
   /**
@@ -282,14 +285,13 @@ public final class TwoMemberFailover {
           } else {
             leadership.resumeDeciding();
             if (peer.equals(leadership.leader())) {
-              // It may have led all the time, and not know what was stopped here to make room.
+              // It may have led all the time, and not know what was stopped or restarted here.
               nodeWorker.reportTo(peer);
             }
           }
         };
+    recovery.end();
     if (state instanceof PairState.Fencing ended) {
-      endStops(ended.stops(), false);
-      state = new PairState.Fencing(ended.loss(), ended.fencing(), null);
       fencingService.cancelFencing(peer, "it is reachable again");
       ended.fencing().cancel(end);
     } else {
@@ -297,22 +299,10 @@ public final class TwoMemberFailover {
     }
   }
 
-  private static void endStops(@Nullable LocalController stops, boolean continuesAlone) {
-    if (stops != null && continuesAlone) {
-      stops.handOver();
-    } else if (stops != null) {
-      stops.end();
-    }
-  }
-
   /** Stores that this process was asked to stop, so that the next one fences no absent member. */
   public void shutdownRequested() {
     storeContact(true);
-    if (state instanceof PairState.Fencing fencing && fencing.stops() != null) {
-      // A node that shuts down needs no room, and stops its resources itself if no leader comes.
-      fencing.stops().end();
-      state = new PairState.Fencing(fencing.loss(), fencing.fencing(), null);
-    }
+    recovery.end();
   }
 
   /** Notes whether this node cannot complete its shutdown until a leader has it fenced. */
@@ -386,6 +376,7 @@ public final class TwoMemberFailover {
     RaftReplica replica = logSelection.replica();
     PairState.Loss loss = waiting.loss();
     if (replica == null || !isPartner(loss.member())) {
+      recovery.end();
       state = new PairState.Together();
       return;
     }
@@ -420,6 +411,7 @@ public final class TwoMemberFailover {
               && waiting.isWithoutNetwork()
               && loss.cause() == PairState.Cause.UNREACHABLE) {
             // Without a network, this node could not tell whether the other one was well.
+            recovery.end();
             state = new PairState.Together();
             reportAbsent(loss.member());
           } else if (isReachable) {
@@ -430,6 +422,7 @@ public final class TwoMemberFailover {
                 "none of %s answers: this node has no network, and fences no member"
                     .formatted(addresses),
                 true);
+            recovery.begin(loss.member());
           }
         });
   }
@@ -471,7 +464,6 @@ public final class TwoMemberFailover {
   private void startFencing(PairState.Loss loss) {
     String peer = loss.member();
     replicatedState.assumeEntriesOf(logSelection.replica(), context.logger());
-    ClusterState known = replicatedState.current().state();
     TwoMemberFencing fencing =
         new TwoMemberFencing(
             context,
@@ -486,15 +478,10 @@ public final class TwoMemberFailover {
     // A fencing that a leader has assigned would be joined, and then cancelled with its term.
     fencingService.cancelFencing(peer, "this member fences it without a leader");
     fencing.start();
-    LocalController stops =
-        fencing.isFencing() && !nodeWorker.isShutdownRequested()
-            ? LocalController.stopDuringFencing(
-                context,
-                nodeWorker,
-                rules.planner(Decider.SURVIVOR),
-                LostNodeMarker.withMemberLost(known, peer))
-            : null;
-    state = new PairState.Fencing(loss, fencing, stops);
+    state = new PairState.Fencing(loss, fencing);
+    if (fencing.isFencing()) {
+      recovery.begin(peer);
+    }
   }
 
   /**
@@ -512,7 +499,6 @@ public final class TwoMemberFailover {
     PairState.Loss loss =
         Objects.requireNonNullElse(
             state.currentLoss(), new PairState.Loss(peer, PairState.Cause.UNREACHABLE));
-    LocalController stops = state instanceof PairState.Fencing fencing ? fencing.stops() : null;
     if (state instanceof PairState.Fencing fencing) {
       fencing.fencing().end();
     }
@@ -525,14 +511,13 @@ public final class TwoMemberFailover {
                 reason,
                 isConfirmed,
                 replica.epoch(),
-                stops == null ? next -> {} : stops::replayTo),
-            stops);
+                recovery.prepareHandOver()));
     switchLog(
         replica,
         peer,
         isLossAccepted,
         problem -> {
-          endStops(stops, false);
+          recovery.end();
           keepWaiting(new PairState.Waiting(loss, "", false), problem, false);
           if (reachableNodes.contains(peer)) {
             nodeReachable(peer);
@@ -567,8 +552,7 @@ public final class TwoMemberFailover {
     state =
         new PairState.SwitchingLog(
             new PairState.Loss(peer, PairState.Cause.UNREACHABLE),
-            new LostMember(peer, "off", reason, true, epoch, next -> {}),
-            null);
+            new LostMember(peer, "off", reason, true, epoch, next -> {}));
   }
 
   /** Returns whether this node fences no other one because none of its network answers. */
@@ -626,7 +610,7 @@ public final class TwoMemberFailover {
       return null;
     }
     state = new PairState.Together();
-    endStops(switching.stops(), true);
+    recovery.handOver();
     return switching.member();
   }
 

@@ -199,11 +199,14 @@ public final class VoteHandover {
       if (grant.number() == VotePromise.UNKNOWN_NUMBER) {
         request = null; // The release may concern the grant for this request.
       }
-      // A log that has failed may be in the middle of the switch, which the next process completes.
+      // Safety: a member that has lost its log never releases a promise, because it may have used
+      // the grant before. A log that it has joined since names no voters. Nor does one that has
+      // failed, perhaps in the middle of the switch, which the next process completes.
       if (!replica.members().isEmpty()) {
         sender.send(from, grant.with(Step.RELEASE));
       }
     } else if (failover.isPartner(from) && failover.mayTakeVote()) {
+      // Safety: this must not be deferred beyond the sender's next connection; see NodeConnections.
       request = null;
       failover.takeVote(from, requestReason);
     }

@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import java.util.List;
 
 /**
  * The value of a node attribute. A transient value replaces a permanent one of the same name.
@@ -20,6 +21,11 @@ public record NodeAttribute(String node, String name, String value) {
   /** Whether the value is any spelling of "true". */
   public boolean isTrue() {
     return ValueParser.isTrue(value);
+  }
+
+  /** Whether the value is a list, separated by spaces, that contains a word. */
+  public boolean lists(String word) {
+    return List.of(value.split(" ")).contains(word);
   }
 
   /** Whether the value is a number above 0, such as the time of a request. */

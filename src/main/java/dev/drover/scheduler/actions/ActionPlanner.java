@@ -154,6 +154,7 @@ public final class ActionPlanner {
     fencing.orderAfterFencings();
     new NodeSteps(input, steps, session).add();
     fencing.addShutdowns();
+    new PostponedStops(input, steps, session).orderAfter(fencing.executedFencings());
 
     StepGraph.Resolved resolved = steps.graph.resolve();
     List<Step> migrations = new ArrayList<>();

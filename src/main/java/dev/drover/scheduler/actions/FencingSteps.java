@@ -5,6 +5,7 @@ import dev.drover.model.fact.ClearFailCountAfterFencing;
 import dev.drover.model.fact.Fence;
 import dev.drover.model.fact.FencingDelay;
 import dev.drover.model.fact.LeftRunningAtShutdown;
+import dev.drover.model.fact.RestartsInPlace;
 import dev.drover.model.fact.ShutDownNode;
 import dev.drover.model.fact.ShutdownOrderBetweenNodes;
 import dev.drover.model.fact.SkippableFencingDelay;
@@ -110,6 +111,14 @@ final class FencingSteps {
     }
   }
 
+  /** Returns the fencings that are carried out, in the order of their steps. */
+  List<Step> executedFencings() {
+    return downSteps.values().stream()
+        .filter(step -> step.task() == Task.FENCE && step.isExecuted())
+        .sorted(Comparator.comparingInt(Step::id))
+        .toList();
+  }
+
   /** Orders the steps of resources after the fencings, once they all exist. */
   void orderAfterFencings() {
     if (downSteps.isEmpty()) {
@@ -121,10 +130,11 @@ final class FencingSteps {
         new HashSet<>(session.facts(ClearFailCountAfterFencing.class));
     List<Step> fencings =
         downSteps.values().stream().sorted(Comparator.comparingInt(Step::id)).toList();
+    Set<RestartsInPlace> restarts = new HashSet<>(session.facts(RestartsInPlace.class));
     fencings.forEach(this::orderAfterHost);
     for (Step step : steps.graph.steps()) {
       ScheduledResource resource = step.resource();
-      if (resource == null || !step.isExecuted()) {
+      if (resource == null || !step.isExecuted() || isRestartInPlace(step, resource, restarts)) {
         continue;
       }
       for (Step fencing : fencings) {
@@ -151,6 +161,21 @@ final class FencingSteps {
         }
       }
     }
+  }
+
+  /** Whether a step is such a start, or the beginning of the group or clone around one. */
+  private boolean isRestartInPlace(
+      Step step, ScheduledResource resource, Set<RestartsInPlace> restarts) {
+    return !restarts.isEmpty()
+        && step.task() == Task.START
+        && resource
+            .primitives()
+            .anyMatch(
+                primitive -> {
+                  String node = input.placementOf(primitive).node();
+                  return node != null
+                      && restarts.contains(new RestartsInPlace(primitive.id(), node));
+                });
   }
 
   /** A guest is down when its host and connection have stopped; nothing in it can stop before. */

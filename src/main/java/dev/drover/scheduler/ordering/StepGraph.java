@@ -10,12 +10,15 @@ import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +82,7 @@ public final class StepGraph {
     urgent.set(step.id());
   }
 
-  /** Finds out which executed steps wait for which. No step or edge may be added afterwards. */
+  /** Finds out which executed steps wait for which. A later step or edge invalidates the result. */
   public Resolved resolve() {
     return new Resolved();
   }
@@ -145,6 +148,31 @@ public final class StepGraph {
           passed.push(step(first));
         }
       }
+    }
+
+    /** Returns a test for the given steps, and for all that they wait for. */
+    public Predicate<Step> withPredecessors(Collection<Step> lasts) {
+      return findReachable(lasts, awaited.byNext(steps.size()), awaited::first);
+    }
+
+    /** Returns a test for the given steps, and for all that wait for them. */
+    public Predicate<Step> withSuccessors(Collection<Step> firsts) {
+      return findReachable(firsts, awaited.byFirst(steps.size()), awaited::next);
+    }
+
+    private Predicate<Step> findReachable(
+        Collection<Step> origins, Edges.Index index, IntUnaryOperator otherEnd) {
+      BitSet reached = new BitSet();
+      Deque<Integer> open = new ArrayDeque<>();
+      origins.forEach(origin -> open.push(origin.id()));
+      while (!open.isEmpty()) {
+        int id = open.pop();
+        if (!reached.get(id)) {
+          reached.set(id);
+          index.forEach(id, edge -> open.push(otherEnd.applyAsInt(edge)));
+        }
+      }
+      return step -> reached.get(step.id());
     }
 
     /** Returns enough of the given steps to break every cycle of mandatory edges through them. */

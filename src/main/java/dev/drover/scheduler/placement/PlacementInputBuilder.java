@@ -5,6 +5,7 @@ import dev.drover.model.Score;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.ConfiguredPrimitive;
 import dev.drover.model.fact.EmptiedOneByOne;
+import dev.drover.model.fact.Fence;
 import dev.drover.model.fact.Frozen;
 import dev.drover.model.fact.GroupColocation;
 import dev.drover.model.fact.HeldByPolicy;
@@ -161,6 +162,9 @@ public final class PlacementInputBuilder {
             strategy,
             new PromotionScoreReader(decisionInput.nodes(), histories));
     new PreferenceReader(session, input, resources, named).read(domains(each -> each.currentNode));
+    if (!session.facts(Fence.class).isEmpty()) {
+      session.insertAll(PresentPlaces.findAllowed(input));
+    }
     return new ResourcePlacer(input, history);
   }
 

@@ -288,7 +288,7 @@ class ClusterProblemFinderTest {
         problems().get(0));
     editStatus(status -> status.node("b").markLost());
     assertEquals(
-        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back or fenced. $ null",
+        "ERROR cluster: There is no quorum (1 of 2 votes): services are at most restarted in place until b is back or fenced. $ null",
         problems().get(0));
   }
 
@@ -382,7 +382,7 @@ class ClusterProblemFinderTest {
             null,
             false);
     assertEquals(
-        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back, or this node has a network: it does not fence b, because none of 10.0.0.254:53 answers. $ ping 10.0.0.254",
+        "ERROR cluster: There is no quorum (1 of 2 votes): services are at most restarted in place until b is back, or this node has a network: it does not fence b, because none of 10.0.0.254:53 answers. $ ping 10.0.0.254",
         problems().get(0));
   }
 

@@ -106,12 +106,12 @@ class TwoMemberFailoverTest {
   }
 
   @Test
-  void conflictingResourceStopsDuringFencing() {
+  void conflictingResourceRunsUntilFencingSucceeds() {
     try (ScriptedCluster cluster = startWithConflictingResources()) {
       Runnable repair = cluster.breakFencing();
       cluster.cutPower("n1");
-      cluster.awaitCall("stop spare n2");
-      cluster.awaitLog("fencing n1 failed");
+      cluster.awaitLog("fencing n1 failed", 3);
+      assertEquals(0, cluster.countCalls("stop spare n2"), cluster::log);
       assertEquals(0, cluster.countCalls("start web n2"), cluster::log);
 
       repair.run();
@@ -123,7 +123,7 @@ class TwoMemberFailoverTest {
       assertTrue(events.contains("spare on n2: stop requested ("), events);
       assertEquals(
           List.of(
-              "spare on n2: stop requested", "spare on n2: stop succeeded", "n2 continues alone"),
+              "n2 continues alone", "spare on n2: stop requested", "spare on n2: stop succeeded"),
           events
               .lines()
               .filter(line -> line.matches(".*(spare on n2: stop|n2 continues alone).*"))
@@ -137,16 +137,16 @@ class TwoMemberFailoverTest {
 
   @ParameterizedTest
   @EnumSource(names = {"POWER_LOSS", "ISOLATE"})
-  void stoppedResourceRestartsWhenMemberReturns(Step.Kind fault) {
+  void conflictingResourceIsLeftAloneIfMemberReturns(Step.Kind fault) {
     try (ScriptedCluster cluster = startWithConflictingResources()) {
       cluster.breakFencing();
       Runnable endFault = cluster.begin(fault, "n1");
-      cluster.awaitLog("spare on n2: stop completed here");
+      cluster.awaitLog("n2: fencing n1 failed");
 
       endFault.run();
 
-      cluster.awaitRunning("spare", "n2");
       cluster.assertFenced();
+      assertEquals(0, cluster.countCalls("stop spare"), cluster::log);
       assertTrue(cluster.isRunning("web", "n1"), cluster::log);
     }
   }

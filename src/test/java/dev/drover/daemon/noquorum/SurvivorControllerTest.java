@@ -14,11 +14,11 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
+import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.LocalMachine;
-import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.TestContexts;
 import dev.drover.daemon.execution.NodeWorker;
@@ -46,13 +46,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stops resources on node b while node a is being fenced. */
-class LocalControllerTest {
+class SurvivorControllerTest {
   private static final TransitionPlanner PLANNER =
       SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls;
   private static final Instant NOW = Instant.parse("2026-05-04T10:00:00Z");
   private static final LeaderToken LEADER = new LeaderToken(1, 5, 3);
 
-  /** The guest on b must give way to web, which runs on a unless a is lost. */
+  /** The guest runs on b, until the test puts b in standby. */
   private static final String CLUSTER =
       """
       cluster: ring
@@ -166,12 +166,14 @@ class LocalControllerTest {
       ClusterState state =
           ImmediateDispatcher.settledState(
               CLUSTER.replace("GUEST", guest), work.executor().daemonStartId());
+      StatusDraft inStandby = new StatusDraft(state);
+      inStandby.node("b").attributes().put("standby", "true");
       CompletableFuture<Boolean> accepted = new CompletableFuture<>();
       loop.execute(
           () -> {
             work.executor().acceptLeader(LEADER);
-            LocalController stopDuringFencing =
-                LocalController.stopDuringFencing(
+            SurvivorController survivor =
+                new SurvivorController(
                     TestContexts.of(
                         cluster.site("b", PeerRole.MEMBER),
                         loop,
@@ -179,8 +181,11 @@ class LocalControllerTest {
                         daemonLogger),
                     work,
                     PLANNER,
-                    LostNodeMarker.withMemberLost(state, "a"));
-            stopDuringFencing.end();
+                    inStandby.toState(),
+                    "a",
+                    () -> true);
+            survivor.start(CompletableFuture.completedFuture(true));
+            survivor.end();
             accepted.complete(work.executor().acceptLeader(LEADER.next()));
           });
       assertTrue(accepted.get(30, TimeUnit.SECONDS), "the leader of the old term is rejected");

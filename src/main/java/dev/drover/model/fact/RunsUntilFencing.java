@@ -1,0 +1,25 @@
+package dev.drover.model.fact;
+
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
+/**
+ * The stop or demotion of a primitive waits for fencing, unless an action that does not wait
+ * depends on it.
+ *
+ * @param resource the primitive's id
+ * @param node the id of the node on which it is active
+ * @param inAnyCase false if it waits only when it serves a start or promotion that waits
+ */
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
+public record RunsUntilFencing(String resource, String node, boolean inAnyCase) {
+  /** The stop waits if it serves a start or promotion that waits. */
+  public static RunsUntilFencing ifStartWaits(String resource, String node) {
+    return new RunsUntilFencing(resource, node, false);
+  }
+
+  /** The stop waits whatever it serves. */
+  public static RunsUntilFencing always(String resource, String node) {
+    return new RunsUntilFencing(resource, node, true);
+  }
+}
