@@ -208,16 +208,6 @@ public final class FencingService implements AutoCloseable {
         request.node(), request.excludedDevices(), request.timeout());
   }
 
-  /**
-   * Whether fencing always ends a machine, so that no node that still runs can have been fenced.
-   *
-   * @return completes on any thread, and never exceptionally
-   */
-  public CompletableFuture<Boolean> hasOnlyPowerDevices(ClusterState state) {
-    useConfiguration(state);
-    return fencingExecutor.hasOnlyPowerDevices();
-  }
-
   private static String describe(FencingResult result) {
     if (result.devices().isEmpty()) {
       return result.reason();
@@ -249,6 +239,16 @@ public final class FencingService implements AutoCloseable {
     if (!ownTargets.containsKey(node)) {
       cancelFencing(node, reason);
     }
+  }
+
+  /**
+   * Whether fencing always ends a machine, so that no node that still runs can have been fenced.
+   *
+   * @return completes on any thread, and never exceptionally
+   */
+  public CompletableFuture<Boolean> hasOnlyPowerDevices(ClusterState state) {
+    useConfiguration(state);
+    return fencingExecutor.hasOnlyPowerDevices();
   }
 
   /** Returns what was fenced from this node, newest first. */

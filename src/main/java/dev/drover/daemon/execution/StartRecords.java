@@ -87,7 +87,7 @@ public final class StartRecords {
         .collect(Collectors.toSet());
   }
 
-  /** Returns the services among all, in the order of their starts. */
+  /** Returns the services that have a record, in the order of their starts. */
   synchronized List<Claim> claims() {
     return records.values().stream()
         .filter(each -> Claim.appliesTo(each.agent()))

@@ -120,7 +120,8 @@ final class SurvivorController implements ActionDispatcher, TransitionListener {
       String primitives =
           restartable.stream().map(InstanceName::primitiveOf).collect(Collectors.joining(" "));
       controller.changeStatus(
-          status -> status.node(context.node()).attributes().put(RestartsInPlace.ATTRIBUTE, primitives),
+          status ->
+              status.node(context.node()).attributes().put(RestartsInPlace.ATTRIBUTE, primitives),
           context.node() + " restarts its services in place",
           now());
     }

@@ -506,12 +506,7 @@ public final class TwoMemberFailover {
         new PairState.SwitchingLog(
             loss,
             new LostMember(
-                peer,
-                action,
-                reason,
-                isConfirmed,
-                replica.epoch(),
-                recovery.prepareHandOver()));
+                peer, action, reason, isConfirmed, replica.epoch(), recovery.prepareHandOver()));
     switchLog(
         replica,
         peer,

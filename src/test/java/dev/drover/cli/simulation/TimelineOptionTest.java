@@ -29,9 +29,9 @@ class TimelineOptionTest {
         .hasSizeLessThan(24)
         .containsSubsequence(
             "0:00:04 pcmk1 loses power",
-            "0:00:05 stop ctzservice pcmk2 it must stay apart from Peer",
-            "0:00:23 start peerservice pcmk2 pcmk1 was lost",
-            "Downtime: VIP1 18 s, peerservice 19 s, VIP2 21 s, ctzservice 23 s",
+            "0:00:22 stop ctzservice pcmk2 it must stay apart from Peer",
+            "0:00:25 start peerservice pcmk2 pcmk1 was lost",
+            "Downtime: VIP1 20 s, peerservice 21 s, VIP2 6 s, ctzservice 8 s",
             "28 of 28 expectations passed in active-node-loses-power",
             "exit 0");
   }

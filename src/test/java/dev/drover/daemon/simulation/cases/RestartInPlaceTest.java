@@ -303,7 +303,8 @@ class RestartInPlaceTest {
 
       cluster.send(
           "config-apply",
-          Map.of("name", "cluster.yaml", "text", file(cluster.simulation.setup, "prefer=" + leader)));
+          Map.of(
+              "name", "cluster.yaml", "text", file(cluster.simulation.setup, "prefer=" + leader)));
       cluster.awaitLog("fencing " + leader + " failed");
 
       assertTrue(cluster.isRunning("web", host), cluster::log);
