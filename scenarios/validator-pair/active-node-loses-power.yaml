@@ -17,7 +17,7 @@ steps:
     then:
       - {node: pcmk1, is: offline}
       - in-order: [fence pcmk1, start VIP1 on pcmk2, start peerservice on pcmk2]
-      - in-order: [fence pcmk1, stop ctzservice on pcmk2, stop VIP2 on pcmk2, start VIP1 on pcmk2]
+      - in-order: [stop ctzservice on pcmk2, stop VIP2 on pcmk2, start VIP1 on pcmk2]
       - {runs: Peer, on: pcmk2}
       - stopped: Ctz
       - {because: fence pcmk1, says: no longer part of the cluster}

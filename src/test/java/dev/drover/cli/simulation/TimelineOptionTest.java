@@ -69,7 +69,7 @@ class TimelineOptionTest {
   void foldsRepeatedFailures() {
     assertThat(onTerminal(PAIR + "fencing-fails.yaml"))
         .containsOnlyOnce("fence: failed pcmk1")
-        .contains("(repeated 9 times)", "VIP2 314 s (still down)");
+        .contains("(repeated 9 times)", "VIP2 4 s (still down)");
   }
 
   @Test

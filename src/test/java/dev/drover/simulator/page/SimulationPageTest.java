@@ -86,8 +86,8 @@ class SimulationPageTest {
     assertEquals(
         List.of(
             "pcmk1, step 1, from 3000: start peerservice on pcmk1",
-            "pcmk2, step 2, from 23000: start peerservice on pcmk2",
-            "pcmk2, step 3, from 24000: as before"),
+            "pcmk2, step 2, from 25000: start peerservice on pcmk2",
+            "pcmk2, step 3, from 26000: as before"),
         spans);
   }
 
