@@ -36,7 +36,7 @@ resources:
       - primitive: peerservice
         agent: systemd:peer
         # More than the blocks of 15 s, because the nodes publish their heights at different times.
-        options: {x-max-lag: 30}
+        options: {x-max-lag: 30, x-drover-refuse-foreign-starts: true}
         checks:
           height: &height
             http: http://127.0.0.1:8545
@@ -66,7 +66,8 @@ resources:
 
 constraints:
   # Peer is placed first. Ctz runs on the other node, or nowhere if only one node is available.
-  - {colocate: Ctz, with: Peer, score: -INFINITY}
+  # Without influence, a citizen that keeps failing never makes a running peer give up its machine.
+  - {colocate: Ctz, with: Peer, score: -INFINITY, influence: false}
   # If one group must make room for the other, it stops before the other one starts.
   - {order: [stop Ctz, start Peer], symmetrical: false}
   - {order: [stop Peer, start Ctz], symmetrical: false}

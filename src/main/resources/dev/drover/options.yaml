@@ -79,6 +79,7 @@ resource:
   migration-threshold: {type: score, default: INFINITY, meaning: "After how many failures on a node the resource may no longer run there; 0 for never."}
   failure-timeout: {type: duration, default: "0", meaning: "After how long a failure is forgotten; 0 for never."}
   multiple-active: {type: choice, values: [block, stop_only, stop_start, stop_unexpected], default: stop_start, meaning: "What to do with a resource that is found active on more than one node."}
+  x-drover-refuse-foreign-starts: {type: boolean, default: "false", meaning: "For a systemd unit: whether systemd refuses each start that does not come from Drover, on every node."}
   allow-migrate: {type: boolean, meaning: "Whether the resource is migrated live where it has to move; true for connections to remote nodes, false for others unless it is set."}
   allow-unhealthy-nodes: {type: boolean, default: "false", meaning: "Whether the resource may run on a node whose health would keep it away."}
   container: {type: text, meaning: "The resource that this one runs inside; that one starts first, and failures count against both."}
@@ -90,6 +91,8 @@ resource:
   remote-monitor-interval: {type: duration, default: 30s, meaning: "How often the connection to the guest node is checked."}
   remote-allow-migrate: {type: boolean, default: "true", meaning: "Whether the connection to the guest node may be migrated live."}
   provides: {type: choice, values: [unfencing], meaning: "For a fencing device: whether it must unfence nodes before they may run anything."}
+  x-drover-allow-leftover-processes: {type: boolean, default: "false", meaning: "For a systemd unit: whether it counts as stopped while processes that its KillMode spares still run."}
+  x-drover-allow-unconfirmed-stop: {type: boolean, default: "false", meaning: "For a systemd unit: whether it counts as stopped although its stop commands fail, or its container engine does not answer."}
 
 clone:
   clone-max: {type: integer, meaning: "How many instances there are; one for each node unless it is set."}

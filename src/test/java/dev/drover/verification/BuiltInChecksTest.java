@@ -12,8 +12,10 @@ import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
+import dev.drover.model.fact.StartedByOtherUnit;
 import dev.drover.model.fact.StartsAtBoot;
 import dev.drover.model.fact.Voters;
+import dev.drover.model.fact.WithoutReach;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
@@ -45,6 +47,9 @@ class BuiltInChecksTest {
       "resource: {primitive: ping, agent: \"ocf:pacemaker:ping\", parameters: {host_list: x y}}";
   private static final String SECOND_GROUP =
       "resource: {group: g, members: [{primitive: p, agent: \"lsb:p\"}]}";
+  private static final String MOVES_IMPORTANT = "moves-important-service";
+  private static final String HELPER =
+      "resource: {primitive: helper, agent: \"lsb:p\", options: {priority: 1}, operations: {monitor: 5s}}";
   private static final String ORDER = "{order: [promote db-clone, start site]} => ";
   private static final String NO_ORDER = ORDER + "{order: [db-clone, site]}";
   private static final String PROXY =
@@ -108,6 +113,11 @@ class BuiltInChecksTest {
   private static ReportedUnit unit(String type, String start, String stop, long stopTimeoutMs) {
     return new ReportedUnit(
         "web", "a", type, false, " " + start + " ;", " " + stop + " ;", stopTimeoutMs);
+  }
+
+  private static ReportedUnit mainUnit(String killMode, String command) {
+    String commands = " " + command + " ;";
+    return new ReportedUnit("web", "a", "simple", false, commands, "", 0, false, killMode, commands);
   }
 
   private static final List<Case> CASES =
@@ -177,6 +187,9 @@ class BuiltInChecksTest {
               .butNot(NO_DELAY),
           reports("fixed-fencing-delay", "b", NO_DELAY, "\"b:2\" => \"b:2\", delay: 10")
               .unless(WITH_WITNESS),
+          reports("no-reach", "", PAIR, new WithoutReach("a"))
+              .butNot(PAIR)
+              .butNot(WITH_WITNESS, new WithoutReach("a")),
           reports("no-priority", "", "priority: 10 => priority: 0")
               .unless(ofWeb("priority: 1"))
               .unless("promotable: true => promotable: true, priority: 1"),
@@ -244,6 +257,22 @@ class BuiltInChecksTest {
           reports("colocated-with-any-instance", "site", "with-role: Promoted,  => ")
               .fixed()
               .butNot("with-role: Promoted => with-role: Unpromoted"),
+          reports(
+                  MOVES_IMPORTANT,
+                  "helper",
+                  HELPER,
+                  "{colocate: helper, with: site, score: -INFINITY}")
+              .fixed()
+              .unless("score: -INFINITY => score: -INFINITY, influence: false")
+              .unless("score: -INFINITY => score: -50")
+              .unless("priority: 1} => priority: 10}"),
+          reports(MOVES_IMPORTANT, "helper", HELPER, "{colocate: helper, with: web, score: 500}")
+              .fixed()
+              .unless("score: 500 => score: 50")
+              .unless("with: web => with: db-clone"),
+          reports(MOVES_IMPORTANT, "web", ofWeb("priority: 1"))
+              .fixed()
+              .butNot(ofWeb("priority: 10")),
           reports(
                   "groups-share-node",
                   "",
@@ -444,6 +473,16 @@ class BuiltInChecksTest {
               .butNot(new ParameterMistake("ip", "nic", false, "")),
           reports("secret-file-missing", "off-a", new MissingSecretFile("off-a", "b", "password"))
               .butNot(),
+          reports(
+                  "started-by-other-unit",
+                  "web",
+                  new StartedByOtherUnit("web", "a", "exporter.service (Wants=)", true))
+              .butNot(new StartedByOtherUnit("web", "a", "web.socket (trigger)", false)),
+          reports(
+                  "stop-undone-by-trigger",
+                  "web",
+                  new StartedByOtherUnit("web", "a", "web.socket (trigger)", false))
+              .butNot(new StartedByOtherUnit("web", "a", "web.socket (trigger)", true)),
           reports("starts-at-boot", "web", new StartsAtBoot("web", "a", "systemctl disable web"))
               .butNot(),
           reports(
@@ -464,6 +503,21 @@ class BuiltInChecksTest {
                   "web",
                   new ReportedUnit("web", "a", "oneshot", true, " up ;", " down ;", 0, true))
               .butNot(unit("oneshot", "up", "down", 0)),
+          reports("unit-abandons-container", "web", mainUnit("mixed", "docker run --name web img"))
+              .butNot(unit("simple", "docker run --name web img", "docker stop web", 0))
+              .butNot(mainUnit("mixed", "docker exec web run now"))
+              .butNot(mainUnit("mixed", "/usr/sbin/dockerd")),
+          reports("unit-abandons-container", "web", mainUnit("", "sh -c exec podman start -a web"))
+              .butNot(),
+          reports("unit-abandons-container", "web", mainUnit("", "/bin/docker compose -f x.yml up"))
+              .butNot(),
+          reports("unit-leaves-processes", "web", mainUnit("process", "cron -f"))
+              .butNot(mainUnit("mixed", "cron -f"))
+              .butNot(
+                  mainUnit("process", "cron -f"), ofWeb("x-drover-allow-leftover-processes: true")),
+          reports("unit-stop-waived", "web", ofWeb("x-drover-allow-unconfirmed-stop: true"))
+              .butNot(ofWeb("x-drover-allow-unconfirmed-stop: false")),
+          reports("unit-is-target", "web", "systemd:web => systemd:web.target").butNot(),
           reports(
                   "unit-changes-cluster",
                   "web",

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds out why no member leads, and what may soon end the present leadership. */
 final class LeadershipProblems extends ProblemSearch {
   private static final String NOTHING_HAPPENS = "no service is started, moved or recovered";
+  private static final String ONLY_RESTARTS = "services are at most restarted in place";
+  private static final String NO_QUORUM = "There is no quorum (%s): %s until ";
 
   private final ReplicationState replication;
 
@@ -36,8 +38,7 @@ final class LeadershipProblems extends ProblemSearch {
       addError(
           "%1$s has lost its copy of the cluster state, and cannot vote: %2$s until it is fenced. If fencing fails, power it off and confirm that it is off."
               .formatted(replication.memberWithoutLog(), NOTHING_HAPPENS),
-          "drover stonith confirm --it-is-off "
-              + ShellCommand.quote(replication.memberWithoutLog()));
+          confirmCommand(replication.memberWithoutLog()));
     } else if (replication.lostPartner() != null) {
       addError(
           "%1$s failed while a third member was gaining or losing its vote: %2$s until it is back with its copy of the cluster state. If it or that copy is lost for good, power %1$s off, and continue on %3$s without the changes that only the others have."
@@ -112,6 +113,7 @@ final class LeadershipProblems extends ProblemSearch {
                         : ""),
             isOneOfTwo ? confirmLossCommand(other) : startCommand(members.get(0)));
       }
+      case INCOMPLETE -> addIncompleteLog(names);
       case LAST_COPY -> addOnlyOutdatedLog(names);
       case DIFFERENT_ORIGIN ->
           addError(
@@ -124,6 +126,22 @@ final class LeadershipProblems extends ProblemSearch {
                   .formatted(node, unopenedLog.detail().replaceAll("\\s*\n\\s*", "; ")),
               ShellCommand.onNode(node, "ss -ltnp"));
     }
+  }
+
+  private void addIncompleteLog(String other) {
+    String node = replication.node();
+    if (observation.otherNodes().stream()
+        .noneMatch(each -> each.name().equals(other) && each.isMissing())) {
+      addError(
+          "%1$s has no vote yet, and waits for the cluster state from %2$s: until then, no failover is possible."
+              .formatted(node, other),
+          null);
+      return;
+    }
+    addError(
+        "%1$s waits for %2$s, which was lost before %1$s had regained its vote and caught up: until %2$s is back, %3$s. If %2$s is off and will never return, you can continue without the changes that only it has."
+            .formatted(node, other, NOTHING_HAPPENS),
+        confirmLossCommand(other));
   }
 
   /** Adds that no member leads although enough of them reach each other. */
@@ -154,7 +172,7 @@ final class LeadershipProblems extends ProblemSearch {
   }
 
   private void addLostQuorum() {
-    String text = "There is no quorum (%s): %s until ".formatted(countedVotes(), NOTHING_HAPPENS);
+    String text = NO_QUORUM.formatted(countedVotes(), NOTHING_HAPPENS);
     List<String> missing =
         observation.otherNodes().stream()
             .filter(node -> node.isMissing() && !node.isWorkerNode())
@@ -167,6 +185,7 @@ final class LeadershipProblems extends ProblemSearch {
     }
     String other = missing.get(0);
     String problem = replication.continueAloneProblem();
+    String inPlace = NO_QUORUM.formatted(countedVotes(), ONLY_RESTARTS);
     if (problem != null) {
       addError(
           "%s%s is back. %s does not continue alone: %s. If %s is off and will never return, you can continue without the changes that only it has."
@@ -176,18 +195,18 @@ final class LeadershipProblems extends ProblemSearch {
       addError(
           "%s%s is back, or this node has a network: it does not fence %s, because none of %s answers."
               .formatted(
-                  text,
+                  inPlace,
                   other,
                   other,
                   ClusterObservation.join(
                       replication.silentNetwork().stream().map(Address::toString).toList())),
           "ping " + replication.silentNetwork().get(0).host());
     } else if (isToBeFenced(other)) {
-      addError("%s%s is back or fenced.".formatted(text, other), null);
+      addError("%s%s is back or fenced.".formatted(inPlace, other), null);
     } else {
       addError(
           "%s%s is back, or you have checked and confirmed that it is off.".formatted(text, other),
-          "drover stonith confirm --it-is-off " + ShellCommand.quote(other));
+          confirmCommand(other));
     }
   }
 
@@ -204,11 +223,15 @@ final class LeadershipProblems extends ProblemSearch {
     return ShellCommand.onNode(node, "systemctl start drover");
   }
 
-  private static String confirmLossCommand(String node) {
+  static String confirmCommand(String node) {
+    return "drover stonith confirm --it-is-off " + ShellCommand.quote(node);
+  }
+
+  static String confirmLossCommand(String node) {
     return "drover stonith confirm --it-is-off --accept-data-loss " + ShellCommand.quote(node);
   }
 
-  private static String connectCommand(Address address) {
+  static String connectCommand(Address address) {
     return "nc -zv %s %d".formatted(address.host(), address.port());
   }
 }

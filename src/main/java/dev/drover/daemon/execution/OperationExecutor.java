@@ -5,12 +5,15 @@ import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.UnitWatch;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.Role;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.Interruption;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
@@ -76,6 +79,7 @@ public final class OperationExecutor {
   private final Consumer<OperationReport> resultListener;
   private final OperationLog operationLog;
   private final ProcessExitTrigger processExits;
+  private final ForeignStartDetector foreignStarts;
   private final LocalRoles roles = new LocalRoles();
   private final Map<String, ResourceOperationQueue> queues = new LinkedHashMap<>();
   private final Map<Long, OperationReport> unconfirmedResults = new LinkedHashMap<>();
@@ -91,6 +95,7 @@ public final class OperationExecutor {
    * @param daemonStartId a new id for each executor
    * @param records the parameters with which services on this node were started
    * @param processes reports when a process of a resource has exited
+   * @param units reports when a stopped unit has started
    * @param eventLoop the thread on which all methods are called
    * @param resultListener receives each result, which is also kept until {@link #confirmResults}
    */
@@ -101,6 +106,7 @@ public final class OperationExecutor {
       StartRecords records,
       RecurringMonitors monitors,
       ProcessWatch processes,
+      UnitWatch units,
       Executor eventLoop,
       Consumer<OperationReport> resultListener,
       OperationLog operationLog) {
@@ -113,6 +119,7 @@ public final class OperationExecutor {
     this.operationLog = operationLog;
     this.processExits =
         new ProcessExitTrigger(processes, eventLoop, queues::containsKey, this::runMonitorsNow);
+    this.foreignStarts = new ForeignStartDetector(units, eventLoop, this::reportForeignStart);
     this.monitors =
         new AssignedMonitors(
             agents,
@@ -207,6 +214,31 @@ public final class OperationExecutor {
   }
 
   /**
+   * Removes the failures of a primitive that a stop has followed, because they have expired without
+   * a leader. A result has no time, so the next leader would count them as new.
+   *
+   * @param local the token under which this node decides for itself
+   */
+  public void discardExpiredFailures(String primitive, LeaderToken local) {
+    List<Long> failures = new ArrayList<>();
+    for (OperationReport report : List.copyOf(unconfirmedResults.values())) {
+      PlannedOperation operation = report.assignment().operation();
+      if (!InstanceName.primitiveOf(operation.entry().resource()).equals(primitive)) {
+        continue;
+      }
+      boolean isStop = operation.entry().task() == Task.STOP;
+      // A leader may still wait for any other result.
+      boolean isOwn = report.isMonitorChange() || report.assignment().token().isSameTerm(local);
+      if (isStop && operation.isExpectedResult(report.result())) {
+        failures.forEach(unconfirmedResults::remove);
+        failures.clear();
+      } else if (!isStop && isOwn && !operation.isExpectedResult(report.result())) {
+        failures.add(report.serial());
+      }
+    }
+  }
+
+  /**
    * Starts or queues an operation.
    *
    * @return false if its token is outdated and it was rejected
@@ -229,11 +261,13 @@ public final class OperationExecutor {
     } else if (entry.task() == Task.DELETE) {
       monitors.removeAll(resource);
       processExits.forget(resource);
+      foreignStarts.operationAssigned(assignment);
       addResult(false, assignment, OperationResult.exited(0));
     } else if (entry.intervalMs() > 0) {
       monitors.add(assignment);
     } else {
       prepareMonitors(assignment);
+      foreignStarts.operationAssigned(assignment);
       queues
           .computeIfAbsent(
               resource, name -> new ResourceOperationQueue(runner, eventLoop, this::operationEnded))
@@ -288,6 +322,14 @@ public final class OperationExecutor {
     }
     processExits.resultReceived(ResourceOperationQueue.toAgentCall(assignment), result, false);
     processExits.operationEnded(resource);
+    if (!queues.containsKey(resource)) {
+      foreignStarts.operationEnded(assignment, result);
+    }
+  }
+
+  /** The unit gets no role here, so that load balancers send it no clients. */
+  private void reportForeignStart(OperationAssignment last) {
+    keepAndSend(OperationReport.foreignStart(++lastSerial, last));
   }
 
   /** Whether a leader demotes a service because it does not know that this node has stopped it. */
@@ -367,6 +409,10 @@ public final class OperationExecutor {
 
   private void addResult(OperationReport operationReport) {
     roles.resultReceived(operationReport.assignment().operation(), operationReport.result());
+    keepAndSend(operationReport);
+  }
+
+  private void keepAndSend(OperationReport operationReport) {
     unconfirmedResults.put(operationReport.serial(), operationReport);
     if (unconfirmedResults.size() > MAX_RESULTS) {
       unconfirmedResults.remove(unconfirmedResults.keySet().iterator().next());
@@ -377,6 +423,7 @@ public final class OperationExecutor {
   /** Cancels all operations and monitors. */
   public void close() {
     processExits.close();
+    foreignStarts.close();
     monitors.close();
     queues.values().forEach(ResourceOperationQueue::close);
   }

@@ -11,7 +11,6 @@ import dev.drover.model.task.Task;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +41,7 @@ public final class ResourceChecks {
   private final Map<String, Published> published = new HashMap<>();
   private @Nullable String failure;
   private @Nullable String passedAt;
+  private @Nullable String failingAt;
   private boolean isCancelled;
 
   private record Published(String value, Duration time) {}
@@ -133,7 +133,9 @@ public final class ResourceChecks {
     private ResourceAgent.RunningCall running = () -> {};
     private @Nullable BigDecimal lastValue;
     private Duration advancedAt = startTime;
+    private Stall stall = new Stall();
     private int failures;
+    private int failuresInStartup;
 
     /**
      * Whether it has passed since it began, or last failed. A value must have advanced for that.
@@ -164,32 +166,24 @@ public final class ResourceChecks {
           check.advancesWithin().isZero() || (lastValue != null && value.compareTo(lastValue) > 0);
       if (passes || lastValue == null) {
         advancedAt = host.timer().now();
+        stall = new Stall();
       }
       lastValue = value;
       if (passes || !hasElapsed(advancedAt, check.advancesWithin())) {
         finishRun(null, passes);
         return;
       }
-      String stall = "the value has stopped at " + value.toPlainString();
+      String problem = "the value has stopped at " + value.toPlainString();
       if (attribute == null) {
-        finishRun(stall, false);
+        finishRun(problem, false);
       } else {
         host.readOtherNodes(
             attribute,
-            others ->
-                finishRun(
-                    others.filter(all -> isOwnStall(value, all)).isPresent() ? stall : null,
-                    false));
+            others -> {
+              boolean isOwn = others.isPresent() && stall.isOwn(value, others.get());
+              finishRun(isOwn ? problem : null, false);
+            });
       }
-    }
-
-    /** If other nodes have the value too, and none is ahead, its source has halted. */
-    private static boolean isOwnStall(BigDecimal value, List<String> others) {
-      return others.stream()
-          .flatMap(text -> Stream.ofNullable(CheckReading.parseNumber(text)))
-          .max(Comparator.naturalOrder())
-          .map(highest -> highest.compareTo(value) > 0)
-          .orElse(true);
     }
 
     private boolean hasFailed() {
@@ -207,6 +201,7 @@ public final class ResourceChecks {
         failures++;
       }
       hasPassed &= !hasFailed();
+      countRunsInStartup(problem);
       if (isAboutNode) {
         if (problem == null || hasFailed()) {
           publish(healthAttribute(check), hasFailed() ? "red" : "green", Duration.ZERO);
@@ -224,6 +219,18 @@ public final class ResourceChecks {
         }
       }
       scheduleNextRun();
+    }
+
+    /** A check of only the promoted role says nothing about which instance is better. */
+    private void countRunsInStartup(@Nullable String problem) {
+      failuresInStartup = problem == null || failures > 0 ? 0 : failuresInStartup + 1;
+      if (failuresInStartup > 0
+          && failuresInStartup % check.failures() == 0
+          && check.appliesTo(false)
+          && !isAboutNode) {
+        failingAt = Objects.requireNonNullElse(failingAt, Long.toString(host.currentTimeMillis()));
+        publish(CheckConfig.FAILING_AT + resource, failingAt, Duration.ZERO);
+      }
     }
 
     private void scheduleNextRun() {

@@ -114,7 +114,7 @@ class ClusterProblemFinderTest {
         aloneProblem,
         List.of(),
         Map.of("b", new Address("10.0.0.2", 7801), "w", new Address("10.0.0.3", 7801)),
-        List.of(),
+        List.of(), List.of(),
         null,
         null,
         false);
@@ -288,7 +288,7 @@ class ClusterProblemFinderTest {
         problems().get(0));
     editStatus(status -> status.node("b").markLost());
     assertEquals(
-        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back or fenced. $ null",
+        "ERROR cluster: There is no quorum (1 of 2 votes): services are at most restarted in place until b is back or fenced. $ null",
         problems().get(0));
   }
 
@@ -303,7 +303,7 @@ class ClusterProblemFinderTest {
   void memberWithoutCopyOfState() {
     replication =
         new ReplicationState(
-            "a", null, null, List.of(), replication.addresses(), List.of("b"), null, null, false);
+            "a", null, null, List.of(), replication.addresses(), List.of("b"), List.of(), null, null, false);
     assertProblems(
         "WARNING b: b is reachable, but does not receive the cluster state, so its vote is missing. Check whether a firewall blocks 10.0.0.2:7801. $ nc -zv 10.0.0.2 7801");
   }
@@ -377,12 +377,12 @@ class ClusterProblemFinderTest {
             null,
             List.of(new Address("10.0.0.254", 53)),
             replication.addresses(),
-            List.of(),
+            List.of(), List.of(),
             null,
             null,
             false);
     assertEquals(
-        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back, or this node has a network: it does not fence b, because none of 10.0.0.254:53 answers. $ ping 10.0.0.254",
+        "ERROR cluster: There is no quorum (1 of 2 votes): services are at most restarted in place until b is back, or this node has a network: it does not fence b, because none of 10.0.0.254:53 answers. $ ping 10.0.0.254",
         problems().get(0));
   }
 
@@ -549,6 +549,37 @@ class ClusterProblemFinderTest {
   }
 
   @Test
+  void unitThatOtherUnitsCanStart() throws InputException {
+    start(
+        """
+        nodes: [a, b]
+        resources:
+          - group: ledger
+            members:
+              - {primitive: Peer, agent: "systemd:validator"}
+              - {primitive: proxy, agent: "systemd:proxy"}
+          - {primitive: relay, agent: "systemd:relay"}
+          - clone: engines
+            of: {primitive: engine, agent: "systemd:docker"}
+          - primitive: power
+            agent: stonith:fence_acme
+            parameters: {pcmk_host_list: "a,b"}
+        constraints:
+          - {colocate: relay, with: ledger, score: INFINITY}
+        """);
+    autostartedServices.put(
+        "a",
+        Set.of(
+            "validator.service RequiredBy proxy.service",
+            "validator.service WantedBy relay.service",
+            "docker.service TriggeredBy docker.socket"));
+    assertProblems();
+    autostartedServices.put("b", Set.of("validator.service WantedBy exporter.service"));
+    assertProblems(
+        "WARNING Peer: exporter.service (Wants=) can start Peer on b, even while it runs on another node. $ drover resource meta Peer x-drover-refuse-foreign-starts=true");
+  }
+
+  @Test
   void serviceThatNodeStartsAtBoot() throws InputException {
     start(
         """
@@ -622,7 +653,7 @@ class ClusterProblemFinderTest {
   void memberOfPairHasNoLog() {
     leader = null;
     replication =
-        new ReplicationState("a", null, null, List.of(), Map.of(), List.of(), "b", null, false);
+        new ReplicationState("a", null, null, List.of(), Map.of(), List.of(), List.of(), "b", null, false);
 
     assertTrue(
         problems().get(0).contains("b has lost its copy of the cluster state"),

@@ -177,7 +177,7 @@ final class SampleMetrics implements AutoCloseable {
   /** Returns the metrics, in which {@code b} does not answer over one of its links. */
   String scrape() {
     return metrics.scrape(
-        Optional.of(new NodeHealth("a", true, NOW, Map.of())),
+        Optional.of(new NodeHealth("a", true, NOW, Map.of(), false)),
         Optional.of(
             new UndecidedObservation(
                 state,
@@ -189,7 +189,7 @@ final class SampleMetrics implements AutoCloseable {
                         "a",
                         new Votes(2, 3, List.of(), List.of()),
                         new ReplicationState(
-                            "a", null, null, List.of(), Map.of(), List.of(), null, null, false),
+                            "a", null, null, List.of(), Map.of(), List.of(), List.of(), null, null, false),
                         state,
                         decision,
                         List.of(),

@@ -21,8 +21,6 @@ public final class FaultInjector {
       MessageCodec.kindOf(new ClusterMessage.OperationAssignmentMessage(null));
   private static final Set<String> CHANGING_TASKS = Set.of("start", "stop", "promote", "demote");
 
-  public static final Duration SLOW_START = Duration.ofSeconds(45);
-
   /** Ends a step that has no lasting effect. */
   private static final Runnable NOTHING = () -> {};
 
@@ -242,21 +240,23 @@ public final class FaultInjector {
           add(cluster.powerSwitch.slowdowns, Duration.ofSeconds(Long.parseLong(argument)));
       case KILL_SERVICE ->
           once(() -> cluster.machines().forEach(each -> each.services.kill(argument)));
-      case CRASH_SERVICE -> once(() -> machine.services.kill(argument));
       case HANG_SERVICE -> once(() -> machine.services.hang(argument));
-      case START_SLOWLY -> {
-        machine.services.callTimes.put("start " + argument, SLOW_START);
-        yield () -> machine.services.callTimes.remove("start " + argument);
-      }
-      case REFUSE_CHECKS -> {
-        machine.services.requests.isRefusing = true;
-        yield () -> machine.services.requests.isRefusing = false;
-      }
       case HALT_CHAIN -> add(cluster.chain.halts, argument.isEmpty() ? "" : node);
       case LAG -> add(cluster.chain.laggingMachines, node);
       case LOSE_DATABASE -> add(cluster.chain.emptyMachines, node);
       case REBOOT -> once(machine::reboot);
       case MOVE_AND_CLEAR -> operator.moveForNow(argument, node);
+      case KILL_INSTANCE -> once(() -> machine.services.kill(argument));
+      case START_SLOWLY -> {
+        machine.services.callTimes.put("start " + argument, Duration.ofSeconds(90));
+        yield () -> machine.services.callTimes.remove("start " + argument);
+      }
+      case CHECKS_FAIL -> {
+        machine.services.requests.isRefusing = true;
+        yield () -> machine.services.requests.isRefusing = false;
+      }
+      case MOVE_PROMOTED -> once(() -> movePromotedRole(argument, node));
+      case EXPECT_PROMOTED -> once(() -> cluster.expectations.requirePromoted(machine, argument));
       case AGENT_FAILS -> add(machine.services.failingTasks, argument);
       case AGENT_HANGS -> add(machine.services.hangingTasks, argument);
       case APPLY -> once(() -> operator.apply(node, withOtherPreference(), () -> {}));
@@ -296,12 +296,16 @@ public final class FaultInjector {
       case FOLLOW_STATUS -> once(cluster.progress::followStatus);
       case MOVE_IF_UNMANAGED -> once(() -> moveIfUnmanaged(argument, machine));
       case CONFIRM_ACCEPTING_LOSS -> once(() -> confirmAcceptingLoss(machine));
+      case CONFIRM_UNCHECKED -> once(() -> confirmUnchecked(node));
       case LOSE_LOG -> once(machine::wipeDisk);
       case MOVE_BY_HAND -> once(() -> moveByHand(argument, machine));
+      case FOREIGN_START -> once(() -> machine.units.startFromOutside(argument));
+      case EXPECT_ABSENT -> once(() -> cluster.expectations.requireAbsent(machine, argument));
       case DECISION_THROWS -> once(() -> cluster.failsNextDecision = true);
       case EXPECT_RUNNING -> once(() -> cluster.expectations.requireRunning(argument));
       case EXPECT_STOPPED -> once(() -> cluster.expectations.requireStopped(argument));
       case PROTECT -> once(() -> cluster.expectations.protect(machine, argument));
+      case EXPECT_ROLE_CHECK -> cluster.expectations.watchRoleCheck(machine, argument);
       case SHOW_STATUS -> once(() -> operator.sendAndTrace(node, "status", Map.of()));
       case HANG_DISK ->
           add(
@@ -380,6 +384,12 @@ public final class FaultInjector {
     }
   }
 
+  private void confirmUnchecked(String node) {
+    cluster.nodes.memberNames().stream()
+        .filter(member -> !member.equals(node))
+        .forEach(member -> operator.sendAndTrace(member, "fence-confirm", Map.of("node", node)));
+  }
+
   private void moveByHand(String service, SimulatedMachine target) {
     // The cluster cannot tell a stop by hand from a failure.
     cluster.failedServices.add(service);
@@ -444,6 +454,13 @@ public final class FaultInjector {
   private Runnable dropReceived(String node, String number) {
     int broken = Integer.parseInt(number);
     return add(network.cuts, (from, to, link) -> link == broken && to.equals(node));
+  }
+
+  private void movePromotedRole(String clone, String node) {
+    Map<String, String> request =
+        Map.of(
+            "kind", "PLACE", "subject", clone, "name", node, "value", "INFINITY", "role", "Promoted");
+    operator.change(node, "amend", request, () -> {});
   }
 
   private static <T> Runnable add(List<T> list, T element) {

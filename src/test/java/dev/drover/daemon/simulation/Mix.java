@@ -14,10 +14,12 @@ public enum Mix {
   MEMBERS(MembersMix.FEATURES),
   /** Watchdog levels, dead devices and requests for fencing: see {@link FencingMix}. */
   FENCING(Set.of(Setup.Feature.WATCHDOG_LEVEL)),
+  /** Starts of {@code web} from outside the cluster: see {@link ForeignStartMix}. */
+  FOREIGN(Set.of(Setup.Feature.UNIT, Setup.Feature.GUARDED_UNIT)),
   /** A node timeout of 20 s. */
   PATIENCE(Set.of(Setup.Feature.NODE_TIMEOUT)),
   /** Health checks and role commands: see {@link SimulatedRequests}. */
-  CHECKS(Set.of(Setup.Feature.CHECKS));
+  CHECKS(Set.of(Setup.Feature.CHECKS, Setup.Feature.READY_SPARES));
 
   /** The features that only this mix draws. */
   @SuppressWarnings("ImmutableEnumChecker")

@@ -79,6 +79,12 @@ public record Setup(
     NO_ORDERING_RULES,
     /** Only a health check notices a failure of {@code web}, and {@code db} has role commands. */
     CHECKS,
+    /** With {@link #CHECKS}, {@code db} needs no notifications, so its spare waits for no start. */
+    READY_SPARES,
+    /** {@code web} is a systemd unit. */
+    UNIT,
+    /** With {@link #UNIT}, {@code web} has the option {@code x-drover-refuse-foreign-starts}. */
+    GUARDED_UNIT,
     /** With {@link #WATCHDOGS}, the device stays, and the watchdog is the second fencing level. */
     WATCHDOG_LEVEL,
     /** The sites are those of {@code cluster init --node-timeout 20s}. */

@@ -70,6 +70,7 @@ public final class SimulatedMachine implements Closeable {
   public SiteConfiguration site;
   public final PeerIdentity identity;
   public final SimulatedServices services;
+  public final SimulatedUnits units;
   final SimulatedWatchdog watchdog;
   int boot;
   long bootMillis;
@@ -107,6 +108,7 @@ public final class SimulatedMachine implements Closeable {
     this.site = cluster.setup.site(name, disk.getPath("/data"));
     this.identity = site.identity();
     this.services = new SimulatedServices(cluster, this);
+    this.units = new SimulatedUnits(cluster, this);
     this.watchdog =
         new SimulatedWatchdog(
             time,
@@ -310,7 +312,13 @@ public final class SimulatedMachine implements Closeable {
       } else {
         MemberDaemon daemon = new MemberDaemon(site, started, cluster.rules(logger), logger);
         started.daemon = daemon;
-        whenDone(started, daemon.replicationFailed(), this::killDaemon);
+        whenDone(
+            started,
+            daemon.replicationFailed(),
+            () -> {
+              cluster.fencingCheck.pair.daemonExitsByItself(this, started);
+              killDaemon();
+            });
       }
     } catch (IOException e) {
       if (!isDiskFull) {
@@ -341,6 +349,7 @@ public final class SimulatedMachine implements Closeable {
     if (ended != null) {
       process = null;
       ended.threads.kill();
+      units.daemonEnded();
       List.copyOf(ended.connections).forEach(SimulatedConnection::close);
       watchdog.close();
     }

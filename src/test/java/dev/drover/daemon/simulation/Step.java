@@ -97,14 +97,8 @@ public record Step(
     DEVICE_ACTS_SILENTLY,
     /** Ends the service in the argument, wherever it runs. */
     KILL_SERVICE,
-    /** Ends the service in the argument on the node. */
-    CRASH_SERVICE,
     /** Breaks the service in the argument on the node, so that only its checks notice. */
     HANG_SERVICE,
-    /** Each start of the service in the argument takes 45 s on the node. */
-    START_SLOWLY,
-    /** The node's checks get no answer, although its services work. */
-    REFUSE_CHECKS,
     /** The chain halts. With the argument {@code ahead}, the node has one block more. */
     HALT_CHAIN,
     /** The node follows the chain 200 blocks behind. */
@@ -139,12 +133,18 @@ public record Step(
     CONFIGURE_FOR_GOOD,
     /** Confirms on the other members, with {@code --accept-data-loss}, that a machine is off. */
     CONFIRM_ACCEPTING_LOSS,
+    /** Confirms on the other members that a machine is off, without checking that. */
+    CONFIRM_UNCHECKED,
     /** Deletes the log, even if no other member has the latest one. */
     LOSE_LOG,
     /** An operator moves the service in the argument to the node, without the cluster. */
     MOVE_BY_HAND,
     /** The same, but only if the cluster does not manage the service, and no agent is at work. */
     MOVE_IF_UNMANAGED,
+    /** Something outside the cluster starts the service in the argument on the node. */
+    FOREIGN_START,
+    /** The service in the argument must not run on the node, but may still be stopping. */
+    EXPECT_ABSENT,
     /** If the cluster waits for an operator, applies the remedy: see {@link Remedies}. */
     FOLLOW_STATUS,
     /** The next decision of any member throws an exception. */
@@ -155,6 +155,8 @@ public record Step(
     EXPECT_STOPPED,
     /** From now on, the service in the argument must run on the node. */
     PROTECT,
+    /** Until the step ends, only the node passes the role check of the service in the argument. */
+    EXPECT_ROLE_CHECK,
     /** Writes the node's {@code status} to the trace. */
     SHOW_STATUS,
     /**
@@ -168,6 +170,16 @@ public record Step(
     DAMAGE_SNAPSHOT,
     /** Each daemon exits after the seconds in the argument, or after up to 3 s without one. */
     CRASH_LOOP,
+    /** Ends the service in the argument on the node only. */
+    KILL_INSTANCE,
+    /** Until the step ends, a start of the service in the argument takes 90 s on the node. */
+    START_SLOWLY,
+    /** The health checks fail on the node, although its services run. */
+    CHECKS_FAIL,
+    /** Moves the promoted role of the clone in the argument to the node. */
+    MOVE_PROMOTED,
+    /** The service in the argument must be promoted on the node. */
+    EXPECT_PROMOTED,
     /** Runs {@code stonith fence}. */
     FENCE,
     /** Cuts all links of all nodes, and their paths to the power switch and the reach address. */

@@ -51,6 +51,12 @@ public final class StoryGenerator {
     }
     if (mixes.contains(Mix.CHECKS)) {
       setup = setup.with(Feature.CHECKS);
+      setup = seed % 2 == 0 ? setup.with(Feature.READY_SPARES) : setup;
+    }
+    if (mixes.contains(Mix.FOREIGN)) {
+      ForeignStartMix foreignMix = new ForeignStartMix(dice);
+      setup = foreignMix.addUnit(setup);
+      return inOrder(setup, foreignMix.steps(setup));
     }
     List<Step> steps = new ArrayList<>(new ConfigurationGenerator(setup, dice).draw());
     BurstGenerator bursts = new BurstGenerator(setup, dice);

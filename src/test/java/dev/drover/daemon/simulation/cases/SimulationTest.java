@@ -2,11 +2,9 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.daemon.simulation.Mix;
 import dev.drover.daemon.simulation.Search;
-import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Shrinker;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Story;
@@ -30,6 +28,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
@@ -54,16 +53,8 @@ class SimulationTest {
   @MethodSource("stories")
   void storyKeepsAllGuarantees(Path file) throws IOException {
     Story story = Story.parse(Files.readString(file));
-    assumeTrue(isTypical(story.setup()) || Sweeps.includes(file), "needs -Ddrover.exhaustive");
 
     assertEquals(Optional.empty(), story.run(line -> {}));
-  }
-
-  private static boolean isTypical(Setup setup) {
-    return setup.has(Setup.Feature.VALIDATOR)
-        || (setup.nodeNames().size() <= 3
-            && !setup.has(Setup.Feature.REMOTE_NODE)
-            && !setup.has(Setup.Feature.GUEST_NODE));
   }
 
   @Test
@@ -111,6 +102,14 @@ class SimulationTest {
         Optional.empty(),
         StoryGenerator.generate(1, Set.of(Mix.REMOTE)).run(StoryGenerator.LENGTH, line -> {}),
         "src/test/simulation/run --mix remote --from 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void seedWithForeignStartsKeepsAllGuarantees(long seed) {
+    assertEquals(
+        Optional.empty(),
+        StoryGenerator.generate(seed, Set.of(Mix.FOREIGN)).run(StoryGenerator.LENGTH, line -> {}));
   }
 
   @Test
