@@ -46,7 +46,7 @@ final class LeftAloneCheck {
         || steps.lasts(Kind.POWER_LOSS, machine)
         || steps.happened(Kind.ISOLATE, machine, aftermath)
         || steps.happened(Kind.LOSE_DATABASE, machine, AFTERMATH_SECONDS)
-        || Stream.of(Kind.CRASH_SERVICE, Kind.HANG_SERVICE)
+        || Stream.of(Kind.KILL_INSTANCE, Kind.HANG_SERVICE)
             .anyMatch(
                 kind ->
                     steps.happened(

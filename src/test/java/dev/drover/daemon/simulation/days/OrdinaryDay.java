@@ -55,7 +55,20 @@ public final class OrdinaryDay {
 
   private void stepBegins(Step step, SimulatedMachine machine) {
     StepHistory.Entry entry = state.steps.add(step, machine);
-    cluster.time.after(Duration.ZERO, () -> recovers.stepBegan(entry));
+    cluster.time.after(
+        Duration.ZERO,
+        () -> {
+          recovers.stepBegan(entry);
+          if (step.kind() == Step.Kind.FOREIGN_START) {
+            requireSingleCopy(step.argument());
+          }
+        });
+  }
+
+  private void requireSingleCopy(String service) {
+    if (state.nodes.stream().filter(node -> node.services.state(service).isActive()).count() > 1) {
+      cluster.violate(Guarantee.ACTIVE_ONCE, "a foreign start of " + service + " is not refused");
+    }
   }
 
   private void observe() {

@@ -1,6 +1,5 @@
 package dev.drover.daemon.simulation.days;
 
-import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Step;
 import java.util.EnumSet;
 import java.util.List;
@@ -45,19 +44,20 @@ enum OrdinaryEvent {
   MOVE("0s move-and-clear bystander MOVED for 20s"),
   CLEANUP("0s cleanup host SERVICE"),
   UNRELATED_CHANGE("0s configure host extra-resource"),
-  CRASH("0s crash-service host SERVICE"),
-  CRASH_AND_SLOW_START("0s start-slowly host SERVICE for 40s", "0s crash-service host SERVICE"),
+  CRASH("0s kill-instance host SERVICE"),
+  CRASH_AND_SLOW_START("0s start-slowly host SERVICE for 40s", "0s kill-instance host SERVICE"),
   BYSTANDER_CRASHES_TWICE(
       OrdinaryEvent::hasBystander,
-      "0s crash-service BESIDE BYSTANDER",
-      "15s crash-service BESIDE BYSTANDER"),
+      "0s kill-instance BESIDE BYSTANDER",
+      "15s kill-instance BESIDE BYSTANDER"),
   BYSTANDER_CANNOT_START(
       OrdinaryEvent::hasBystander,
       "0s agent-fails BESIDE start:BYSTANDER for 45s",
-      "0s crash-service BESIDE BYSTANDER"),
+      "0s kill-instance BESIDE BYSTANDER"),
+  FOREIGN_START(OrdinaryEvent::runsOnOneMachine, "0s foreign-start bystander SERVICE"),
   HANG_ACTIVE(OrdinaryEvent::hasChain, "0s hang-service host SERVICE"),
   HANG_BACKUP(OrdinaryEvent::hasChain, "0s hang-service bystander BYSTANDER"),
-  CHECK_UNANSWERED(OrdinaryEvent::hasChain, "0s refuse-checks host for 4s"),
+  CHECK_UNANSWERED(OrdinaryEvent::hasChain, "0s checks-fail host for 4s"),
   HALT(OrdinaryEvent::hasChain, "0s halt-chain host for 100s"),
   HALT_ACTIVE_AHEAD(OrdinaryEvent::hasChain, "0s halt-chain host ahead for 100s"),
   HALT_BACKUP_AHEAD(OrdinaryEvent::hasChain, "0s halt-chain bystander ahead for 100s"),
@@ -106,9 +106,12 @@ enum OrdinaryEvent {
     return cluster.service.bystander() != null;
   }
 
+  private static boolean runsOnOneMachine(ShippedCluster cluster) {
+    return !cluster.file().isCloned(cluster.service.main());
+  }
+
   private static boolean hasChain(ShippedCluster cluster) {
-    GivenFile file = cluster.file();
-    return !file.chainServices().isEmpty();
+    return !cluster.file().chainServices().isEmpty();
   }
 
   /** Returns the steps of this event in a cluster, if it begins at a time. */

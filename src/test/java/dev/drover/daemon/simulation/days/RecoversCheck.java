@@ -29,12 +29,14 @@ final class RecoversCheck {
   /** A disk counts as failed after 10 s, and another member leads 5 s later. */
   private static final long DISK_MILLIS = 15_000;
 
+  /** A daemon that starts waits so long for a member that does not answer. */
+  private static final long BOOT_GRACE_MILLIS = 20_000;
+
   private final TrueState state;
 
   /** Until this time, the cluster is still dealing with events. */
   private long busyUntilMillis;
 
-  private long excusedMillis;
   private long availableMillis;
 
   RecoversCheck(TrueState state) {
@@ -62,7 +64,7 @@ final class RecoversCheck {
       case POWER_LOSS, ISOLATE -> timeToFence();
       case RESTART, KILL_DAEMON -> RETURN_MILLIS + timeToFence();
       case FILL_DISK, HANG_DISK -> DISK_MILLIS;
-      case CRASH_SERVICE -> hitsService ? timeToNoticeExit(step.argument()) : 0;
+      case KILL_INSTANCE -> hitsService ? timeToNoticeExit(step.argument()) : 0;
       case HANG_SERVICE -> hitsService ? timeToFailCheck() : 0;
       case LOSE_DATABASE -> state.check().orElseThrow().advancesWithin().toMillis() + timeToFailCheck();
       default -> 0;
@@ -94,13 +96,19 @@ final class RecoversCheck {
       return 0;
     }
     boolean skipsDelay =
-        !state.isPair()
+        state.nodes.size() > 2
             || (state.file.option("priority-fencing-power-check", "false").equals("true")
                 && state.nodes.stream().allMatch(state::hasNetwork));
     long delay = DurationParser.parseMillisOrZero(state.file.option("priority-fencing-delay", "0"));
     return FENCING_MILLIS
         + (skipsDelay ? 0 : delay)
+        + (hasDaemonJustRestarted() ? BOOT_GRACE_MILLIS : 0)
         + (state.steps.lasts(Kind.DEVICE_IS_SLOW) ? SLOW_DEVICE_MILLIS : 0);
+  }
+
+  private boolean hasDaemonJustRestarted() {
+    return Stream.of(Kind.RESTART, Kind.KILL_DAEMON)
+        .anyMatch(kind -> state.steps.happened(kind, 10, entry -> true));
   }
 
   private void allow(long millis) {
@@ -123,10 +131,9 @@ final class RecoversCheck {
     Optional<SimulatedMachine> idle = findIdleMachine();
     if (state.isAvailable()) {
       availableMillis = state.now();
-    }
-    if (idle.isEmpty()) {
-      excusedMillis = state.now();
-    } else if (state.now() > Math.max(busyUntilMillis, excusedMillis) + STARTS_MILLIS) {
+    } else if (idle.isEmpty()) {
+      busyUntilMillis = Math.max(busyUntilMillis, state.now() + RETURN_MILLIS + timeToFence());
+    } else if (state.now() > Math.max(busyUntilMillis, availableMillis) + STARTS_MILLIS) {
       state.cluster.violate(
           Guarantee.RECOVERS,
           "the service has been down for %d s, although %s could run it"

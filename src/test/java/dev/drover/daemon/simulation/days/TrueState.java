@@ -222,7 +222,7 @@ final class TrueState {
   @Nullable SimulatedMachine slowStarter() {
     for (SimulatedMachine machine : nodes) {
       if (machine.services.state(service.main()) == State.STARTING
-          && steps.happened(Kind.START_SLOWLY, machine, 45)) {
+          && steps.happened(Kind.START_SLOWLY, machine, 90)) {
         return machine;
       }
     }

@@ -1,7 +1,6 @@
 package dev.drover.daemon.simulation.days;
 
 import dev.drover.daemon.simulation.SimulatedMachine;
-import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.model.config.SettingSet;
 import java.util.List;
@@ -45,7 +44,7 @@ enum Wait {
       case NO_MAJORITY -> !state.isPair() && !state.hasMajority();
       case BOOTED_ALONE -> state.hasBootedAlone(machine) && state.isAnotherLost(machine);
       case NO_VOTE -> state.mayLackVote(machine) && state.isAnotherLost(machine);
-      case FAILED_START -> machine.services.failedStarts.contains(main);
+      case FAILED_START -> state.service.parts().stream().anyMatch(machine.services.failedStarts::contains);
       case STANDBY_OR_MAINTENANCE ->
           state.steps.lasts(Kind.STANDBY, machine)
               || state.steps.lasts(Kind.MAINTENANCE, machine)
@@ -55,10 +54,7 @@ enum Wait {
       case SLOW_START ->
           state.slowStarter() != null
               && (!state.file.isCloned(main) || !machine.services.runs(main));
-      case PROMOTION_SCORES ->
-          state.slowStarter() != null
-              && state.file.setsPromotionScore(main)
-              && machine.services.state(main) != State.PROMOTED;
+      case PROMOTION_SCORES -> state.slowStarter() != null && state.file.setsPromotionScore(main);
       case CHECK_STARTUP ->
           state
               .check()
