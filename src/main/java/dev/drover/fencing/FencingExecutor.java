@@ -179,6 +179,21 @@ public final class FencingExecutor {
     return hasDevice;
   }
 
+  /** Checks whether there are devices, and all of them cut power. The future never fails. */
+  public CompletableFuture<Boolean> hasOnlyPowerDevices() {
+    List<FencingDevice> devices;
+    synchronized (this) {
+      devices = configuration.devices();
+    }
+    CompletableFuture<Boolean> allCutPower = CompletableFuture.completedFuture(!devices.isEmpty());
+    for (FencingDevice device : devices) {
+      allCutPower =
+          allCutPower.thenCombine(
+              DeviceAttemptRunner.cutsPower(device, runner), Boolean::logicalAnd);
+    }
+    return allCutPower;
+  }
+
   /**
    * Checks whether a node has a fencing level whose devices all cut its power. Without levels, one
    * such device is enough. The future never fails.
@@ -244,7 +259,8 @@ public final class FencingExecutor {
 
   /**
    * Cancels requests to fence a node that are still delayed, or wait for a busy device. They end
-   * with {@link Certainty#FAILED}. Requests continue if a device was asked already.
+   * with {@link Certainty#FAILED}. Requests continue if a device was asked already, unless the call
+   * can be interrupted.
    *
    * @param reason the reason of the result
    */

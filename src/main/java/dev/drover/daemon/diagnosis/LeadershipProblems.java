@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds out why no member leads, and what may soon end the present leadership. */
 final class LeadershipProblems extends ProblemSearch {
   private static final String NOTHING_HAPPENS = "no service is started, moved or recovered";
+  private static final String ONLY_RESTARTS = "services are at most restarted in place";
+  private static final String NO_QUORUM = "There is no quorum (%s): %s until ";
 
   private final ReplicationState replication;
 
@@ -111,6 +113,7 @@ final class LeadershipProblems extends ProblemSearch {
                         : ""),
             isOneOfTwo ? confirmLossCommand(other) : startCommand(members.get(0)));
       }
+      case INCOMPLETE -> addIncompleteLog(names);
       case LAST_COPY -> addOnlyOutdatedLog(names);
       case DIFFERENT_ORIGIN ->
           addError(
@@ -123,6 +126,22 @@ final class LeadershipProblems extends ProblemSearch {
                   .formatted(node, unopenedLog.detail().replaceAll("\\s*\n\\s*", "; ")),
               ShellCommand.onNode(node, "ss -ltnp"));
     }
+  }
+
+  private void addIncompleteLog(String other) {
+    String node = replication.node();
+    if (observation.otherNodes().stream()
+        .noneMatch(each -> each.name().equals(other) && each.isMissing())) {
+      addError(
+          "%1$s has no vote yet, and waits for the cluster state from %2$s: until then, no failover is possible."
+              .formatted(node, other),
+          null);
+      return;
+    }
+    addError(
+        "%1$s waits for %2$s, which was lost before %1$s had regained its vote and caught up: until %2$s is back, %3$s. If %2$s is off and will never return, you can continue without the changes that only it has."
+            .formatted(node, other, NOTHING_HAPPENS),
+        confirmLossCommand(other));
   }
 
   /** Adds that no member leads although enough of them reach each other. */
@@ -153,7 +172,7 @@ final class LeadershipProblems extends ProblemSearch {
   }
 
   private void addLostQuorum() {
-    String text = "There is no quorum (%s): %s until ".formatted(countedVotes(), NOTHING_HAPPENS);
+    String text = NO_QUORUM.formatted(countedVotes(), NOTHING_HAPPENS);
     List<String> missing =
         observation.otherNodes().stream()
             .filter(node -> node.isMissing() && !node.isWorkerNode())
@@ -166,6 +185,7 @@ final class LeadershipProblems extends ProblemSearch {
     }
     String other = missing.get(0);
     String problem = replication.continueAloneProblem();
+    String inPlace = NO_QUORUM.formatted(countedVotes(), ONLY_RESTARTS);
     if (problem != null) {
       addError(
           "%s%s is back. %s does not continue alone: %s. If %s is off and will never return, you can continue without the changes that only it has."
@@ -175,14 +195,14 @@ final class LeadershipProblems extends ProblemSearch {
       addError(
           "%s%s is back, or this node has a network: it does not fence %s, because none of %s answers."
               .formatted(
-                  text,
+                  inPlace,
                   other,
                   other,
                   ClusterObservation.join(
                       replication.silentNetwork().stream().map(Address::toString).toList())),
           "ping " + replication.silentNetwork().get(0).host());
     } else if (isToBeFenced(other)) {
-      addError("%s%s is back or fenced.".formatted(text, other), null);
+      addError("%s%s is back or fenced.".formatted(inPlace, other), null);
     } else {
       addError(
           "%s%s is back, or you have checked and confirmed that it is off.".formatted(text, other),
@@ -211,7 +231,7 @@ final class LeadershipProblems extends ProblemSearch {
     return "drover stonith confirm --it-is-off --accept-data-loss " + ShellCommand.quote(node);
   }
 
-  private static String connectCommand(Address address) {
+  static String connectCommand(Address address) {
     return "nc -zv %s %d".formatted(address.host(), address.port());
   }
 }

@@ -54,6 +54,9 @@ public final class FencingService implements AutoCloseable {
     void fencingFinished(FencingResult.Certainty certainty, String reason);
   }
 
+  /** The time in which two members connect again after their network has returned. */
+  public static final Duration RECONNECT_TIME = Duration.ofSeconds(5);
+
   private static final int MAX_HISTORY = 200;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -140,9 +143,13 @@ public final class FencingService implements AutoCloseable {
         .device();
   }
 
-  /** Fences a node with the devices that are configured for it. */
+  /**
+   * Fences a node with the devices that are configured for it.
+   *
+   * @param isAlone whether this member reaches no other voter, and so may have lost its network
+   */
   public void startFencing(
-      FencingAssignment assignment, ClusterState state, String requester, ResultListener listener) {
+      FencingAssignment assignment, ClusterState state, String requester, boolean isAlone, ResultListener listener) {
     Instant arrival = monotonicClock.instant();
     if (permit.rejects(assignment.target(), arrival)) {
       listener.fencingFinished(FencingResult.Certainty.FAILED, FencingExecutor.OUTDATED);
@@ -158,7 +165,7 @@ public final class FencingService implements AutoCloseable {
     }
     var unused =
         fencingExecutor
-            .fence(request, permit.forRequest(assignment.target(), arrival, isDecidedHere))
+            .fence(request, permit.forRequest(assignment.target(), arrival, isDecidedHere, isAlone ? RECONNECT_TIME : Duration.ZERO))
             .whenComplete((result, error) -> ownTargets.remove(assignment.target(), mark))
             .thenAccept(
                 result ->
@@ -251,7 +258,7 @@ public final class FencingService implements AutoCloseable {
   }
 
   /**
-   * Cancels fencing; has no effect if a device was asked already.
+   * Cancels fencing. A device that was asked already may still act.
    *
    * @param reason for the fencing history
    */
@@ -265,6 +272,16 @@ public final class FencingService implements AutoCloseable {
     if (!ownTargets.containsKey(node)) {
       cancelFencing(node, reason);
     }
+  }
+
+  /**
+   * Whether fencing always ends a machine, so that no node that still runs can have been fenced.
+   *
+   * @return completes on any thread, and never exceptionally
+   */
+  public CompletableFuture<Boolean> hasOnlyPowerDevices(ClusterState state) {
+    useConfiguration(state);
+    return fencingExecutor.hasOnlyPowerDevices();
   }
 
   /** Returns what was fenced from this node, newest first. */

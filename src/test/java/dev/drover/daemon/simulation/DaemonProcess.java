@@ -8,10 +8,11 @@ import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.executor.InstalledAgents;
-import dev.drover.executor.ProcFsProcessTable;
 import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.SerialResourceAgent;
+import dev.drover.executor.StartGuards;
+import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
@@ -133,8 +134,7 @@ public final class DaemonProcess implements DaemonEnvironment {
 
       @Override
       public ProcessTable processes() {
-        // Sites turn the process watch off, so that only monitors find a dead service.
-        return new ProcFsProcessTable(machine.site.dataFolder(), 0);
+        return machine.services.processes;
       }
     };
   }
@@ -187,9 +187,25 @@ public final class DaemonProcess implements DaemonEnvironment {
   }
 
   @Override
+  public UnitWatch unitWatch() {
+    return (call, whenStarted) -> machine.units.watch(this, call, whenStarted);
+  }
+
+  @Override
+  public StartGuards startGuards() {
+    return machine.units::guard;
+  }
+
+  @Override
   public FenceAgent fenceAgent() {
     VirtualThread results = threads.newThread("fence-agents");
-    return call -> cluster.powerSwitch.run(this, call).thenApplyAsync(result -> result, results);
+    return call -> {
+      var running = cluster.powerSwitch.run(this, call);
+      var delivered = running.thenApplyAsync(result -> result, results);
+      // Cancelling the result kills the agent.
+      var unused = delivered.whenComplete((result, failure) -> running.cancel(false));
+      return delivered;
+    };
   }
 
   @Override

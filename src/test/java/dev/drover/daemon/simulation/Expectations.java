@@ -21,6 +21,13 @@ final class Expectations {
     }
   }
 
+  void requirePromoted(SimulatedMachine machine, String service) {
+    if (machine.services.state(service) != SimulatedServices.State.PROMOTED) {
+      cluster.violate(
+          Violation.Guarantee.PROGRESS, service + " is not promoted on " + machine.name);
+    }
+  }
+
   void requireStopped(String service) {
     for (SimulatedMachine machine : cluster.machines()) {
       if (machine.services.state(service).isActive()) {
@@ -53,6 +60,12 @@ final class Expectations {
           }
         });
     return () -> isEnded.set(true);
+  }
+
+  void requireAbsent(SimulatedMachine machine, String service) {
+    if (machine.services.runs(service)) {
+      cluster.violate(Violation.Guarantee.ACTIVE_ONCE, service + " still runs on " + machine.name);
+    }
   }
 
   /** Lets the cluster catch up on what it was not allowed to do during maintenance. */

@@ -70,6 +70,7 @@ public final class SimulatedMachine implements Closeable {
   public SiteConfiguration site;
   public final PeerIdentity identity;
   public final SimulatedServices services;
+  public final SimulatedUnits units;
   final SimulatedWatchdog watchdog;
   int boot;
   long bootMillis;
@@ -84,6 +85,7 @@ public final class SimulatedMachine implements Closeable {
   private final VirtualTime time;
   private final FileSystem disk;
   private boolean isOn;
+  private boolean isRebooting;
   private int crashesInARow;
   private long lastCrashMillis;
 
@@ -106,6 +108,7 @@ public final class SimulatedMachine implements Closeable {
     this.site = cluster.setup.site(name, disk.getPath("/data"));
     this.identity = site.identity();
     this.services = new SimulatedServices(cluster, this);
+    this.units = new SimulatedUnits(cluster, this);
     this.watchdog =
         new SimulatedWatchdog(
             time,
@@ -115,7 +118,7 @@ public final class SimulatedMachine implements Closeable {
             });
   }
 
-  boolean isDiskHung() {
+  public boolean isDiskHung() {
     return diskFaults.contains(DiskFault.HUNG) || diskFaults.contains(DiskFault.FROZEN);
   }
 
@@ -137,7 +140,7 @@ public final class SimulatedMachine implements Closeable {
     }
   }
 
-  boolean rejectsWrites() {
+  public boolean rejectsWrites() {
     return isDiskFull || diskFaults.contains(DiskFault.READ_ONLY);
   }
 
@@ -230,6 +233,7 @@ public final class SimulatedMachine implements Closeable {
     if (isOn) {
       cluster.log(name, "power off");
       isOn = false;
+      isRebooting = false;
       boot++;
       countCrash();
       endProcess();
@@ -308,7 +312,13 @@ public final class SimulatedMachine implements Closeable {
       } else {
         MemberDaemon daemon = new MemberDaemon(site, started, cluster.rules(logger), logger);
         started.daemon = daemon;
-        whenDone(started, daemon.replicationFailed(), this::killDaemon);
+        whenDone(
+            started,
+            daemon.replicationFailed(),
+            () -> {
+              cluster.fencingCheck.pair.daemonExitsByItself(this, started);
+              killDaemon();
+            });
       }
     } catch (IOException e) {
       if (!isDiskFull) {
@@ -339,6 +349,7 @@ public final class SimulatedMachine implements Closeable {
     if (ended != null) {
       process = null;
       ended.threads.kill();
+      units.daemonEnded();
       List.copyOf(ended.connections).forEach(SimulatedConnection::close);
       watchdog.close();
     }
@@ -392,6 +403,28 @@ public final class SimulatedMachine implements Closeable {
             site.role() == PeerRole.WITNESS
                 ? CompletableFuture.completedFuture(null)
                 : daemon.shutDownGracefully());
+  }
+
+  /** Does {@code systemctl reboot}, which waits until the daemon has stopped. */
+  void reboot() {
+    if (isOn) {
+      isRebooting = true;
+      shutDown();
+      resetAfterDaemon();
+    }
+  }
+
+  private void resetAfterDaemon() {
+    if (isRebooting && process == null) {
+      reset();
+    } else if (isRebooting) {
+      time.after(Duration.ofMillis(500), this::resetAfterDaemon);
+    }
+  }
+
+  /** Whether the machine is shutting down for a reboot. */
+  public boolean isRebooting() {
+    return isRebooting;
   }
 
   /** Does {@code systemctl start}, which waits for a stop that is still running. */

@@ -23,13 +23,13 @@ public record Step(
   static final String LEADER = "leader";
 
   /** The node on which {@code web} started last. */
-  static final String HOST = "host";
+  public static final String HOST = "host";
 
   /** The node on which {@code db} is promoted, or else the {@link #HOST}. */
   static final String PRIMARY = "primary";
 
   /** The first member that is not the {@link #HOST}. */
-  static final String BYSTANDER = "bystander";
+  public static final String BYSTANDER = "bystander";
 
   /** The node on which the machine of the guest node ran last. */
   static final String HYPERVISOR = "hypervisor";
@@ -97,7 +97,19 @@ public record Step(
     DEVICE_ACTS_SILENTLY,
     /** Ends the service in the argument, wherever it runs. */
     KILL_SERVICE,
-    /** The task in the argument fails on the node. */
+    /** Breaks the service in the argument on the node, so that only its checks notice. */
+    HANG_SERVICE,
+    /** The chain halts. With the argument {@code ahead}, the node has one block more. */
+    HALT_CHAIN,
+    /** The node follows the chain 200 blocks behind. */
+    LAG,
+    /** The node reports the height 0. */
+    LOSE_DATABASE,
+    /** Stops the daemon in order, and then restarts the machine. */
+    REBOOT,
+    /** Moves the resource in the argument to the node, and clears the move when the step ends. */
+    MOVE_AND_CLEAR,
+    /** The task in the argument fails on the node; {@code start:web} only for one service. */
     AGENT_FAILS,
     AGENT_HANGS,
     APPLY,
@@ -129,6 +141,10 @@ public record Step(
     MOVE_BY_HAND,
     /** The same, but only if the cluster does not manage the service, and no agent is at work. */
     MOVE_IF_UNMANAGED,
+    /** Something outside the cluster starts the service in the argument on the node. */
+    FOREIGN_START,
+    /** The service in the argument must not run on the node, but may still be stopping. */
+    EXPECT_ABSENT,
     /** If the cluster waits for an operator, applies the remedy: see {@link Remedies}. */
     FOLLOW_STATUS,
     /** The next decision of any member throws an exception. */
@@ -154,8 +170,22 @@ public record Step(
     DAMAGE_SNAPSHOT,
     /** Each daemon exits after the seconds in the argument, or after up to 3 s without one. */
     CRASH_LOOP,
+    /** Ends the service in the argument on the node only. */
+    KILL_INSTANCE,
+    /** Until the step ends, a start of the service in the argument takes 90 s on the node. */
+    START_SLOWLY,
+    /** The health checks fail on the node, although its services run. */
+    CHECKS_FAIL,
+    /** Moves the promoted role of the clone in the argument to the node. */
+    MOVE_PROMOTED,
+    /** The service in the argument must be promoted on the node. */
+    EXPECT_PROMOTED,
     /** Runs {@code stonith fence}. */
-    FENCE
+    FENCE,
+    /** Cuts all links of all nodes, and their paths to the power switch and the reach address. */
+    SWITCH_OUTAGE,
+    /** Each command to the fencing device takes longer by the seconds in the argument. */
+    DEVICE_IS_SLOW
   }
 
   private static final Pattern FORMAT =
@@ -186,11 +216,11 @@ public record Step(
     return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString() + "s";
   }
 
-  static <E extends Enum<E>> E constant(Class<E> type, String word) {
+  public static <E extends Enum<E>> E constant(Class<E> type, String word) {
     return Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
-  static String word(Enum<?> constant) {
+  public static String word(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
