@@ -31,7 +31,9 @@ public record CheckConfig(String name, Map<String, String> settings) {
   /** Likewise, for the time at which one would have failed, but for its startup period. */
   public static final String FAILING_AT = "#check-failing-";
 
-  /** Likewise, for the value of {@link #PASSED_AT} that the resource's latest start has outdated. */
+  /**
+   * Likewise, for the value of {@link #PASSED_AT} that the resource's latest start has outdated.
+   */
   public static final String OUTDATED_PASS = "#check-outdated-";
 
   public static final List<String> KINDS = List.of("http", "tcp", "command");

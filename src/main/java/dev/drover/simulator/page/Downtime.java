@@ -98,8 +98,7 @@ final class Downtime {
       return service + " never ran";
     }
     Duration sum = downSince == null ? total : total.plus(Duration.between(downSince, end));
-    return "%s %d s%s"
-        .formatted(service, sum.plusMillis(999).toSeconds(), describeOutlook());
+    return "%s %d s%s".formatted(service, sum.plusMillis(999).toSeconds(), describeOutlook());
   }
 
   private String describeOutlook() {

@@ -111,7 +111,8 @@ public final class ClusterFile {
       case "prefer-primary" -> preferredPrimary = value;
       case "db-start-timeout" -> dbStart = "{operation: start, timeout: %s}, ".formatted(value);
       case "db-check" ->
-          dbChecks = " checks: {%s: {http: \"http://192.0.2.1/\", startup: 20min}},".formatted(value);
+          dbChecks =
+              " checks: {%s: {http: \"http://192.0.2.1/\", startup: 20min}},".formatted(value);
       case "score" -> preference = value;
       case "ban" -> bannedNodes.add(value);
       case "ban-undiscovered" -> undiscoveredNodes.add(value);

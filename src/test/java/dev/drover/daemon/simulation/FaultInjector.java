@@ -433,7 +433,16 @@ public final class FaultInjector {
   private void movePromotedRole(String clone, String node) {
     Map<String, String> request =
         Map.of(
-            "kind", "PLACE", "subject", clone, "name", node, "value", "INFINITY", "role", "Promoted");
+            "kind",
+            "PLACE",
+            "subject",
+            clone,
+            "name",
+            node,
+            "value",
+            "INFINITY",
+            "role",
+            "Promoted");
     operator.change(node, "amend", request, () -> {});
   }
 
