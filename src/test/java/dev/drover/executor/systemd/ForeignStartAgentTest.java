@@ -121,17 +121,20 @@ class ForeignStartAgentTest {
   void permitEndsWithTheThreadThatGrantedIt() throws Exception {
     Path permit = StartPermits.fileOf(dropIns, "a.service");
     CompletableFuture<Boolean> wasValid = new CompletableFuture<>();
-    new Thread(
+    Thread granter =
+        new Thread(
             () -> {
               new StartPermits(dropIns).grant("a.service");
               wasValid.complete(Files.exists(permit));
-            })
-        .start();
+            });
+    granter.start();
+    granter.join();
     assertThat(TestPrograms.await(wasValid)).isTrue();
 
+    // The kernel removes the thread a moment after Java has seen its end.
     long end = System.nanoTime() + TestPrograms.LONG_TIMEOUT.toNanos();
     while (Files.exists(permit) && System.nanoTime() < end) {
-      Thread.sleep(10);
+      Thread.onSpinWait();
     }
 
     assertThat(Files.exists(permit)).isFalse();
