@@ -196,6 +196,9 @@ class BuiltInChecksTest {
               .unless("promotable: true => promotable: true, priority: 1"),
           reports("priority-delay-too-short", "off-a", "list: a => list: a, pcmk_delay_max: 30s")
               .fixed(),
+          reports("priority-delay-too-short", "", "delay: 15s => delay: 5s")
+              .fixed()
+              .unless(WITH_WITNESS),
           reports("watchdog-in-pair", "a", WATCHDOG, "list: a => list: b", PAIR)
               .butNot(WATCHDOG, "list: a => list: b", WITH_WITNESS),
           reports(
