@@ -41,7 +41,12 @@ final class ForeignStartRecorder {
     String primitive = InstanceName.primitiveOf(probe.entry().resource());
     NodeState node = NodeStateUpdates.findNode(current.state(), probe.node());
     AgentId configured =
-        current.state().configuration().findResource(primitive).map(ResourceConfig::agent).orElse(null);
+        current
+            .state()
+            .configuration()
+            .findResource(primitive)
+            .map(ResourceConfig::agent)
+            .orElse(null);
     // The node watches the unit of its last operation, which may belong to another resource by now.
     return node != null
         && Objects.equals(configured, probe.entry().agent())

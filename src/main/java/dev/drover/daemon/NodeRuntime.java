@@ -74,7 +74,11 @@ final class NodeRuntime implements AutoCloseable {
     this.resourceAgent = fencingService.withDevices(environment.resourceAgent(), startRecords);
     this.agentQuestions =
         new AgentQuestionHandler(
-            context, environment.installedAgents(), resourceAgent, environment.autostartFinder(), environment.startGuards());
+            context,
+            environment.installedAgents(),
+            resourceAgent,
+            environment.autostartFinder(),
+            environment.startGuards());
     this.stopRequests = new StopRequestHandler(site.node(), logger);
     this.leaseClock = new LeaseClock(machine.monotonicClock(), machine.random());
     this.watchdogFeeder =
@@ -90,7 +94,13 @@ final class NodeRuntime implements AutoCloseable {
   NodeWorker createWorker(MessageSender messageSender, OperationLog operationListener) {
 
     NodeWorker created =
-        new NodeWorker(context, resourceAgent, environment.unitWatch(), startRecords, messageSender, operationListener);
+        new NodeWorker(
+            context,
+            resourceAgent,
+            environment.unitWatch(),
+            startRecords,
+            messageSender,
+            operationListener);
     worker = created;
     parts.register(environment.watchPacemaker(created::pacemakerChanged));
     var unused =

@@ -216,7 +216,8 @@ final class EventApplier {
     } else if (event instanceof AgentEvent.ServiceStartedManually started) {
       services.forEach(
           service ->
-              ManualStarts.start(world, configuration, service, started.node(), event.description()));
+              ManualStarts.start(
+                  world, configuration, service, started.node(), event.description()));
     } else if (event instanceof AgentEvent.FencingDeviceFails breaks) {
       faults.setHealth(breaks.resource(), Health.FAILS);
     } else if (event instanceof AgentEvent.FencingDeviceHangs hangs) {

@@ -39,7 +39,8 @@ class CommandTreeTest {
           Map.entry("migrate finish", "needs a migration; MigrateCommandTest runs it"),
           Map.entry("migrate import", "needs an empty cluster; MigrateCommandTest runs it"),
           Map.entry(
-              "resource unguard", "changes units of this machine; ResourceUnguardCommandTest tests it"),
+              "resource unguard",
+              "changes units of this machine; ResourceUnguardCommandTest tests it"),
           Map.entry(
               "resource debug", "runs an agent of this machine; ResourceDebugCommandTest tests it"),
           Map.entry(

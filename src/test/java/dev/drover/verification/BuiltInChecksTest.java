@@ -116,7 +116,8 @@ class BuiltInChecksTest {
 
   private static ReportedUnit mainUnit(String killMode, String command) {
     String commands = " " + command + " ;";
-    return new ReportedUnit("web", "a", "simple", false, commands, "", 0, false, killMode, commands);
+    return new ReportedUnit(
+        "web", "a", "simple", false, commands, "", 0, false, killMode, commands);
   }
 
   private static final List<Case> CASES =

@@ -49,7 +49,8 @@ public final class ResourceUnguardCommand implements Callable<Integer> {
           "hint: a running daemon restores the guard within a minute, unless you set `%s=false`%n",
           GuardedUnits.OPTION);
     } else {
-      throw UsageException.unknownWord(name, "a guarded unit", guarded);
+      throw UsageException.unknownWord(
+          name, "a guarded unit: " + String.join(", ", guarded), guarded);
     }
     out.flush();
   }

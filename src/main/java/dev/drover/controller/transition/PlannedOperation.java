@@ -76,12 +76,7 @@ public record PlannedOperation(
         node,
         remoteNode,
         OperationHistoryWriter.HistoryEntry.simple(
-            entry.resource(),
-            entry.historyName(),
-            entry.agent(),
-            task,
-            0,
-            OcfExitCode.NOT_RUNNING),
+            entry.resource(), entry.historyName(), entry.agent(), task, 0, OcfExitCode.NOT_RUNNING),
         isRemoteConnection,
         lockedSince,
         oneFailureIsFinal,

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Asks nodes which services they start by themselves, at boot or because of other units, although the cluster may run them on
- * another node. On the event loop only.
+ * Asks nodes which services they start by themselves, at boot or because of other units, although
+ * the cluster may run them on another node. On the event loop only.
  *
  * <p>Every member asks, not only the leader: if the leader is fenced, the next one must know which
  * services that machine will start.
@@ -63,8 +63,11 @@ final class AutostartCollector {
     List<Question> questions = observations.questions();
     autostartedServices.replaceAll(
         (node, found) ->
-            found.stream().filter(line -> services.contains(serviceOf(line))).collect(Collectors.toUnmodifiableSet()));
-    boolean isWrong = !SingleNodeServices.startedAtBoot(configuration, autostartedServices).isEmpty()
+            found.stream()
+                .filter(line -> services.contains(serviceOf(line)))
+                .collect(Collectors.toUnmodifiableSet()));
+    boolean isWrong =
+        !SingleNodeServices.startedAtBoot(configuration, autostartedServices).isEmpty()
             || starters.find(autostartedServices).stream().anyMatch(StartedByOtherUnit::runsOnce);
     if (questions.equals(lastQuestions) && !isWrong && skippedCount < MAX_SKIPPED) {
       skippedCount++;

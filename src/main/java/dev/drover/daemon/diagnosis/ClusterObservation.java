@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param slowOperations the operations that have had no result for a while, but are not overdue
  * @param otherNodes all other members, witnesses and worker nodes
  * @param conditions what nodes reported about their machines, by node name
- * @param autostartedServices what nodes start by themselves, as the lines of their answers, by node name
+ * @param autostartedServices what nodes start by themselves, as the lines of their answers, by node
+ *     name
  * @param rulesProblem why the cluster's rules are not used; null if they are
  * @param otherProblems what the cluster's own rules lack in this release, and a change of nodes in
  *     progress

@@ -65,7 +65,8 @@ final class ForeignStartProblems extends ProblemSearch {
     if (reason != null && node.belongsToCluster()) {
       warning(
           node.name(),
-          "%s cannot apply the option `%s`: %s.".formatted(node.name(), GuardedUnits.OPTION, reason),
+          "%s cannot apply the option `%s`: %s."
+              .formatted(node.name(), GuardedUnits.OPTION, reason),
           null);
     }
   }

@@ -89,8 +89,7 @@ public final class UnitStarters {
     return one.outermost().id().equals(other.outermost().id())
         || configuration.colocations().stream()
             .filter(colocation -> colocation.score().isInfinity())
-            .anyMatch(
-                colocation -> joins(colocation, one, other) || joins(colocation, other, one));
+            .anyMatch(colocation -> joins(colocation, one, other) || joins(colocation, other, one));
   }
 
   private static boolean joins(ColocationConstraint colocation, Unit dependent, Unit primary) {

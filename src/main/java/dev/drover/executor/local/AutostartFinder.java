@@ -63,7 +63,8 @@ public final class AutostartFinder {
    * Finds out which of some services start at boot or because of other units, without blocking.
    *
    * @param services names as {@link #serviceOf} returns them
-   * @param whenFound receives the names of the former, and a {@linkplain UnitStarter#toLine line} for each of the latter, on any thread; empty if that is unknown
+   * @param whenFound receives the names of the former, and a {@linkplain UnitStarter#toLine line}
+   *     for each of the latter, on any thread; empty if that is unknown
    */
   public void find(Collection<String> services, Consumer<Optional<Set<String>>> whenFound) {
     List<String> unitNames = services.stream().filter(AutostartFinder::isUnit).toList();

@@ -178,9 +178,7 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
 
   /** Implements {@link UnitWatch}. */
   public RunningCall watchUnit(AgentCall call, Runnable whenStarted) {
-    return unitOf(call.agent())
-        .map(unit -> systemdAgent.watch(unit, whenStarted))
-        .orElse(() -> {});
+    return unitOf(call.agent()).map(unit -> systemdAgent.watch(unit, whenStarted)).orElse(() -> {});
   }
 
   /** Cancels all running operations. */

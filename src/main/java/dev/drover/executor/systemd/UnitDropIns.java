@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * Writes drop-ins that change how systemd treats a unit while Drover runs it, see {@code
  * systemd.unit(5)}.
  *
- * <p>systemd neither restarts nor forgets the unit, because this would hide a failure. At shutdown it stops the
- * unit after Drover, which has stopped or moved the unit by then. A reboot removes the drop-ins.
+ * <p>systemd neither restarts nor forgets the unit, because this would hide a failure. At shutdown
+ * it stops the unit after Drover, which has stopped or moved the unit by then. A reboot removes the
+ * drop-ins.
  */
 final class UnitDropIns {
   static final String DROVER_UNIT = "drover.service";
@@ -89,7 +90,8 @@ final class UnitDropIns {
    * @return whether systemd must read its units again
    */
   boolean writeServiceSettings(String unit) {
-    return unit.endsWith(".service") && writeFile(fileOf(unit, SERVICE_FILE_NAME), SERVICE_SETTINGS);
+    return unit.endsWith(".service")
+        && writeFile(fileOf(unit, SERVICE_FILE_NAME), SERVICE_SETTINGS);
   }
 
   /** Deletes the drop-in of {@link #writeServiceSettings}, and returns whether it existed. */

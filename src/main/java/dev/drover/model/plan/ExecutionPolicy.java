@@ -88,6 +88,7 @@ public record ExecutionPolicy(
   public record UnmanagedResources(
       Set<String> nodes, Set<String> resources, Map<String, Set<String>> unwatched) {
     /** All resources are managed. */
-    public static final UnmanagedResources NONE = new UnmanagedResources(Set.of(), Set.of(), Map.of());
+    public static final UnmanagedResources NONE =
+        new UnmanagedResources(Set.of(), Set.of(), Map.of());
   }
 }

@@ -116,7 +116,12 @@ class NodeWorkerTest {
     MessageSender messageSender = new MessageSender(site.identity(), loop, null, new Leader());
     NodeContext context = TestContexts.of(site, loop, new LocalMachine(), daemonLogger);
     return new NodeWorker(
-        context, this::startAgent, UnitWatch.NONE, StartRecords.of(context), messageSender, OperationLog.NONE);
+        context,
+        this::startAgent,
+        UnitWatch.NONE,
+        StartRecords.of(context),
+        messageSender,
+        OperationLog.NONE);
   }
 
   private static OperationAssignment stopOperation() {

@@ -101,7 +101,12 @@ public final class ClusterFile {
         options.remove("maintenance-mode");
         webOptions.keySet().removeAll(List.of("is-managed", "maintenance"));
       }
-      case "target-role", "is-managed", "maintenance", "requires", "x-drover-refuse-foreign-starts" -> webOptions.put(name, value);
+      case "target-role",
+          "is-managed",
+          "maintenance",
+          "requires",
+          "x-drover-refuse-foreign-starts" ->
+          webOptions.put(name, value);
       case "on-fail" -> onFail.put("monitor", value);
       case "start-on-fail" -> onFail.put("start", value);
       case "stop-on-fail" -> onFail.put("stop", value);

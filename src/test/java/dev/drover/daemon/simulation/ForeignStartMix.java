@@ -21,7 +21,9 @@ final class ForeignStartMix {
 
   Setup addUnit(Setup setup) {
     Setup withUnit = setup.with(Feature.UNIT);
-    return setup.members() == 1 || dice.chance(0.5) ? withUnit.with(Feature.GUARDED_UNIT) : withUnit;
+    return setup.members() == 1 || dice.chance(0.5)
+        ? withUnit.with(Feature.GUARDED_UNIT)
+        : withUnit;
   }
 
   List<Step> steps(Setup setup) {

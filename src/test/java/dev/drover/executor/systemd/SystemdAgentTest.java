@@ -390,7 +390,17 @@ class SystemdAgentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a.socket", "a.mount", "a.timer", "a.path", "a.target", "a.swap", "a.automount", "a@1.service"})
+  @ValueSource(
+      strings = {
+        "a.socket",
+        "a.mount",
+        "a.timer",
+        "a.path",
+        "a.target",
+        "a.swap",
+        "a.automount",
+        "a@1.service"
+      })
   void keepsSuffixOfOtherUnitTypes(String name) {
     systemd.addUnit(name, "inactive dead");
     runTask(name, "start");

@@ -35,7 +35,8 @@ class UnitStarterFinderTest {
           return () -> {};
         };
     CompletableFuture<Optional<List<UnitStarter>>> found = new CompletableFuture<>();
-    new UnitStarterFinder(systemctl).find(List.of("peer.service"), Set.of(enabled), found::complete);
+    new UnitStarterFinder(systemctl)
+        .find(List.of("peer.service"), Set.of(enabled), found::complete);
     return found.join().orElseThrow().stream()
         .map(starter -> UnitStarter.parse(starter.toLine()).orElseThrow().describeStarter())
         .toList();
