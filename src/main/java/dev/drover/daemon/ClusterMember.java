@@ -237,7 +237,7 @@ public final class ClusterMember
         (from, connection, message) -> logStatusReceived(from, message));
     messageHandlers.register(
         ClusterMessage.MemberHealth.class,
-        (from, connection, message) -> parts.health.healthReceived(from, message));
+        (from, connection, message) -> healthReceived(from, message));
     messageHandlers.register(
         ClusterMessage.VoteMessage.class,
         (from, connection, message) -> parts.voteHandover.messageReceived(from.name(), message));
@@ -263,20 +263,31 @@ public final class ClusterMember
         type, (from, connection, message) -> parts.nodeWorker.handleMessage(from.name(), message));
   }
 
+  private void healthReceived(PeerIdentity from, ClusterMessage.MemberHealth health) {
+    parts.health.healthReceived(from, health);
+    if (health.isExitPlanned()) {
+      parts.failureDetector.restarts().exitAnnounced(from.name(), health.daemonId());
+    }
+  }
+
   private void logStatusReceived(PeerIdentity peer, ClusterMessage.LogStatus status) {
     String from = peer.name();
     parts.health.sendTo(from);
     parts.leadershipManager.logStatusReceived(from, status);
     // The status may make this member write to its disk, or restart. It is repeated.
     if (!parts.disk.isWritable()
-        || parts.voteHandover.postponesRestart(parts.nodeWorker.isChangingResources())) {
+        || parts.voteHandover.postponesRestart(from, parts.nodeWorker.isChangingResources())) {
       return;
     }
     if (status.asksToJoin() && parts.leadershipManager.isLeaderElected()) {
       parts.blockedLog.joinRequested(from);
     }
+    boolean wasOpen = replica() != null;
     if (parts.logStatusExchange.statusReceived(from, status) && !parts.faultyNodes.isFaulty(peer)) {
       parts.memberAdmission.statusReceived(from, status);
+    }
+    if (!wasOpen && replica() != null) {
+      parts.failover.logOpened();
     }
   }
 
@@ -429,6 +440,7 @@ public final class ClusterMember
     }
     parts.voteHandover.check();
     parts.failover.check();
+    parts.partnerRestart.check();
     parts.nodeListExchange.readLog();
     parts.nodeListUpdater.proceed();
   }
@@ -653,7 +665,8 @@ public final class ClusterMember
         parts.leadershipManager.leader(),
         votes.present() >= votes.majority(),
         context.statistics().lastDecisionTime(),
-        parts.nodeWorker.executor().servingRoles());
+        parts.nodeWorker.executor().servingRoles(),
+        parts.partnerRestart.keepsRolesValid());
   }
 
   /** Returns what this member knows of the cluster now. */
@@ -686,6 +699,7 @@ public final class ClusterMember
     parts.nodeWorker.close();
     parts.alerts.close();
     parts.failover.close();
+    parts.powerFencing.close();
     RaftReplica replica = parts.membership.log().replica();
     if (replica != null) {
       replica.close();

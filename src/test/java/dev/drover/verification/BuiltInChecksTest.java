@@ -12,8 +12,10 @@ import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
+import dev.drover.model.fact.StartedByOtherUnit;
 import dev.drover.model.fact.StartsAtBoot;
 import dev.drover.model.fact.Voters;
+import dev.drover.model.fact.WithoutReach;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
@@ -186,11 +188,17 @@ class BuiltInChecksTest {
               .butNot(NO_DELAY),
           reports("fixed-fencing-delay", "b", NO_DELAY, "\"b:2\" => \"b:2\", delay: 10")
               .unless(WITH_WITNESS),
+          reports("no-reach", "", PAIR, new WithoutReach("a"))
+              .butNot(PAIR)
+              .butNot(WITH_WITNESS, new WithoutReach("a")),
           reports("no-priority", "", "priority: 10 => priority: 0")
               .unless(ofWeb("priority: 1"))
               .unless("promotable: true => promotable: true, priority: 1"),
           reports("priority-delay-too-short", "off-a", "list: a => list: a, pcmk_delay_max: 30s")
               .fixed(),
+          reports("priority-delay-too-short", "", "delay: 15s => delay: 5s")
+              .fixed()
+              .unless(WITH_WITNESS),
           reports("watchdog-in-pair", "a", WATCHDOG, "list: a => list: b", PAIR)
               .butNot(WATCHDOG, "list: a => list: b", WITH_WITNESS),
           reports(
@@ -469,6 +477,16 @@ class BuiltInChecksTest {
               .butNot(new ParameterMistake("ip", "nic", false, "")),
           reports("secret-file-missing", "off-a", new MissingSecretFile("off-a", "b", "password"))
               .butNot(),
+          reports(
+                  "started-by-other-unit",
+                  "web",
+                  new StartedByOtherUnit("web", "a", "exporter.service (Wants=)", true))
+              .butNot(new StartedByOtherUnit("web", "a", "web.socket (trigger)", false)),
+          reports(
+                  "stop-undone-by-trigger",
+                  "web",
+                  new StartedByOtherUnit("web", "a", "web.socket (trigger)", false))
+              .butNot(new StartedByOtherUnit("web", "a", "web.socket (trigger)", true)),
           reports("starts-at-boot", "web", new StartsAtBoot("web", "a", "systemctl disable web"))
               .butNot(),
           reports(

@@ -26,7 +26,11 @@ import dev.drover.fencing.device.FencingDeviceResourceAgent;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.format.xml.AgentMetadataReader;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.ValueParser;
+import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
+import dev.drover.scheduler.conditions.ConditionContext;
+import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +53,9 @@ public final class FencingService implements AutoCloseable {
      */
     void fencingFinished(FencingResult.Certainty certainty, String reason);
   }
+
+  /** The time in which two members connect again after their network has returned. */
+  public static final Duration RECONNECT_TIME = Duration.ofSeconds(5);
 
   private static final int MAX_HISTORY = 200;
 
@@ -136,9 +143,13 @@ public final class FencingService implements AutoCloseable {
         .device();
   }
 
-  /** Fences a node with the devices that are configured for it. */
+  /**
+   * Fences a node with the devices that are configured for it.
+   *
+   * @param isAlone whether this member reaches no other voter, and so may have lost its network
+   */
   public void startFencing(
-      FencingAssignment assignment, ClusterState state, String requester, ResultListener listener) {
+      FencingAssignment assignment, ClusterState state, String requester, boolean isAlone, ResultListener listener) {
     Instant arrival = monotonicClock.instant();
     if (permit.rejects(assignment.target(), arrival)) {
       listener.fencingFinished(FencingResult.Certainty.FAILED, FencingExecutor.OUTDATED);
@@ -154,7 +165,7 @@ public final class FencingService implements AutoCloseable {
     }
     var unused =
         fencingExecutor
-            .fence(request, permit.forRequest(assignment.target(), arrival, isDecidedHere))
+            .fence(request, permit.forRequest(assignment.target(), arrival, isDecidedHere, isAlone ? RECONNECT_TIME : Duration.ZERO))
             .whenComplete((result, error) -> ownTargets.remove(assignment.target(), mark))
             .thenAccept(
                 result ->
@@ -208,6 +219,28 @@ public final class FencingService implements AutoCloseable {
         request.node(), request.excludedDevices(), request.timeout());
   }
 
+  /** Returns whether a configuration allows fencing at all. */
+  public static boolean isEnabled(Configuration configuration, Instant now) {
+    String enabled =
+        SettingResolver.resolve(configuration.options(), ConditionContext.atTime(now))
+            .get("fencing-enabled");
+    return enabled == null || ValueParser.isTrue(enabled);
+  }
+
+  /**
+   * Whether a member may use devices that cut the power of a node. This switches nothing.
+   *
+   * @return completes on any thread, and never exceptionally
+   */
+  public CompletableFuture<Boolean> canCutPower(
+      String member, String target, ExecutionPolicy policy) {
+    return fencingExecutor.canCutPower(
+        target,
+        policy.fencingLevels().get(target),
+        policy.deviceAccess().excludedDevices(member, target),
+        TIMEOUT);
+  }
+
   private static String describe(FencingResult result) {
     if (result.devices().isEmpty()) {
       return result.reason();
@@ -225,7 +258,7 @@ public final class FencingService implements AutoCloseable {
   }
 
   /**
-   * Cancels fencing; has no effect if a device was asked already.
+   * Cancels fencing. A device that was asked already may still act.
    *
    * @param reason for the fencing history
    */
@@ -239,6 +272,16 @@ public final class FencingService implements AutoCloseable {
     if (!ownTargets.containsKey(node)) {
       cancelFencing(node, reason);
     }
+  }
+
+  /**
+   * Whether fencing always ends a machine, so that no node that still runs can have been fenced.
+   *
+   * @return completes on any thread, and never exceptionally
+   */
+  public CompletableFuture<Boolean> hasOnlyPowerDevices(ClusterState state) {
+    useConfiguration(state);
+    return fencingExecutor.hasOnlyPowerDevices();
   }
 
   /** Returns what was fenced from this node, newest first. */

@@ -16,11 +16,13 @@ import dev.drover.executor.DelayedResourceAgent;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.UnitWatch;
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.model.PacemakerState;
 import dev.drover.transport.peer.PeerRole;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -46,6 +48,7 @@ public final class NodeWorker implements AutoCloseable {
   private final ScheduledExecutorService monitorTimer;
   private final SystemTimer processTimer;
   private final ProcessWatch processWatch;
+  private final UnitWatch unitWatch;
   private final StartRecords startRecords;
   private OperationExecutor executor;
   private @Nullable String leader;
@@ -59,6 +62,7 @@ public final class NodeWorker implements AutoCloseable {
   private boolean hasIgnoredConfirmation;
 
   private @Nullable Consumer<OperationReport> localListener;
+  private long leaderContactCount;
 
   /**
    * Creates a worker without operations.
@@ -68,6 +72,7 @@ public final class NodeWorker implements AutoCloseable {
   public NodeWorker(
       NodeContext context,
       ResourceAgent resourceAgent,
+      UnitWatch unitWatch,
       StartRecords startRecords,
       MessageSender messageSender,
       OperationLog operationListener) {
@@ -93,6 +98,7 @@ public final class NodeWorker implements AutoCloseable {
             machine.processes(),
             processTimer,
             context.site().resourceAgents().processCheckInterval());
+    this.unitWatch = unitWatch;
     this.startRecords = startRecords;
     SystemTimer checkTimer = new SystemTimer(monitorTimer, machine.monotonicClock());
     this.checks = new CheckService(context, resourceAgent, startRecords, checkTimer);
@@ -114,6 +120,7 @@ public final class NodeWorker implements AutoCloseable {
         startRecords,
         new RecurringMonitors(monitorTimer, checks),
         processWatch,
+        unitWatch,
         loop,
         this::sendResult,
         operationLog);
@@ -155,6 +162,7 @@ public final class NodeWorker implements AutoCloseable {
     if (message instanceof ClusterMessage.LeaderAnnouncement announcement) {
       leaderAnnounced(sender, announcement.token());
     } else if (message instanceof ClusterMessage.OperationAssignmentMessage assigned) {
+      leaderContactCount++;
       // The leader asks for a report, and then repeats an ignored operation if it still needs it.
       if (!executor.mayOverlookLocalChanges(assigned.assignment())
           && !executor.startOperation(assigned.assignment())) {
@@ -290,6 +298,16 @@ public final class NodeWorker implements AutoCloseable {
     return leader;
   }
 
+  /** Returns a number that grows with each report to a leader, and each assignment from one. */
+  public long leaderContactCount() {
+    return leaderContactCount;
+  }
+
+  /** Returns the resources that were started here since the boot, and whose stop has not begun. */
+  public Set<String> startedResources() {
+    return startRecords.resourcesWithoutStop();
+  }
+
   /** Returns the executor that runs this node's operations. */
   public OperationExecutor executor() {
     return executor;
@@ -307,6 +325,7 @@ public final class NodeWorker implements AutoCloseable {
   /** Sends a leader the running operations and unconfirmed results of this node. */
   public void sendReport(String newLeader) {
     leader = newLeader;
+    leaderContactCount++;
     if (!isWitness) {
       messageSender.send(newLeader, truncate(createReport(), MAX_REPORT_BYTES));
     }

@@ -1,7 +1,8 @@
 package dev.drover.daemon.noquorum;
 
+import static dev.drover.daemon.execution.FencingService.RECONNECT_TIME;
+
 import dev.drover.controller.ClusterController;
-import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
@@ -49,6 +50,11 @@ public final class TwoMemberFailover {
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
+  /** A member that has joined takes over only after it has stored its contact. */
+  private static final Duration CATCH_UP_CHECK_INTERVAL = Duration.ofMillis(100);
+
+  private static final int CATCH_UP_CHECKS = 300;
+
   private static final String LOST_WITHOUT_VOTE =
       "`%s` is lost, and this member cannot continue alone: it has no vote; see `drover status`";
 
@@ -63,6 +69,7 @@ public final class TwoMemberFailover {
   private final Consumer<PeerIdentity> onAbsentMember;
   private final BooleanSupplier isClosed;
   private final HostProbe hostProbe;
+  private final InPlaceRecovery recovery;
   private final ExecutorService blockingTasks;
   private final Set<String> reachableNodes = new HashSet<>();
 
@@ -125,6 +132,9 @@ public final class TwoMemberFailover {
     this.leadership = leadership;
     this.onAbsentMember = onAbsentMember;
     this.isClosed = isClosed;
+    this.recovery =
+        new InPlaceRecovery(
+            context, replicatedState, rules, logSelection, nodeWorker, fencingService);
   }
 
   /**
@@ -234,6 +244,11 @@ public final class TwoMemberFailover {
         });
   }
 
+  /** Handles that this member has opened its log. */
+  public void logOpened() {
+    watchCatchUp(CATCH_UP_CHECKS);
+  }
+
   /** Handles that the other member has got its vote. Its earlier reports no longer count. */
   public void memberAdded() {
     noLogReports = 0;
@@ -272,7 +287,7 @@ public final class TwoMemberFailover {
     }
   }
 
-  /** Ends the failover, but only after a device that was called already has finished. */
+  /** Ends the failover, but only after a device that was called already has finished or was killed. */
   private void endFailover(String peer) {
     Runnable end =
         () -> {
@@ -282,14 +297,13 @@ public final class TwoMemberFailover {
           } else {
             leadership.resumeDeciding();
             if (peer.equals(leadership.leader())) {
-              // It may have led all the time, and not know what was stopped here to make room.
+              // It may have led all the time, and not know what was stopped or restarted here.
               nodeWorker.reportTo(peer);
             }
           }
         };
+    recovery.end();
     if (state instanceof PairState.Fencing ended) {
-      endStops(ended.stops(), false);
-      state = new PairState.Fencing(ended.loss(), ended.fencing(), null);
       fencingService.cancelFencing(peer, "it is reachable again");
       ended.fencing().cancel(end);
     } else {
@@ -297,27 +311,31 @@ public final class TwoMemberFailover {
     }
   }
 
-  private static void endStops(@Nullable LocalController stops, boolean continuesAlone) {
-    if (stops != null && continuesAlone) {
-      stops.handOver();
-    } else if (stops != null) {
-      stops.end();
-    }
-  }
-
   /** Stores that this process was asked to stop, so that the next one fences no absent member. */
   public void shutdownRequested() {
     storeContact(true);
-    if (state instanceof PairState.Fencing fencing && fencing.stops() != null) {
-      // A node that shuts down needs no room, and stops its resources itself if no leader comes.
-      fencing.stops().end();
-      state = new PairState.Fencing(fencing.loss(), fencing.fencing(), null);
-    }
+    recovery.end();
   }
 
   /** Notes whether this node cannot complete its shutdown until a leader has it fenced. */
   void setShutdownBlocked(boolean isBlocked) {
     isShutdownBlocked = isBlocked;
+  }
+
+  /** Stores the contact as soon as this member has caught up, sooner than {@link #check}. */
+  private void watchCatchUp(int checksLeft) {
+    if (checksLeft > 0 && logSelection.isCatchingUp()) {
+      context
+          .loop()
+          .schedule(
+              CATCH_UP_CHECK_INTERVAL,
+              () -> {
+                if (!isClosed.getAsBoolean() && state instanceof PairState.Together) {
+                  storeContact(nodeWorker.isShutdownRequested());
+                  watchCatchUp(checksLeft - 1);
+                }
+              });
+    }
   }
 
   private void storeContact(boolean isShuttingDown) {
@@ -386,6 +404,7 @@ public final class TwoMemberFailover {
     RaftReplica replica = logSelection.replica();
     PairState.Loss loss = waiting.loss();
     if (replica == null || !isPartner(loss.member())) {
+      recovery.end();
       state = new PairState.Together();
       return;
     }
@@ -420,8 +439,9 @@ public final class TwoMemberFailover {
               && waiting.isWithoutNetwork()
               && loss.cause() == PairState.Cause.UNREACHABLE) {
             // Without a network, this node could not tell whether the other one was well.
+            recovery.end();
             state = new PairState.Together();
-            reportAbsent(loss.member());
+            context.loop().schedule(RECONNECT_TIME, () -> reportIfStillAbsent(loss.member()));
           } else if (isReachable) {
             startFencing(loss);
           } else {
@@ -430,8 +450,15 @@ public final class TwoMemberFailover {
                 "none of %s answers: this node has no network, and fences no member"
                     .formatted(addresses),
                 true);
+            recovery.begin(loss.member());
           }
         });
+  }
+
+  private void reportIfStillAbsent(String member) {
+    if (state instanceof PairState.Together && !reachableNodes.contains(member)) {
+      reportAbsent(member);
+    }
   }
 
   private void keepWaiting(PairState.Waiting before, String obstacle, boolean isWithoutNetwork) {
@@ -451,18 +478,18 @@ public final class TwoMemberFailover {
 
   /**
    * Runs a task once this node reaches its network. A node that loses the network while its fencing
-   * attempts fail must not fence the other one later.
+   * attempts fail must not fence the other one later, nor before that one could reconnect.
    */
-  private void runWhenNetworkIsReachable(Runnable task) {
+  private void runWhenNetworkIsReachable(Runnable task, boolean wasWithoutNetwork) {
     if (context.site().networkCheckAddresses().isEmpty()) {
       task.run();
     } else if (state instanceof PairState.Fencing) {
       checkNetwork(
           isReachable -> {
-            if (isReachable) {
+            if (isReachable && !wasWithoutNetwork) {
               task.run();
             } else {
-              context.loop().schedule(RETRY_INTERVAL, () -> runWhenNetworkIsReachable(task));
+              context.loop().schedule(isReachable ? RECONNECT_TIME : RETRY_INTERVAL, () -> runWhenNetworkIsReachable(task, !isReachable));
             }
           });
     }
@@ -471,7 +498,6 @@ public final class TwoMemberFailover {
   private void startFencing(PairState.Loss loss) {
     String peer = loss.member();
     replicatedState.assumeEntriesOf(logSelection.replica(), context.logger());
-    ClusterState known = replicatedState.current().state();
     TwoMemberFencing fencing =
         new TwoMemberFencing(
             context,
@@ -480,21 +506,16 @@ public final class TwoMemberFailover {
             () -> replicatedState.current().state(),
             replicatedState::appliedConfiguration,
             (assignment, lost, ended) ->
-                fencingService.startFencing(assignment, lost, context.node(), ended),
-            this::runWhenNetworkIsReachable,
+                fencingService.startFencing(assignment, lost, context.node(), loss.cause() == PairState.Cause.UNREACHABLE, ended),
+            task -> runWhenNetworkIsReachable(task, false),
             (action, reason) -> continueAlone(peer, action, reason, false, false));
     // A fencing that a leader has assigned would be joined, and then cancelled with its term.
     fencingService.cancelFencing(peer, "this member fences it without a leader");
     fencing.start();
-    LocalController stops =
-        fencing.isFencing() && !nodeWorker.isShutdownRequested()
-            ? LocalController.stopDuringFencing(
-                context,
-                nodeWorker,
-                rules.planner(Decider.SURVIVOR),
-                LostNodeMarker.withMemberLost(known, peer))
-            : null;
-    state = new PairState.Fencing(loss, fencing, stops);
+    state = new PairState.Fencing(loss, fencing);
+    if (fencing.isFencing()) {
+      recovery.begin(peer);
+    }
   }
 
   /**
@@ -512,7 +533,6 @@ public final class TwoMemberFailover {
     PairState.Loss loss =
         Objects.requireNonNullElse(
             state.currentLoss(), new PairState.Loss(peer, PairState.Cause.UNREACHABLE));
-    LocalController stops = state instanceof PairState.Fencing fencing ? fencing.stops() : null;
     if (state instanceof PairState.Fencing fencing) {
       fencing.fencing().end();
     }
@@ -520,19 +540,13 @@ public final class TwoMemberFailover {
         new PairState.SwitchingLog(
             loss,
             new LostMember(
-                peer,
-                action,
-                reason,
-                isConfirmed,
-                replica.epoch(),
-                stops == null ? next -> {} : stops::replayTo),
-            stops);
+                peer, action, reason, isConfirmed, replica.epoch(), recovery.prepareHandOver()));
     switchLog(
         replica,
         peer,
         isLossAccepted,
         problem -> {
-          endStops(stops, false);
+          recovery.end();
           keepWaiting(new PairState.Waiting(loss, "", false), problem, false);
           if (reachableNodes.contains(peer)) {
             nodeReachable(peer);
@@ -567,8 +581,7 @@ public final class TwoMemberFailover {
     state =
         new PairState.SwitchingLog(
             new PairState.Loss(peer, PairState.Cause.UNREACHABLE),
-            new LostMember(peer, "off", reason, true, epoch, next -> {}),
-            null);
+            new LostMember(peer, "off", reason, true, epoch, next -> {}));
   }
 
   /** Returns whether this node fences no other one because none of its network answers. */
@@ -582,6 +595,11 @@ public final class TwoMemberFailover {
   public @Nullable String memberWithoutLog() {
     PairState.Loss loss = state.currentLoss();
     return loss != null && loss.cause() == PairState.Cause.NO_LOG ? loss.member() : null;
+  }
+
+  /** Returns the other member while this one takes its vote; otherwise null. */
+  @Nullable String memberGivingUpVote() {
+    return state instanceof PairState.TakingVote taking ? taking.member() : null;
   }
 
   /** Returns whether this member must not decide, because it is taking over from the other one. */
@@ -626,7 +644,7 @@ public final class TwoMemberFailover {
       return null;
     }
     state = new PairState.Together();
-    endStops(switching.stops(), true);
+    recovery.handOver();
     return switching.member();
   }
 

@@ -20,7 +20,7 @@ final class UnitDropIns {
   /** The only start command of a service after {@link #writeEmptyStart}. */
   static final String EMPTY_COMMAND = "/bin/true";
 
-  private static final String FILE_NAME = "50-drover.conf";
+  private static final String FILE_NAME = "50-drover-order.conf";
 
   /** Drop-ins apply in the order of their names, and a tilde follows all letters and digits. */
   private static final String SERVICE_FILE_NAME = "~drover.conf";
@@ -33,6 +33,7 @@ final class UnitDropIns {
       # Made by Drover for a moment, so that systemd runs the stop commands of this unit.
       [Unit]
       StartLimitIntervalSec=0
+      AssertPathExists=
       [Service]
       Type=oneshot
       RemainAfterExit=yes
@@ -78,9 +79,9 @@ final class UnitDropIns {
    * @return whether systemd must read its units again
    */
   boolean write(String unit) {
-    boolean hadEmptyStart = removeEmptyStart(unit);
+    boolean hadOthers = removeEmptyStart(unit) | removeFormer(unit);
     boolean hasNewSettings = writeServiceSettings(unit);
-    return writeFile(fileOf(unit, FILE_NAME), ORDERING_SECTION) || hasNewSettings || hadEmptyStart;
+    return writeFile(fileOf(unit, FILE_NAME), ORDERING_SECTION) || hasNewSettings || hadOthers;
   }
 
   /**
@@ -113,13 +114,18 @@ final class UnitDropIns {
    * @return whether systemd must read its units again
    */
   boolean prepareStop(String unit) {
-    boolean hadEmptyStart = removeEmptyStart(unit);
-    return deleteFile(fileOf(unit, FILE_NAME)) || hadEmptyStart;
+    boolean hadOthers = removeEmptyStart(unit) | removeFormer(unit);
+    return deleteFile(fileOf(unit, FILE_NAME)) || hadOthers;
   }
 
   /** Deletes the drop-in of {@link #writeEmptyStart}, and returns whether it existed. */
   boolean removeEmptyStart(String unit) {
     return deleteFile(fileOf(unit, EMPTY_START_FILE_NAME));
+  }
+
+  /** Deletes the drop-in of release 0.4.0, which would let foreign starts pass a guard. */
+  private boolean removeFormer(String unit) {
+    return deleteFile(fileOf(unit, UnitGuards.FORMER_DROP_IN));
   }
 
   /** Reads a file that Drover keeps beside the drop-ins of a unit. */

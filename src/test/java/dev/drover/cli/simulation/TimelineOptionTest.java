@@ -29,9 +29,9 @@ class TimelineOptionTest {
         .hasSizeLessThan(24)
         .containsSubsequence(
             "0:00:04 pcmk1 loses power",
-            "0:00:05 stop ctzservice pcmk2 it must stay apart from Peer",
-            "0:00:23 start peerservice pcmk2 pcmk1 was lost",
-            "Downtime: VIP1 18 s, peerservice 19 s, VIP2 21 s, ctzservice 23 s",
+            "0:00:22 stop ctzservice pcmk2 it must stay apart from Peer",
+            "0:00:25 start peerservice pcmk2 pcmk1 was lost",
+            "Downtime: VIP1 20 s, peerservice 21 s, VIP2 6 s, ctzservice 8 s",
             "28 of 28 expectations passed in active-node-loses-power",
             "exit 0");
   }
@@ -69,7 +69,7 @@ class TimelineOptionTest {
   void foldsRepeatedFailures() {
     assertThat(onTerminal(PAIR + "fencing-fails.yaml"))
         .containsOnlyOnce("fence: failed pcmk1")
-        .contains("(repeated 9 times)", "VIP2 314 s (still down)");
+        .contains("(repeated 9 times)", "VIP2 4 s (still down)");
   }
 
   @Test
@@ -82,6 +82,31 @@ class TimelineOptionTest {
   void promotableCloneIsDownWithoutItsPromotedInstance() {
     assertThat(onTerminal("scenarios/postgresql/postgresql-switchover.yaml"))
         .contains("promote db node2 the constraint `db-clone-on-node2`", "Downtime: db 4 s,");
+  }
+
+  @Test
+  void failingCheckCountsAsDowntimeAlthoughTheClusterToleratesIt() throws IOException {
+    String scenario =
+        """
+        scenario: slow-to-answer
+        cluster:
+          nodes: [a]
+          options: {fencing-enabled: false}
+          resources:
+            - primitive: web
+              agent: systemd:nginx
+              checks:
+                up: {tcp: "127.0.0.1:80", startup: 1h}
+                primary: {tcp: "127.0.0.1:81", role: Promoted}
+        steps:
+          - when: [{check: {name: up, fails: true}}, {check: {name: primary, fails: true}}]
+          - when: [{time-passes: 5min}]
+        """;
+    Path file = Files.writeString(folder.resolve("slow.yaml"), scenario);
+    assertThat(onTerminal(file.toString())).contains("Downtime: web 301 s (a check still fails)");
+
+    Files.writeString(file, scenario + "  - when: [{check: {name: up}}, {time-passes: 5min}]\n");
+    assertThat(onTerminal(file.toString())).contains("Downtime: web 301 s\n");
   }
 
   @Test

@@ -32,10 +32,16 @@ public final class ClusterFile {
   private String group = "stack";
   private String preferredNode;
   private String preference = "50";
+  private String dbChecks = "";
+  private String dbStart = "";
+  private String preferredPrimary = "";
   private boolean hasWeb = true;
   private boolean hasGroup;
   private boolean isUngrouped;
   private boolean isVmMonitored = true;
+
+  /** The only edit that applies to a {@link GivenFile}. */
+  private boolean hasExtraResource;
 
   /** Empty until it is written. */
   private String text = "";
@@ -58,6 +64,9 @@ public final class ClusterFile {
     }
     if (setup.has(Feature.VALIDATOR)) {
       edit("validator");
+    }
+    if (setup.has(Feature.GUARDED_UNIT)) {
+      edit("x-drover-refuse-foreign-starts=true");
     }
     if (setup.has(Feature.RECORDINGS)) {
       webParameters.put("password", Setup.PASSWORD);
@@ -98,19 +107,30 @@ public final class ClusterFile {
         options.remove("maintenance-mode");
         webOptions.keySet().removeAll(List.of("is-managed", "maintenance"));
       }
-      case "target-role", "is-managed", "maintenance", "requires" -> webOptions.put(name, value);
+      case "target-role",
+          "is-managed",
+          "maintenance",
+          "requires",
+          "x-drover-refuse-foreign-starts" ->
+          webOptions.put(name, value);
       case "on-fail" -> onFail.put("monitor", value);
       case "start-on-fail" -> onFail.put("start", value);
       case "stop-on-fail" -> onFail.put("stop", value);
       case "parameters" -> webParameters.put("port", value);
       case "agent" -> webAgent = value;
       case "prefer" -> preferredNode = value;
+      case "prefer-primary" -> preferredPrimary = value;
+      case "db-start-timeout" -> dbStart = "{operation: start, timeout: %s}, ".formatted(value);
+      case "db-check" ->
+          dbChecks =
+              " checks: {%s: {http: \"http://192.0.2.1/\", startup: 20min}},".formatted(value);
       case "score" -> preference = value;
       case "ban" -> bannedNodes.add(value);
       case "ban-undiscovered" -> undiscoveredNodes.add(value);
       case "rename" -> web += RENAMED;
       case "remove" -> hasWeb = false;
       case "unmonitored-vm" -> isVmMonitored = false;
+      case "extra-resource" -> hasExtraResource = true;
       case "ungroup" -> isUngrouped = true;
       case "rename-group" -> group = "pile";
       case "remove-group" -> hasGroup = false;
@@ -193,6 +213,9 @@ public final class ClusterFile {
   }
 
   public String text() {
+    if (setup.file() != null) {
+      return hasExtraResource ? setup.file().textWithExtraResource() : setup.file().text();
+    }
     if (text.isEmpty()) {
       text = write() + (setup.has(Feature.WATCHDOG_LEVEL) ? levels() : "");
     }
@@ -258,11 +281,15 @@ public final class ClusterFile {
     }
     if (setup.has(Feature.PROMOTABLE)) {
       resources.add(
-          "{clone: db-clone, options: {promotable: true, notify: true}, of: {primitive: db, "
+          "{clone: db-clone, options: {promotable: true, notify: %s}, of: {primitive: db, "
+                  .formatted(!setup.has(Feature.READY_SPARES))
               + (setup.has(Feature.CHECKS)
                   ? SimulatedRequests.ROLES
                   : "agent: \"ocf:simulated:database\",")
-              + " operations: [{operation: monitor, interval: 9s, role: Promoted}, {operation: monitor, interval: 10s, role: Unpromoted}]}}");
+              + dbChecks
+              + " operations: ["
+              + dbStart
+              + "{operation: monitor, interval: 9s, role: Promoted}, {operation: monitor, interval: 10s, role: Unpromoted}]}}");
       resources.add(primitive("address", ""));
     }
     return resources;
@@ -270,8 +297,12 @@ public final class ClusterFile {
 
   private String webResource() {
     String primitive =
-        "primitive: %s, agent: \"ocf:simulated:%s\", operations: %s"
-                .formatted(web, webAgent, webOperations())
+        "primitive: %s, agent: \"%s:%s\", operations: %s"
+                .formatted(
+                    web,
+                    setup.has(Feature.UNIT) ? "systemd" : "ocf:simulated",
+                    webAgent,
+                    webOperations())
             + (setup.has(Feature.CHECKS) ? SimulatedRequests.CHECKS : "");
     String parameters = webParameters.isEmpty() ? "" : ", parameters: " + mapping(webParameters);
     return setup.has(Feature.VALIDATOR)
@@ -362,6 +393,10 @@ public final class ClusterFile {
     if (setup.has(Feature.PROMOTABLE)) {
       constraints.add("{colocate: address, with: db-clone, with-role: Promoted, score: INFINITY}");
       constraints.add("{order: [promote db-clone, start address]}");
+      if (!preferredPrimary.isEmpty()) {
+        constraints.add(
+            "{locate: db-clone, on: %s, role: Promoted, score: 500}".formatted(preferredPrimary));
+      }
     }
     return constraints;
   }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** Carries out the steps of a story at their times, or when their triggers occur. */
@@ -32,6 +33,9 @@ public final class FaultInjector {
 
   final OngoingFaults ongoing;
 
+  /** Is told of each step of a story before it begins, with the machine that it concerns. */
+  public BiConsumer<Step, SimulatedMachine> listener = (step, machine) -> {};
+
   /** The link over which each node got the latest assignment that a step waited for. */
   private final Map<String, Integer> usedLinks = new HashMap<>();
 
@@ -50,11 +54,11 @@ public final class FaultInjector {
   }
 
   /** Whether all steps have begun, and have ended if they have an end. */
-  boolean isFinished() {
+  public boolean isFinished() {
     return unfinishedCount == 0;
   }
 
-  void schedule(Step step) {
+  public void schedule(Step step) {
     later(
         Duration.ofMillis(step.atMillis() - time.millis()),
         () -> {
@@ -122,6 +126,7 @@ public final class FaultInjector {
         };
     cluster.log("story", step + (node.equals(step.node()) ? "" : " (" + node + ")"));
     cluster.progress.disturbed();
+    listener.accept(step, cluster.machine(node));
     Runnable undo = begin(step, cluster.machine(node));
     if (step.durationMillis() > 0) {
       later(
@@ -152,7 +157,9 @@ public final class FaultInjector {
 
   /** Begins a step, and returns what ends it. */
   public Runnable begin(Step step, SimulatedMachine machine) {
-    cluster.decisions.stepBegins(step, machine.name);
+    if (cluster.setup.file() == null) {
+      cluster.decisions.stepBegins(step, machine.name);
+    }
     Runnable undo = carryOut(step, machine);
     return undo == NOTHING
         ? NOTHING
@@ -191,6 +198,7 @@ public final class FaultInjector {
               () ->
                   machine.clockOffset = machine.clockOffset.plusSeconds(Long.parseLong(argument)));
       case ISOLATE -> add(network.cuts, (from, to, link) -> from.equals(node) || to.equals(node));
+      case SWITCH_OUTAGE -> add(network.cuts, (from, to, link) -> true);
       case PARTITION -> {
         List<String> side = List.of((node + "," + argument).split(","));
         yield add(
@@ -228,8 +236,27 @@ public final class FaultInjector {
       case DEVICE_HANGS -> add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.HANGS);
       case DEVICE_ACTS_SILENTLY ->
           add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.ACTS_SILENTLY);
+      case DEVICE_IS_SLOW ->
+          add(cluster.powerSwitch.slowdowns, Duration.ofSeconds(Long.parseLong(argument)));
       case KILL_SERVICE ->
           once(() -> cluster.machines().forEach(each -> each.services.kill(argument)));
+      case HANG_SERVICE -> once(() -> machine.services.hang(argument));
+      case HALT_CHAIN -> add(cluster.chain.halts, argument.isEmpty() ? "" : node);
+      case LAG -> add(cluster.chain.laggingMachines, node);
+      case LOSE_DATABASE -> add(cluster.chain.emptyMachines, node);
+      case REBOOT -> once(machine::reboot);
+      case MOVE_AND_CLEAR -> operator.moveForNow(argument, node);
+      case KILL_INSTANCE -> once(() -> machine.services.kill(argument));
+      case START_SLOWLY -> {
+        machine.services.callTimes.put("start " + argument, Duration.ofSeconds(90));
+        yield () -> machine.services.callTimes.remove("start " + argument);
+      }
+      case CHECKS_FAIL -> {
+        machine.services.requests.isRefusing = true;
+        yield () -> machine.services.requests.isRefusing = false;
+      }
+      case MOVE_PROMOTED -> once(() -> movePromotedRole(argument, node));
+      case EXPECT_PROMOTED -> once(() -> cluster.expectations.requirePromoted(machine, argument));
       case AGENT_FAILS -> add(machine.services.failingTasks, argument);
       case AGENT_HANGS -> add(machine.services.hangingTasks, argument);
       case APPLY -> once(() -> operator.apply(node, withOtherPreference(), () -> {}));
@@ -269,12 +296,16 @@ public final class FaultInjector {
       case FOLLOW_STATUS -> once(cluster.progress::followStatus);
       case MOVE_IF_UNMANAGED -> once(() -> moveIfUnmanaged(argument, machine));
       case CONFIRM_ACCEPTING_LOSS -> once(() -> confirmAcceptingLoss(machine));
+      case CONFIRM_UNCHECKED -> once(() -> confirmUnchecked(node));
       case LOSE_LOG -> once(machine::wipeDisk);
       case MOVE_BY_HAND -> once(() -> moveByHand(argument, machine));
+      case FOREIGN_START -> once(() -> machine.units.startFromOutside(argument));
+      case EXPECT_ABSENT -> once(() -> cluster.expectations.requireAbsent(machine, argument));
       case DECISION_THROWS -> once(() -> cluster.failsNextDecision = true);
       case EXPECT_RUNNING -> once(() -> cluster.expectations.requireRunning(argument));
       case EXPECT_STOPPED -> once(() -> cluster.expectations.requireStopped(argument));
       case PROTECT -> once(() -> cluster.expectations.protect(machine, argument));
+      case EXPECT_ROLE_CHECK -> cluster.expectations.watchRoleCheck(machine, argument);
       case SHOW_STATUS -> once(() -> operator.sendAndTrace(node, "status", Map.of()));
       case HANG_DISK ->
           add(
@@ -353,6 +384,12 @@ public final class FaultInjector {
     }
   }
 
+  private void confirmUnchecked(String node) {
+    cluster.nodes.memberNames().stream()
+        .filter(member -> !member.equals(node))
+        .forEach(member -> operator.sendAndTrace(member, "fence-confirm", Map.of("node", node)));
+  }
+
   private void moveByHand(String service, SimulatedMachine target) {
     // The cluster cannot tell a stop by hand from a failure.
     cluster.failedServices.add(service);
@@ -417,6 +454,22 @@ public final class FaultInjector {
   private Runnable dropReceived(String node, String number) {
     int broken = Integer.parseInt(number);
     return add(network.cuts, (from, to, link) -> link == broken && to.equals(node));
+  }
+
+  private void movePromotedRole(String clone, String node) {
+    Map<String, String> request =
+        Map.of(
+            "kind",
+            "PLACE",
+            "subject",
+            clone,
+            "name",
+            node,
+            "value",
+            "INFINITY",
+            "role",
+            "Promoted");
+    operator.change(node, "amend", request, () -> {});
   }
 
   private static <T> Runnable add(List<T> list, T element) {

@@ -32,6 +32,8 @@ public final class StoryGenerator {
     if (mixes.isEmpty() && setup.members() > 1 && dice.chance(0.12)) {
       return withBystander(setup, dice);
     }
+    OutageGenerator outages = new OutageGenerator(seed);
+    setup = outages.addRetryingDevice(setup);
     RemoteMix remoteMix = new RemoteMix(seed);
     MembersMix membersMix = new MembersMix(seed);
     if (mixes.contains(Mix.REMOTE)) {
@@ -49,11 +51,18 @@ public final class StoryGenerator {
     }
     if (mixes.contains(Mix.CHECKS)) {
       setup = setup.with(Feature.CHECKS);
+      setup = seed % 2 == 0 ? setup.with(Feature.READY_SPARES) : setup;
+    }
+    if (mixes.contains(Mix.FOREIGN)) {
+      ForeignStartMix foreignMix = new ForeignStartMix(dice);
+      setup = foreignMix.addUnit(setup);
+      return inOrder(setup, foreignMix.steps(setup));
     }
     List<Step> steps = new ArrayList<>(new ConfigurationGenerator(setup, dice).draw());
     BurstGenerator bursts = new BurstGenerator(setup, dice);
     for (long start : StepGenerator.BURST_STARTS) {
       steps.addAll(bursts.draw(start));
+      steps.addAll(outages.steps(start));
       if (mixes.contains(Mix.CHECKS)) {
         steps.add(SimulatedRequests.hang(seed, start));
       }

@@ -67,7 +67,7 @@ class SystemdAgentTest {
   void writesDropInForStartedService() throws Exception {
     systemd.addUnit("a.service", "inactive dead");
     runTask("a", "start");
-    String dropIn = Files.readString(dropInFolder.resolve("a.service.d/50-drover.conf"));
+    String dropIn = Files.readString(dropInFolder.resolve("a.service.d/50-drover-order.conf"));
     String settings = Files.readString(dropInFolder.resolve("a.service.d/~drover.conf"));
     assertTrue(settings.contains("Restart=no"), settings);
     assertTrue(dropIn.contains("Before=drover.service"), dropIn);
@@ -78,7 +78,7 @@ class SystemdAgentTest {
   @Test
   void unitThatWasFoundRunningGetsDropInWithRecurringMonitor() {
     systemd.addUnit("a.service", "active running");
-    Path dropIn = dropInFolder.resolve("a.service.d/50-drover.conf");
+    Path dropIn = dropInFolder.resolve("a.service.d/50-drover-order.conf");
     runTask("a", "monitor");
     assertTrue(Files.notExists(dropIn));
 
@@ -95,7 +95,7 @@ class SystemdAgentTest {
   void writesOnlyOrderingForOtherUnitTypes() throws Exception {
     systemd.addUnit("a.mount", "inactive dead").stateAfterJob = "active mounted";
     runTask("a.mount", "start");
-    String dropIn = Files.readString(dropInFolder.resolve("a.mount.d/50-drover.conf"));
+    String dropIn = Files.readString(dropInFolder.resolve("a.mount.d/50-drover-order.conf"));
     assertTrue(dropIn.contains("Before=drover.service"), dropIn);
     assertTrue(!dropIn.contains("[Service]"), dropIn);
   }
@@ -106,7 +106,7 @@ class SystemdAgentTest {
     runTask("a", "start");
     systemd.stateAfterJob = "inactive dead";
     runTask("a", "stop");
-    assertTrue(Files.notExists(dropInFolder.resolve("a.service.d/50-drover.conf")));
+    assertTrue(Files.notExists(dropInFolder.resolve("a.service.d/50-drover-order.conf")));
     assertTrue(Files.notExists(dropInFolder.resolve("a.service.d/~drover.conf")));
     systemd.awaitRequests(6);
     assertEquals(

@@ -36,13 +36,14 @@ class GateRefusalTest {
 
       cluster.awaitLog("start refused by the safety gate (it may be active on n1)");
       assertThat(cluster.status())
-          .containsIgnoringWhitespaces("the safety gate refuses that", CONFIRMATION);
+          .containsIgnoringWhitespaces("the safety gate refuses that", "The machine of n1 is on");
       assertThat(cluster.status())
           .containsIgnoringWhitespaces("does not run yet: the safety gate refuses to start it");
       assertThat(cluster.events()).contains("start refused by the safety gate");
       cluster.assertFenced();
 
       cluster.cutPower("n1");
+      assertThat(cluster.status()).contains(CONFIRMATION);
       cluster.succeed("fence-confirm", Map.of("node", "n1"));
       cluster.awaitRunningElsewhere("web", "n1");
       assertThat(cluster.status()).doesNotContain("safety gate");
@@ -61,12 +62,15 @@ class GateRefusalTest {
       cluster.apply(edited(cluster, "ban=n1"));
 
       cluster.awaitStatus("n1 was shut down while services were not managed");
+      assertThat(cluster.status()).containsIgnoringWhitespaces("The machine of n1 is on");
+      Runnable powerSupply = cluster.cutPower("n1");
       assertThat(cluster.status()).contains(CONFIRMATION);
       assertThat(cluster.send("status", Map.of("as", "json")).text())
           .contains("\"command\" : \"drover fence confirm --it-is-off n1\"");
       cluster.assertFenced();
       assertThat(cluster.countCalls("stop web")).isEqualTo(stops);
 
+      powerSupply.run();
       cluster.machine("n1").start();
       cluster.awaitAllOnline();
       assertThat(cluster.status()).doesNotContain("were not managed");
