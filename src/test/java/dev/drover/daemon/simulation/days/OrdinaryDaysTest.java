@@ -3,7 +3,9 @@ package dev.drover.daemon.simulation.days;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Story;
+import dev.drover.daemon.simulation.Violation.Guarantee;
 import dev.drover.policy.Sweeps;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -11,11 +13,13 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs each ordinary event in each shipped cluster, and a fixed sample of the pairs. */
@@ -36,10 +40,22 @@ class OrdinaryDaysTest {
             .setOut(new PrintWriter(output))
             .execute(
                 "--threads=1",
-                "--cluster=" + cluster,
+                "--cluster=" + Step.word(cluster),
                 "--part=" + (Sweeps.IS_EXHAUSTIVE ? "1/1" : SAMPLE));
 
     assertEquals(0, exitCode, output::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LEFT_ALONE, 25s fence host",
+    "RECOVERS, 25s device-hangs host for 90s;25s power-loss host for 90s"
+  })
+  void harmThatNoOrdinaryEventExplainsIsAViolation(Guarantee guarantee, String steps) {
+    Story story =
+        Story.parse("seed 1, file scenarios/postgresql/cluster.yaml\n" + steps.replace(';', '\n'));
+
+    assertEquals(Optional.of(guarantee), story.run(line -> {}).map(found -> found.guarantee));
   }
 
   @Test
