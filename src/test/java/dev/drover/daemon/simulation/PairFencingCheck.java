@@ -1,8 +1,8 @@
 package dev.drover.daemon.simulation;
 
 import dev.drover.virtual.VirtualTime;
-import java.util.List;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +72,8 @@ final class PairFencingCheck {
       return;
     }
     List<String> members = cluster.setup.memberNames();
-    SimulatedMachine other = cluster.machine(members.get(machine.name.equals(members.get(0)) ? 1 : 0));
+    SimulatedMachine other =
+        cluster.machine(members.get(machine.name.equals(members.get(0)) ? 1 : 0));
     Timeline timeline = timeline(machine);
     long now = time.millis();
     boolean isFaulty = cluster.fencingCheck.isFaulty(machine);

@@ -61,7 +61,9 @@ public final class Shrinker {
       fewer.remove(feature);
       if (!KEPT_FEATURES.contains(feature)
           && !(isProtecting && PROTECTING_FEATURES.contains(feature))) {
-        adopt(new Setup(setup.seed(), setup.members(), setup.workers(), fewer, setup.file()), story.steps());
+        adopt(
+            new Setup(setup.seed(), setup.members(), setup.workers(), fewer, setup.file()),
+            story.steps());
       }
     }
   }
@@ -69,7 +71,9 @@ public final class Shrinker {
   private void adopt(Setup setup, List<Step> steps) {
     for (long seed = setup.seed(); seed < setup.seed() + SEEDS_PER_CANDIDATE; seed++) {
       Story candidate =
-          new Story(new Setup(seed, setup.members(), setup.workers(), setup.features(), setup.file()), steps);
+          new Story(
+              new Setup(seed, setup.members(), setup.workers(), setup.features(), setup.file()),
+              steps);
       if (isViolated.test(candidate)) {
         story = candidate;
         return;

@@ -27,7 +27,9 @@ public record Story(Setup setup, List<Step> steps) {
     Matcher header = HEADER.matcher(lines.get(0));
     if (!header.matches()) {
       throw new IllegalArgumentException(
-          "found `" + lines.get(0) + "`, expected `seed N, members N, workers N[, FEATURE]…` or `seed N, file PATH[, FEATURE]…`");
+          "found `"
+              + lines.get(0)
+              + "`, expected `seed N, members N, workers N[, FEATURE]…` or `seed N, file PATH[, FEATURE]…`");
     }
     Set<Setup.Feature> features =
         Stream.of(header.group("features").split(", "))
@@ -38,7 +40,10 @@ public record Story(Setup setup, List<Step> steps) {
     return new Story(
         header.group("file") == null
             ? new Setup(
-                seed, Integer.parseInt(header.group(2)), Integer.parseInt(header.group(3)), features)
+                seed,
+                Integer.parseInt(header.group(2)),
+                Integer.parseInt(header.group(3)),
+                features)
             : Setup.of(seed, GivenFile.at(header.group("file")), features),
         lines.stream().skip(1).map(Step::parse).toList());
   }

@@ -70,8 +70,7 @@ record DayPlan(
 
   /** Whether this day is in one of some parts. That depends only on its name. */
   boolean isInPart(int index, int count) {
-    return Math.floorMod(new SplittableRandom(toString().hashCode()).nextInt(), count)
-        == index;
+    return Math.floorMod(new SplittableRandom(toString().hashCode()).nextInt(), count) == index;
   }
 
   /**

@@ -122,7 +122,8 @@ public final class DaySearch implements Callable<Integer> {
     }
     Map<String, List<Finding>> groups =
         findings.stream()
-            .collect(Collectors.groupingBy(Finding::group, LinkedHashMap::new, Collectors.toList()));
+            .collect(
+                Collectors.groupingBy(Finding::group, LinkedHashMap::new, Collectors.toList()));
     groups.values().forEach(this::printGroup);
     print(
         "%d days, %d violations in %d groups, %.1f days per second"
@@ -149,7 +150,9 @@ public final class DaySearch implements Callable<Integer> {
         days.addAll(DayPlan.singles(cluster));
       }
       if (!hasOnlySingles) {
-        DayPlan.pairs(cluster, round).stream().filter(day -> day.isInPart(index, count)).forEach(days::add);
+        DayPlan.pairs(cluster, round).stream()
+            .filter(day -> day.isInPart(index, count))
+            .forEach(days::add);
       }
     }
     days.removeIf(

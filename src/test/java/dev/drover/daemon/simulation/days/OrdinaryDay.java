@@ -89,7 +89,9 @@ public final class OrdinaryDay {
         state.now() - activityMillis >= QUIET_MILLIS && recovers.findIdleMachine().isEmpty();
   }
 
-  /** Returns a number that changes with each call of an agent, and each start or end of a daemon. */
+  /**
+   * Returns a number that changes with each call of an agent, and each start or end of a daemon.
+   */
   private long countActivity() {
     long count = cluster.agentCalls.size();
     for (SimulatedMachine machine : cluster.machines()) {

@@ -66,7 +66,8 @@ final class RecoversCheck {
       case FILL_DISK, HANG_DISK -> DISK_MILLIS;
       case KILL_INSTANCE -> hitsService ? timeToNoticeExit(step.argument()) : 0;
       case HANG_SERVICE -> hitsService ? timeToFailCheck() : 0;
-      case LOSE_DATABASE -> state.check().orElseThrow().advancesWithin().toMillis() + timeToFailCheck();
+      case LOSE_DATABASE ->
+          state.check().orElseThrow().advancesWithin().toMillis() + timeToFailCheck();
       default -> 0;
     };
   }

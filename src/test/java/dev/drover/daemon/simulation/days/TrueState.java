@@ -204,7 +204,8 @@ final class TrueState {
   /** Returns the first check of the service. */
   Optional<CheckConfig> check() {
     return CheckConfig.in(
-            SettingSet.combine(file.configuration().findResource(service.main()).orElseThrow().meta()))
+            SettingSet.combine(
+                file.configuration().findResource(service.main()).orElseThrow().meta()))
         .stream()
         .findFirst();
   }

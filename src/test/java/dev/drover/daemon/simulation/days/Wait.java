@@ -44,7 +44,8 @@ enum Wait {
       case NO_MAJORITY -> !state.isPair() && !state.hasMajority();
       case BOOTED_ALONE -> state.hasBootedAlone(machine) && state.isAnotherLost(machine);
       case NO_VOTE -> state.mayLackVote(machine) && state.isAnotherLost(machine);
-      case FAILED_START -> state.service.parts().stream().anyMatch(machine.services.failedStarts::contains);
+      case FAILED_START ->
+          state.service.parts().stream().anyMatch(machine.services.failedStarts::contains);
       case STANDBY_OR_MAINTENANCE ->
           state.steps.lasts(Kind.STANDBY, machine)
               || state.steps.lasts(Kind.MAINTENANCE, machine)
