@@ -145,7 +145,13 @@ final class MemberParts {
             sender::send);
     blockedLog = new BlockedLogDetector(context, membership);
     fencingMessages =
-        new FencingMessageHandler(context, replicatedState, nodeWorker, fencing, membership.reachableNodes()::contains, sender);
+        new FencingMessageHandler(
+            context,
+            replicatedState,
+            nodeWorker,
+            fencing,
+            membership.reachableNodes()::contains,
+            sender);
 
     failover =
         new TwoMemberFailover(

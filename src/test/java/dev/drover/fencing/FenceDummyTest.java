@@ -12,8 +12,8 @@ import dev.drover.fencing.FencingResult.Certainty;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentProgram;
 import dev.drover.fencing.device.FencingDevice;
-import dev.drover.fencing.device.PowerAnswer;
 import dev.drover.fencing.device.FencingDeviceReader;
+import dev.drover.fencing.device.PowerAnswer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,8 @@ class FenceDummyTest {
             action == FenceAgentAction.OFF ? "off" : "on", Files.readString(statusFile).strip());
         assertEquals(
             action == FenceAgentAction.OFF ? PowerAnswer.Kind.OFF : PowerAnswer.Kind.ON,
-            TestPrograms.await(agents.deviceRunner.queries().askStatus(List.of(device), "n1")).kind());
+            TestPrograms.await(agents.deviceRunner.queries().askStatus(List.of(device), "n1"))
+                .kind());
       }
       assertTrue(
           TestPrograms.await(

@@ -43,7 +43,8 @@ final class FencingPermit {
    *     is only delayed, because a new one would begin with the first level and its delay.
    * @param reconnectTime see {@link CallPermit#reconnectTime}
    */
-  CallPermit forRequest(String node, Instant arrival, boolean isDecidedHere, Duration reconnectTime) {
+  CallPermit forRequest(
+      String node, Instant arrival, boolean isDecidedHere, Duration reconnectTime) {
     AtomicBoolean hasCalled = new AtomicBoolean();
     return new CallPermit() {
       @Override

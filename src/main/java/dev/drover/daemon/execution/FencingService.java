@@ -145,7 +145,11 @@ public final class FencingService implements AutoCloseable {
    * @param isAlone whether this member reaches no other voter, and so may have lost its network
    */
   public void startFencing(
-      FencingAssignment assignment, ClusterState state, String requester, boolean isAlone, ResultListener listener) {
+      FencingAssignment assignment,
+      ClusterState state,
+      String requester,
+      boolean isAlone,
+      ResultListener listener) {
     Instant arrival = monotonicClock.instant();
     if (permit.rejects(assignment.target(), arrival)) {
       listener.fencingFinished(FencingResult.Certainty.FAILED, FencingExecutor.OUTDATED);
@@ -161,7 +165,13 @@ public final class FencingService implements AutoCloseable {
     }
     var unused =
         fencingExecutor
-            .fence(request, permit.forRequest(assignment.target(), arrival, isDecidedHere, isAlone ? RECONNECT_TIME : Duration.ZERO))
+            .fence(
+                request,
+                permit.forRequest(
+                    assignment.target(),
+                    arrival,
+                    isDecidedHere,
+                    isAlone ? RECONNECT_TIME : Duration.ZERO))
             .whenComplete((result, error) -> ownTargets.remove(assignment.target(), mark))
             .thenAccept(
                 result ->

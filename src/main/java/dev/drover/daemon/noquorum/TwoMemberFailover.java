@@ -284,7 +284,9 @@ public final class TwoMemberFailover {
     }
   }
 
-  /** Ends the failover, but only after a device that was called already has finished or was killed. */
+  /**
+   * Ends the failover, but only after a device that was called already has finished or was killed.
+   */
   private void endFailover(String peer) {
     Runnable end =
         () -> {
@@ -496,7 +498,11 @@ public final class TwoMemberFailover {
             if (isReachable && !wasWithoutNetwork) {
               task.run();
             } else {
-              context.loop().schedule(isReachable ? RECONNECT_TIME : RETRY_INTERVAL, () -> runWhenNetworkIsReachable(task, !isReachable));
+              context
+                  .loop()
+                  .schedule(
+                      isReachable ? RECONNECT_TIME : RETRY_INTERVAL,
+                      () -> runWhenNetworkIsReachable(task, !isReachable));
             }
           });
     }
@@ -514,7 +520,12 @@ public final class TwoMemberFailover {
             () -> replicatedState.current().state(),
             replicatedState::appliedConfiguration,
             (assignment, lost, ended) ->
-                fencingService.startFencing(assignment, lost, context.node(), loss.cause() == PairState.Cause.UNREACHABLE, ended),
+                fencingService.startFencing(
+                    assignment,
+                    lost,
+                    context.node(),
+                    loss.cause() == PairState.Cause.UNREACHABLE,
+                    ended),
             task -> runWhenNetworkIsReachable(task, false),
             (action, reason) -> continueAlone(peer, action, reason, false, false));
     // A fencing that a leader has assigned would be joined, and then cancelled with its term.

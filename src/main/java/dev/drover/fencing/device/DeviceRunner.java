@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +66,8 @@ public final class DeviceRunner {
     this.metadataCache = metadataCache;
     this.timer = timer;
     this.deviceQueues = new DeviceQueues(timer);
-    this.powerStatusQueries = new PowerStatusQueries(fenceAgent, metadataCache, deviceQueues, timer);
+    this.powerStatusQueries =
+        new PowerStatusQueries(fenceAgent, metadataCache, deviceQueues, timer);
   }
 
   /** Returns the metadata of the device's agent, or fails with a reason. */
@@ -110,7 +110,12 @@ public final class DeviceRunner {
       FenceAgentAction action,
       @Nullable String node,
       Duration defaultTimeout) {
-    return run(device, action, node, defaultTimeout, new Control(() -> true, () -> true, new CompletableFuture<>()));
+    return run(
+        device,
+        action,
+        node,
+        defaultTimeout,
+        new Control(() -> true, () -> true, new CompletableFuture<>()));
   }
 
   /** Asks a device for an action that may be cancelled. */
@@ -122,8 +127,7 @@ public final class DeviceRunner {
       Control control) {
     Duration timeout = device.options().timeout(action, defaultTimeout);
     return metadata(device)
-        .thenCompose(
-            metadata -> runWhenFree(device, action, node, metadata, timeout, control))
+        .thenCompose(metadata -> runWhenFree(device, action, node, metadata, timeout, control))
         .exceptionally(failure -> FenceAgentResult.notStarted(describeFailure(failure)));
   }
 
@@ -176,7 +180,10 @@ public final class DeviceRunner {
                       ? result.isStatusKnown()
                       : result.hasSucceeded();
               boolean isTooLate = timer.now().plus(RETRY_PAUSE).compareTo(deadline) >= 0;
-              if (hasSucceeded || isTooLate || attemptsLeft <= 1 || control.interruption().isDone()) {
+              if (hasSucceeded
+                  || isTooLate
+                  || attemptsLeft <= 1
+                  || control.interruption().isDone()) {
                 return CompletableFuture.completedFuture(result);
               }
               return pause()

@@ -151,9 +151,13 @@ public final class PowerStatusQueries {
                     isAcquired
                         ? run(call, query.answer())
                             .whenComplete((answer, failure) -> deviceQueues.release(device))
-                        : CompletableFuture.completedFuture(silence("it is busy with other actions")))
+                        : CompletableFuture.completedFuture(
+                            silence("it is busy with other actions")))
             .whenComplete(
-                (answer, failure) -> query.answer().complete(failure == null ? answer : PowerAnswer.of(Kind.UNSUPPORTED)));
+                (answer, failure) ->
+                    query
+                        .answer()
+                        .complete(failure == null ? answer : PowerAnswer.of(Kind.UNSUPPORTED)));
     return query.answer();
   }
 

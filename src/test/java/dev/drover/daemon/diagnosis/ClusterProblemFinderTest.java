@@ -114,7 +114,8 @@ class ClusterProblemFinderTest {
         aloneProblem,
         List.of(),
         Map.of("b", new Address("10.0.0.2", 7801), "w", new Address("10.0.0.3", 7801)),
-        List.of(), List.of(),
+        List.of(),
+        List.of(),
         null,
         null,
         false);
@@ -303,7 +304,16 @@ class ClusterProblemFinderTest {
   void memberWithoutCopyOfState() {
     replication =
         new ReplicationState(
-            "a", null, null, List.of(), replication.addresses(), List.of("b"), List.of(), null, null, false);
+            "a",
+            null,
+            null,
+            List.of(),
+            replication.addresses(),
+            List.of("b"),
+            List.of(),
+            null,
+            null,
+            false);
     assertProblems(
         "WARNING b: b is reachable, but does not receive the cluster state, so its vote is missing. Check whether a firewall blocks 10.0.0.2:7801. $ nc -zv 10.0.0.2 7801");
   }
@@ -377,7 +387,8 @@ class ClusterProblemFinderTest {
             null,
             List.of(new Address("10.0.0.254", 53)),
             replication.addresses(),
-            List.of(), List.of(),
+            List.of(),
+            List.of(),
             null,
             null,
             false);
@@ -622,7 +633,8 @@ class ClusterProblemFinderTest {
   void memberOfPairHasNoLog() {
     leader = null;
     replication =
-        new ReplicationState("a", null, null, List.of(), Map.of(), List.of(), List.of(), "b", null, false);
+        new ReplicationState(
+            "a", null, null, List.of(), Map.of(), List.of(), List.of(), "b", null, false);
 
     assertTrue(
         problems().get(0).contains("b has lost its copy of the cluster state"),

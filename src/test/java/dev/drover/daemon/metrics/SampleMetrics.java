@@ -189,7 +189,8 @@ final class SampleMetrics implements AutoCloseable {
                         "a",
                         new Votes(2, 3, List.of(), List.of()),
                         new ReplicationState(
-                            "a", null, null, List.of(), Map.of(), List.of(), List.of(), null, null, false),
+                            "a", null, null, List.of(), Map.of(), List.of(), List.of(), null, null,
+                            false),
                         state,
                         decision,
                         List.of(),

@@ -15,8 +15,8 @@ import java.util.Set;
 
 /**
  * Checks that a node had a cause to be fenced when the device was asked: it was off, cut off from a
- * member, without a daemon or a log, or it had failed to stop a service. {@link
- * PairFencingCheck} is stricter for the members of a pair.
+ * member, without a daemon or a log, or it had failed to stop a service. {@link PairFencingCheck}
+ * is stricter for the members of a pair.
  */
 public final class FencingCheck {
   static final Duration INTERVAL = Duration.ofMillis(250);

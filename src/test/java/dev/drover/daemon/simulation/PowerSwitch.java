@@ -126,7 +126,9 @@ public final class PowerSwitch {
       if (retries) {
         send(this::continueAfterStatus);
       } else {
-        time.after(time.between(100, 1_500).plus(isFencing ? actionDelay : Duration.ZERO).plus(slowness()), this::actAtOnce);
+        time.after(
+            time.between(100, 1_500).plus(isFencing ? actionDelay : Duration.ZERO).plus(slowness()),
+            this::actAtOnce);
       }
       return result;
     }

@@ -92,7 +92,8 @@ class SwitchOutageTest {
     int seed = 0;
     for (int at : List.of(45, 51, 55, 58, 60, 62)) {
       for (int seconds : List.of(4, 10, 12)) {
-        String steps = "30s hang-disk n2 for 20s\n%ds partition n1 n1 for %ds".formatted(at, seconds);
+        String steps =
+            "30s hang-disk n2 for 20s\n%ds partition n1 n1 for %ds".formatted(at, seconds);
         assertThat(play(++seed, WITHOUT_REACH, steps)).as(steps).doesNotContain("n2");
       }
     }
