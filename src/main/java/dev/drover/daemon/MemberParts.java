@@ -152,7 +152,13 @@ final class MemberParts {
             sender::send);
     blockedLog = new BlockedLogDetector(context, membership);
     fencingMessages =
-        new FencingMessageHandler(context, replicatedState, nodeWorker, fencing, membership.reachableNodes()::contains, sender);
+        new FencingMessageHandler(
+            context,
+            replicatedState,
+            nodeWorker,
+            fencing,
+            membership.reachableNodes()::contains,
+            sender);
 
     failover =
         new TwoMemberFailover(
