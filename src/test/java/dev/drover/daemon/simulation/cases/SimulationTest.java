@@ -73,7 +73,8 @@ class SimulationTest {
             """);
 
     assertEquals(Optional.empty(), story.run(trace::add));
-    assertTrue(trace.stream().anyMatch(line -> line.matches("9\\d\\.\\d+ n1: agent: demote db")));
+    assertTrue(
+        trace.stream().anyMatch(line -> line.matches("10[0-3]\\.\\d+ n1: agent: demote db")));
   }
 
   @Test
