@@ -22,6 +22,9 @@ steps:
   - when:
       - add-constraint: {locate: hidden, on: b, score: -INFINITY, discovery: never}
       - add-constraint: {locate: exclusive, on: a, score: 1, discovery: exclusive}
+    then:
+      - {runs: hidden, on: a}
+      - {runs: exclusive, on: a}
   - when:
       - started-manually: {resource: [hidden, exclusive], on: b}
     then:
@@ -38,6 +41,8 @@ steps:
       - {runs: restarted, on: a}
   - when:
       - resource-options: {resource: plain, values: {is-managed: false}}
+    then:
+      - {runs: plain, on: a}
   - when:
       - started-manually: {resource: plain, on: b}
     then:

@@ -46,6 +46,8 @@ steps:
       - comes-up: a
       - repaired: db
       - resource-options: {resource: web, values: {target-role: Stopped}}
+    then:
+      - stopped: web
   - when:
       - started-manually: {resource: web, on: a}
     then:

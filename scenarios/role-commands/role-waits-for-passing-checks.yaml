@@ -21,6 +21,8 @@ cluster:
 steps:
   - when:
       - loses-power: ash
+    then:
+      - {runs: signer, on: elm, role: Promoted}
   - when:
       - check: {name: healthy, on: ash, fails: true}
       - comes-up: ash
@@ -35,6 +37,8 @@ steps:
       - {runs: signer, on: ash, role: Promoted}
   - when:
       - standby: ash
+    then:
+      - {runs: signer, on: elm, role: Promoted}
   - when:
       - check: {name: healthy, on: ash, fails: true}
       - unstandby: ash

@@ -19,6 +19,8 @@ cluster:
 steps:
   - when:
       - standby: oak
+    then:
+      - {runs: signer, on: ash, role: Promoted}
   - when:
       - hangs: {resource: signer, operation: start, on: oak}
       - during: {action: start signer on oak, event: {loses-power: ash}}
