@@ -231,6 +231,14 @@ record ServiceState(
     return commands("ExecStop", "ExecStopPost").anyMatch(command -> !command.ignoresFailure());
   }
 
+  /** Checks whether there are stop commands that can fail, and systemd remembers their success. */
+  boolean haveStopCommandsSucceeded() {
+    return hasStopCommandThatCanFail()
+        && commands("ExecStop", "ExecStopPost")
+            .filter(command -> !command.ignoresFailure())
+            .allMatch(command -> command.hasRun() && command.exitCode() == 0);
+  }
+
   private static boolean isSetupError(long exitCode) {
     return exitCode >= FIRST_SETUP_ERROR && exitCode <= LAST_SETUP_ERROR;
   }

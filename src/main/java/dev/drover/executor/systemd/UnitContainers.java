@@ -19,17 +19,38 @@ final class UnitContainers {
   private final TransientCommands commands;
   private final ContainerSearch search;
 
+  /** The clients, with the variables from files once {@link #find} has read them. */
+  private volatile List<ContainerClient> knownClients;
+
   UnitContainers(
       UnitOperation operation, SystemdConnection connection, ServiceState service, UnitRun run) {
     this.operation = operation;
     this.service = service;
     commands = new TransientCommands(operation, connection, service);
     search = new ContainerSearch(commands, run.since());
+    knownClients = clientsOf(service);
   }
 
   /** Returns the clients of a service, as far as its files of variables need not be read. */
   static List<ContainerClient> clientsOf(ServiceState service) {
     return findClients(service, toVariables(service.texts("Environment")), false);
+  }
+
+  /** Checks whether {@code ExecStartPre} starts a container that the main command only follows. */
+  static boolean startsBeforeMainCommand(ServiceState service) {
+    Map<String, String> variables = toVariables(service.texts("Environment"));
+    long clientsOfMain =
+        service
+            .commands("ExecStart")
+            .map(main -> ClientFinder.find(List.of(), main.expand(variables, false), variables))
+            .mapToLong(List::size)
+            .sum();
+    return clientsOf(service).size() > clientsOfMain;
+  }
+
+  /** Checks whether a container may still run after {@link #find} has failed. */
+  boolean needsAnswer(ClientEnd end) {
+    return end == ClientEnd.UNEXPLAINED || knownClients.stream().anyMatch(end::needsAnswerAbout);
   }
 
   /**
@@ -44,6 +65,7 @@ final class UnitContainers {
     return resolveClients()
         .thenCompose(
             clients -> {
+              knownClients = clients;
               List<ContainerClient> wanted = clients.stream().filter(isWanted).toList();
               boolean isComplete = !wanted.isEmpty() && wanted.equals(clients);
               return search.find(wanted, queryTimeout()).thenApply(l -> new Answer(l, isComplete));

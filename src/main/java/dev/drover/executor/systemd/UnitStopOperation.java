@@ -36,8 +36,8 @@ final class UnitStopOperation extends UnitJobOperation {
   /** Whether the main process ran when this operation began, so that it was asked to end. */
   private boolean wasMainProcessRunning;
 
-  /** Whether a container may be left unless the engine says otherwise. */
-  private boolean needsEngineAnswer;
+  /** How the clients have ended, before any repetition. */
+  private ClientEnd clientEnd = ClientEnd.UNEXPLAINED;
 
   private boolean hasSeenContainer;
 
@@ -138,22 +138,28 @@ final class UnitStopOperation extends UnitJobOperation {
       return;
     }
     if (!isRepeated) {
-      boolean hasLeftNothing =
-          (wasMainProcessRunning && !service.wasContainerAbandoned())
-              || service.hasEndedAsAsked()
-              || (run.isSameStart(service) && service.hasMainCommandNotRun());
-      needsEngineAnswer = !hasLeftNothing;
+      clientEnd = judgeClients(service);
     }
     boolean wereCommandsSkipped = !wasActive && !wasInactive && !run.isStopped();
     if (wereCommandsSkipped && !isRepeated && service.mayHaveLeftovers()) {
-      isRepeated = true;
-      mustRepetitionSucceed = service.dependsOnStopCommands();
-      continueWith(UnitJobType.EMPTY_START);
+      repeatStop(service);
     } else if (run.isStopped() || UnitContainers.clientsOf(service).isEmpty()) {
       checkProcesses(connection, service, run.isStopped());
     } else {
       askEngine(connection, service);
     }
+  }
+
+  private ClientEnd judgeClients(ServiceState service) {
+    return wasMainProcessRunning
+        ? ClientEnd.afterStop(service, wasActive)
+        : ClientEnd.of(service, run);
+  }
+
+  private void repeatStop(ServiceState service) {
+    isRepeated = true;
+    mustRepetitionSucceed = service.dependsOnStopCommands();
+    continueWith(UnitJobType.EMPTY_START);
   }
 
   private void stopMembers(ServiceState target) {
@@ -163,23 +169,19 @@ final class UnitStopOperation extends UnitJobOperation {
             failure.ifPresentOrElse(this::fail, () -> finishWithExitCode(OcfExitCode.OK, "")));
   }
 
-  /**
-   * Asks the engine what the clients have left. After an ordinary stop, it is not asked about a
-   * container without a name that has received the signal: the answer could be about another one.
-   */
+  /** Asks the engine what the clients have left. */
   private void askEngine(SystemdConnection connection, ServiceState service) {
     UnitContainers containers = new UnitContainers(this, connection, service, run);
     if (obstacle == null) {
       noteProgress(service.status().describe() + ", and its container engine has not answered");
     }
     handleOnAgentThread(
-        containers.find(
-            client -> needsEngineAnswer || client.isIdentified() || !client.forwardsSignals()),
+        containers.find(clientEnd::asksAbout),
         (answer, cause) -> {
           if (cause == null) {
             endContainers(connection, service, containers, answer);
           } else {
-            handleSilentEngine(connection, service, containers.describeSilence(cause));
+            handleSilentEngine(connection, service, containers, cause);
           }
         });
   }
@@ -204,17 +206,26 @@ final class UnitStopOperation extends UnitJobOperation {
 
   /** Asks again until the timeout, because a restart of the engine may have ended the client. */
   private void handleSilentEngine(
-      SystemdConnection connection, ServiceState service, String problem) {
-    if (!hasSeenContainer && (!needsEngineAnswer || isWaived(StopWaiver.UNCONFIRMED_STOP))) {
+      SystemdConnection connection,
+      ServiceState service,
+      UnitContainers containers,
+      Throwable cause) {
+    boolean needsAnswer =
+        containers.needsAnswer(clientEnd) && !isWaived(StopWaiver.UNCONFIRMED_STOP);
+    // The stop commands know how to reach an engine that Drover cannot ask.
+    boolean dependsOnStopCommands =
+        service.hasStopCommandThatCanFail()
+            && !UnitContainers.clientsOf(service).stream().allMatch(ContainerClient::canAskEngine);
+    if (!hasSeenContainer && !needsAnswer) {
       checkProcesses(connection, service, false);
-    } else if (service.hasStopCommandThatCanFail()
-        && isRepeated
-        && !UnitContainers.clientsOf(service).stream().allMatch(ContainerClient::canAskEngine)) {
-      // The stop commands know how to reach the engine.
+    } else if (dependsOnStopCommands && isRepeated) {
       mustRepetitionSucceed = true;
       checkProcesses(connection, service, false);
+    } else if (dependsOnStopCommands && clientEnd == ClientEnd.ASKED) {
+      // systemd may have forgotten their result.
+      repeatStop(service);
     } else {
-      waitFor(problem);
+      waitFor(containers.describeSilence(cause));
       checkLater();
     }
   }

@@ -11,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.freedesktop.dbus.DBusPath;
 import org.freedesktop.dbus.connections.impl.DBusConnection;
 import org.freedesktop.dbus.connections.impl.DBusConnectionBuilder;
@@ -141,11 +142,25 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
     properties.put("ExecMainStatus", new Variant<>(exitCode));
   }
 
+  /** Sets a command of each service that has run. */
+  void endCommand(String setting, String line, int exitCode) {
+    properties.put(setting, command(line, 1, exitCode));
+  }
+
   /** Returns a command without times or status, as after systemd has read its units again. */
   private static Variant<?> command(String line) {
-    List<String> words = List.of(line.split(" "));
-    UInt64 never = new UInt64(0);
-    Object[] fields = {words.get(0), words, false, never, never, never, never, new UInt32(0), 0, 0};
+    return command(line, 0, 0);
+  }
+
+  /** Returns a command, whose last word may be in single quotes. */
+  private static Variant<?> command(String line, long startedAt, int exitCode) {
+    String[] parts = line.split(" ?'", -1);
+    List<String> words =
+        Stream.concat(Stream.of(parts[0].split(" ")), Stream.of(parts).skip(1).limit(1)).toList();
+    UInt64 time = new UInt64(startedAt);
+    Object[] fields = {
+      words.get(0), words, false, time, time, time, time, new UInt32(0), 0, exitCode
+    };
     return new Variant<>(line.isEmpty() ? List.of() : List.<Object[]>of(fields), "a(sasbttttuii)");
   }
 

@@ -190,6 +190,49 @@ class StopEvidenceTest {
     assertThat(run("monitor").exitCode()).isEqualTo(7);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          docker run --name peer img                                | ""   | 0
+          docker run --sig-proxy=false --name peer img              | ""   | 1
+          docker run -t img                                         | ""   | 1
+          docker run $OPTIONS --name peer img                       | ""   | 1
+          sh -c 'docker run -d --name peer img; docker wait peer'   | ""   | 1
+          su app -c 'docker start peer; docker logs -f peer'        | ""   | 1
+          su app -c 'docker run --name peer img'                    | ""   | 0
+          su app -c 'docker start peer; docker logs -f peer'        | halt | 0
+          docker run --sig-proxy=false --name peer img              | halt | 0
+          """)
+  void stopWithoutEngineNeedsForwardedSignalOrStopCommand(String start, String stop, int code) {
+    startClient(start, stop);
+    doesEngineAnswer = false;
+    systemd.stateAfterJob = "inactive dead";
+    assertThat((code == 0 ? run("stop") : runBriefly("stop")).exitCode()).isEqualTo(code);
+    assertThat(run("monitor").exitCode()).isEqualTo(code == 0 ? 7 : 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ExecStop,0", "ExecStopPost,0", "ExecStopPost,1"})
+  void stopCommandOfFailedUnitCountsOnlyIfItHasSucceeded(String setting, int code) {
+    startClient("docker run -t --name peer img", "");
+    doesEngineAnswer = false;
+    systemd.endCommand(setting, "halt", code);
+    systemd.stateAfterJob = "failed failed";
+    assertThat((code == 0 ? run("stop") : runBriefly("stop")).exitCode()).isEqualTo(code);
+  }
+
+  @Test
+  void containerOfPreparationNeedsAnswerAlthoughMainCommandHasNotRun() {
+    systemd.defineService("simple", false, "docker wait peer", "");
+    systemd.endCommand("ExecStartPre", "docker run -d --name peer img", 0);
+    failStart();
+    doesEngineAnswer = false;
+    assertThat(runBriefly("stop").exitCode()).isEqualTo(1);
+  }
+
   @Test
   void containerWithoutNameIsNeverStopped() {
     loseClient("docker run img", "failed failed");
@@ -216,23 +259,28 @@ class StopEvidenceTest {
   }
 
   private void loseClient(String command, String state) {
-    systemd.defineService("simple", false, command, "");
+    startClient(command, "");
+    systemd.addUnit(unit, state).stateAfterJob = state;
+  }
+
+  private void startClient(String command, String stopCommand) {
+    systemd.defineService("simple", false, command, stopCommand);
     for (String time :
         List.of("ConditionTimestamp", "InactiveExitTimestamp", "ExecMainStartTimestampMonotonic")) {
       systemd.set(time, new Variant<>(new UInt64(STARTED_AT_SECONDS * 1_000_000)));
     }
     assertThat(run("start").exitCode()).isZero();
     container = "running";
-    systemd.addUnit(unit, state).stateAfterJob = state;
   }
 
   private boolean runEngine(List<String> command, Map<String, Object> settings) {
     usersOfQueries.add(settings.getOrDefault("User", "root"));
-    if (!doesEngineAnswer) {
-      return false;
-    }
     String output = "";
-    if (command.contains("ps") && container != null) {
+    if (command.contains("--null")) {
+      output = "OPTIONS=--sig-proxy=false\0";
+    } else if (!doesEngineAnswer) {
+      return false;
+    } else if (command.contains("ps") && container != null) {
       output = "ab12\n";
     } else if (command.contains("inspect")) {
       output =

@@ -517,6 +517,43 @@ class UnitStopLabTest {
     assertNoContainer();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ExecStart=docker run --sig-proxy=false --name NAME busybox serve NAME",
+        "ExecStart=sh -c 'docker run -d --name NAME busybox serve NAME; exec docker wait NAME'"
+      })
+  void stopOfClientThatForwardsNoSignalNeedsTheEngine(String settings) throws Exception {
+    startEngines();
+    startContainer(settings);
+    runInside("mv", "/run/docker.sock", "/run/hidden.sock");
+    try {
+      timeout = Duration.ofSeconds(8);
+      assertThat(runTask("stop").reason()).contains("its container engine has not");
+      awaitContainer();
+    } finally {
+      runInside("mv", "/run/hidden.sock", "/run/docker.sock");
+    }
+    timeout = PATIENT_TIMEOUT;
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    assertNoContainer();
+  }
+
+  /** The shell exits with 143, so the unit fails although its stop command has succeeded. */
+  @ParameterizedTest
+  @CsvSource({"docker stop NAME,true", "-false,false"})
+  void onlyStopCommandConfirmsDetachedContainerBehindSourcedFile(String stop, boolean isStopped)
+      throws Exception {
+    startEngines();
+    startContainer(
+        "TimeoutStopSec=15, ExecStart=sh -c '. /dev/null; trap \"exit 143\" TERM; docker run -d --name NAME busybox serve NAME; docker wait NAME; sleep 99', ExecStop="
+            + stop);
+    timeout = isStopped ? PATIENT_TIMEOUT : TIMEOUT;
+    assertEquals(isStopped, succeeds("stop"));
+    assertEquals(isStopped ? 7 : 1, runTask("monitor").exitCode());
+    runInside("docker", "rm", "--force", unit);
+  }
+
   @Test
   void containerWithoutNameKeepsDoubtUntilItIsGone() throws Exception {
     startEngines();
