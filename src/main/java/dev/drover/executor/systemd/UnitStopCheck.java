@@ -13,11 +13,13 @@ final class UnitStopCheck {
   private final UnitOperation operation;
   private final ServiceState service;
   private final UnitRun run;
+  private final ClientEnd clientEnd;
 
   UnitStopCheck(UnitOperation operation, ServiceState service) {
     this.operation = operation;
     this.service = service;
     run = operation.shared.runs().observe(operation.unit, service);
+    clientEnd = ClientEnd.of(service, run);
   }
 
   /** Reports why the service may still run, on the agent's thread. */
@@ -38,24 +40,23 @@ final class UnitStopCheck {
     if (process.isPresent() || run.isStopped()) {
       return CompletableFuture.completedFuture(process);
     }
-    if (service.hasEndedAsAsked() || UnitContainers.clientsOf(service).isEmpty()) {
+    if (UnitContainers.clientsOf(service).isEmpty()) {
       return CompletableFuture.completedFuture(judgeStopCommands());
     }
     UnitContainers containers = new UnitContainers(operation, connection, service, run);
     return containers
-        .find(client -> true)
+        .find(client -> clientEnd == ClientEnd.NEVER_RAN || clientEnd.asksAbout(client))
         .handle((answer, cause) -> judgeContainers(containers, answer, cause));
   }
 
   private Optional<String> judgeContainers(
       UnitContainers containers, Answer answer, @Nullable Throwable cause) {
     if (cause != null) {
-      boolean needsAnswer =
-          !operation.isWaived(StopWaiver.UNCONFIRMED_STOP)
-              && !(run.isSameStart(service) && service.hasMainCommandNotRun());
-      return needsAnswer
-          ? Optional.of(containers.describeSilence(SystemdConnection.unwrap(cause)))
-          : Optional.empty();
+      return judgeSilence(containers, SystemdConnection.unwrap(cause));
+    }
+    Optional<Leftover> active = answer.leftovers().stream().filter(Leftover::isActive).findFirst();
+    if (active.isPresent()) {
+      return Optional.of(service.status().describe() + ", but " + active.get().describe());
     }
     if (!answer.isComplete()) {
       return judgeStopCommands();
@@ -63,10 +64,16 @@ final class UnitStopCheck {
     if (answer.leftovers().isEmpty()) {
       confirmUnlessStopHasWork();
     }
-    return answer.leftovers().stream()
-        .filter(Leftover::isActive)
-        .findFirst()
-        .map(leftover -> service.status().describe() + ", but " + leftover.describe());
+    return Optional.empty();
+  }
+
+  private Optional<String> judgeSilence(UnitContainers containers, Throwable cause) {
+    if (containers.needsAnswer(clientEnd)) {
+      return operation.isWaived(StopWaiver.UNCONFIRMED_STOP)
+          ? Optional.empty()
+          : Optional.of(containers.describeSilence(cause));
+    }
+    return clientEnd == ClientEnd.NEVER_RAN ? Optional.empty() : judgeStopCommands();
   }
 
   private Optional<String> judgeStopCommands() {

@@ -233,6 +233,34 @@ class StopEvidenceTest {
     assertThat(runBriefly("stop").exitCode()).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          docker run --sig-proxy=false --name peer img
+          docker run --name peer img
+          sh -c 'docker run -d --name peer img; docker logs -f peer'
+          sh -c 'docker run -d --name peer img; docker run other; docker wait peer'
+          """)
+  void containerThatOutlivesStopFromOutsideIsFoundAndStopped(String command) {
+    stopFromOutside(command);
+    assertThat(run("monitor").reason()).contains("the container `peer` is `running`");
+    assertThat(run("stop").exitCode()).isZero();
+    assertThat(container).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--sig-proxy=false,1", "--rm,7"})
+  void stopFromOutsideCountsWithoutEngineOnlyIfSignalWasForwarded(String option, int code) {
+    stopFromOutside("docker run " + option + " --name peer img");
+    doesEngineAnswer = false;
+    assertThat(run("monitor").exitCode()).isEqualTo(code);
+    assertThat((code == 7 ? run("stop") : runBriefly("stop")).exitCode())
+        .isEqualTo(code == 7 ? 0 : 1);
+  }
+
   @Test
   void containerWithoutNameIsNeverStopped() {
     loseClient("docker run img", "failed failed");
@@ -256,6 +284,14 @@ class StopEvidenceTest {
     systemd.stateAfterJob = "failed failed";
     assertThat(run("start").exitCode()).isEqualTo(1);
     systemd.jobResult = "done";
+  }
+
+  private void stopFromOutside(String command) {
+    loseClient(command, "failed failed");
+    long askedAt = (STARTED_AT_SECONDS + 10) * 1_000_000;
+    systemd.set("ActiveExitTimestampMonotonic", new Variant<>(new UInt64(askedAt)));
+    systemd.set("ExecMainExitTimestampMonotonic", new Variant<>(new UInt64(askedAt + 1)));
+    systemd.endService("exit-code", 143);
   }
 
   private void loseClient(String command, String state) {

@@ -554,6 +554,21 @@ class UnitStopLabTest {
     runInside("docker", "rm", "--force", unit);
   }
 
+  /** The shell exits with 143, as newer clients of Docker do. */
+  @ParameterizedTest
+  @ValueSource(strings = {"docker", "podman"})
+  void stopEndsContainerThatOutlivesStopFromOutside(String engine) throws Exception {
+    startEngines();
+    startContainer(
+        "KillMode=process, ExecStart=sh -c 'trap \"kill $$!; exit 143\" TERM; ENGINE run -d --name NAME busybox serve NAME; ENGINE wait NAME & touch /run/NAME; wait'"
+            .replace("ENGINE", engine));
+    awaitInside("test -e /run/" + unit);
+    systemctl("stop", unit);
+    assertEquals(1, runTask("monitor").exitCode());
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    assertNoContainer();
+  }
+
   @Test
   void containerWithoutNameKeepsDoubtUntilItIsGone() throws Exception {
     startEngines();
