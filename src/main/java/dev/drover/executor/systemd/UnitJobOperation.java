@@ -132,6 +132,11 @@ class UnitJobOperation extends UnitOperation {
     finish(result);
   }
 
+  /** Handles a job that another job has replaced, or that someone has canceled. */
+  void handleCanceledJob(AgentResult result) {
+    handleFailedJob(result);
+  }
+
   @Override
   void cancelJob() {
     shared.dropIns().removeEmptyStart(unit);
@@ -172,13 +177,16 @@ class UnitJobOperation extends UnitOperation {
           handleFailedJob(
               AgentResult.timedOut(
                   "systemd's %s of `%s` timed out".formatted(jobType, unit), elapsed()));
-      default ->
-          handleFailedJob(
-              AgentResult.error(
-                  "systemd's %s of `%s` completed with the result `%s`; hint: see `journalctl -u %s`"
-                      .formatted(jobType, unit, result, unit),
-                  elapsed()));
+      case "canceled" -> handleCanceledJob(toError(result));
+      default -> handleFailedJob(toError(result));
     }
+  }
+
+  private AgentResult toError(String jobResult) {
+    return AgentResult.error(
+        "systemd's %s of `%s` completed with the result `%s`; hint: see `journalctl -u %s`"
+            .formatted(jobType, unit, jobResult, unit),
+        elapsed());
   }
 
   /** Checks the state that the unit has reached after the job. */

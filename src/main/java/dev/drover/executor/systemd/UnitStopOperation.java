@@ -27,6 +27,16 @@ final class UnitStopOperation extends UnitJobOperation {
   private boolean wasActive;
 
   private boolean wasInactive;
+
+  /** Whether the stop job was canceled, so that the next one continues the same stop. */
+  private boolean wasCanceled;
+
+  /** The id of the start that the latest job was queued for. */
+  private Optional<String> invocation = Optional.empty();
+
+  /** Whether a foreign start has run since this operation began, and hides how the first ended. */
+  private boolean wasStartedAgain;
+
   private boolean isRepeated;
   private boolean mustRepetitionSucceed;
 
@@ -59,13 +69,7 @@ final class UnitStopOperation extends UnitJobOperation {
 
   private void queueJob(SystemdConnection connection, ServiceState service) {
     UnitStatus status = service.status();
-    wasActive = status.activeState.equals("active");
-    wasInactive = status.isInactive();
-    UnitRun observed = shared.runs().observe(unit, service);
-    if (!isRepeated) {
-      run = observed;
-      wasMainProcessRunning |= status.isRunning() && !status.subState.equals("exited");
-    }
+    recordStateBeforeJob(service);
     if (!wasInactive && service.forgetsFailure() && shared.dropIns().writeServiceSettings(unit)) {
       handleResponse(
           connection,
@@ -82,6 +86,38 @@ final class UnitStopOperation extends UnitJobOperation {
               .formatted(status.describe(), status.loadState));
     } else {
       super.queueJob(connection);
+    }
+  }
+
+  /** After a canceled job, keeps the earlier state unless the service was started again. */
+  private void recordStateBeforeJob(ServiceState service) {
+    UnitStatus status = service.status();
+    boolean isNewStart =
+        service.invocation().isPresent() && !service.invocation().equals(invocation);
+    boolean isSameStop = wasCanceled && !isNewStart;
+    wasStartedAgain |= wasCanceled && isNewStart;
+    invocation = service.invocation();
+    wasActive = status.activeState.equals("active") || (isSameStop && wasActive);
+    wasInactive = status.isInactive() && (!isSameStop || wasInactive);
+    UnitRun observed = shared.runs().observe(unit, service);
+    if (!isRepeated && !(wasCanceled && observed.isStopped())) {
+      run = observed;
+      wasMainProcessRunning |= status.isRunning() && !status.subState.equals("exited");
+    }
+  }
+
+  /**
+   * Queues the stop again. A foreign start replaces the job even if a guard then refuses the start.
+   * An irreversible job would make the start of each unit that wants this one fail.
+   */
+  @Override
+  void handleCanceledJob(AgentResult result) {
+    if (jobType() == UnitJobType.STOP) {
+      wasCanceled = true;
+      noteProgress("its stop job was canceled; hint: another unit may be starting it");
+      continueWith(UnitJobType.STOP);
+    } else {
+      handleFailedJob(result);
     }
   }
 
@@ -151,6 +187,9 @@ final class UnitStopOperation extends UnitJobOperation {
   }
 
   private ClientEnd judgeClients(ServiceState service) {
+    if (wasStartedAgain) {
+      return ClientEnd.UNEXPLAINED;
+    }
     return wasMainProcessRunning
         ? ClientEnd.afterStop(service, wasActive)
         : ClientEnd.of(service, run);
@@ -158,6 +197,7 @@ final class UnitStopOperation extends UnitJobOperation {
 
   private void repeatStop(ServiceState service) {
     isRepeated = true;
+    wasCanceled = false;
     mustRepetitionSucceed = service.dependsOnStopCommands();
     continueWith(UnitJobType.EMPTY_START);
   }

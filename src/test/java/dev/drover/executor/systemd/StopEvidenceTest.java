@@ -136,6 +136,34 @@ class StopEvidenceTest {
         .contains("CollectMode=inactive");
   }
 
+  /** The stop commands have run for the first start, but not for a second one that is under way. */
+  @ParameterizedTest
+  @CsvSource({"deactivating stop,1,false", "active exited,2,false", "activating start,2,true"})
+  void canceledStopIsQueuedAgain(String state, int invocation, boolean needsEmptyStart) {
+    systemd.addUnit(unit, "active exited").defineService("oneshot", true, "launch", "halt");
+    systemd.whenRequested =
+        request -> {
+          boolean isEmpty = Files.exists(dropIns.resolve("a.service.d/zzz-drover-stop.conf"));
+          systemd.defineService("oneshot", true, isEmpty ? "/bin/true" : "launch", "halt");
+          if (request.startsWith("stop") && !systemd.requests.contains(request)) {
+            systemd.beginInvocation(invocation).jobResult = "canceled";
+            systemd.stateAfterJob = state;
+          } else {
+            systemd.jobResult = "done";
+            systemd.stateAfterJob = isEmpty ? "active exited" : "inactive dead";
+          }
+        };
+    assertThat(run("stop")).isEqualTo(OperationResult.exited(0));
+    assertThat(systemd.requests.contains("start a.service ignore-dependencies"))
+        .isEqualTo(needsEmptyStart);
+  }
+
+  @Test
+  void stopThatIsAlwaysCanceledEndsAtItsTimeout() {
+    systemd.addUnit(unit, "active running").jobResult = "canceled";
+    assertThat(runBriefly("stop").status()).isEqualTo(OperationResult.TIMEOUT);
+  }
+
   @Test
   void skippedStartNamesItsCondition() {
     Object[] condition = {"ConditionPathExists", false, true, "/etc/off", -1};

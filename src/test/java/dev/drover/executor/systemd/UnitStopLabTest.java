@@ -246,6 +246,24 @@ class UnitStopLabTest {
     assertEquals(0, runTask("monitor").exitCode());
   }
 
+  /** The stop command starts a unit that wants this one, and fails if it runs twice. */
+  @ParameterizedTest
+  @ValueSource(strings = {"ONESHOT, ExecStart=true", "ExecStart=sleep 99"})
+  void stopSucceedsDespiteRefusedForeignStart(String settings) throws Exception {
+    timeout = PATIENT_TIMEOUT;
+    write(unit + "b.service", "ExecStart=sleep 99, [Unit], Wants=NAME.service");
+    prepare(
+        "start",
+        settings
+            + ", TimeoutStopSec=15, ExecStartPost=UP, ExecStop=rm /run/NAME"
+            + ", ExecStop=systemctl start --no-block NAMEb, ExecStop=sleep 2"
+            + ", [Unit], AssertPathExists=!/run/NAME.guarded");
+    Files.createFile(run.resolve(unit + ".guarded"));
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    assertEquals(7, runTask("monitor").exitCode());
+    systemctl("is-active", unit + "b");
+  }
+
   /** The unit is ordered before Drover through another one, as containerd is through Docker. */
   @Test
   void stopsUnitThatWaitsForDrover() throws Exception {
