@@ -125,11 +125,19 @@ final class ForeignStartRecorder {
     }
   }
 
-  /** Returns the other node on which the cluster runs a service; null if there is none. */
+  /**
+   * Returns the other node on which the cluster runs a service; null if there is none, or if people
+   * may have moved the service because it is unmanaged on either node.
+   */
   private @Nullable String findOwner(PlannedOperation probe, boolean isNoticed) {
     String name = probe.entry().historyName();
+    String primitive = InstanceName.primitiveOf(name);
+    NodeState probed = NodeStateUpdates.findNode(current.state(), probe.node());
+    if (probed == null || probed.isUnmanaged(primitive)) {
+      return null;
+    }
     return current.state().status().nodes().stream()
-        .filter(node -> !node.name().equals(probe.node()))
+        .filter(node -> !node.name().equals(probe.node()) && !node.isUnmanaged(primitive))
         .filter(node -> node.findClaim(probe.entry().resource()) != null)
         .filter(
             node ->

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a running cluster does and says when something else starts one of its units. */
 class ForeignStartTest {
@@ -104,6 +106,40 @@ class ForeignStartTest {
       configure(cluster, "resource-stickiness=100");
 
       assertThat(cluster.events()).doesNotContain("outside the cluster");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"maintenance-mode=true", "maintenance=true", "is-managed=false"})
+  void unitThatAProbeFindsDuringAMaintenanceIsNoCopy(String option) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, UNIT)) {
+      configure(cluster, "resource-stickiness=100+" + option);
+      cluster.machine("n1").services.adopt("web", SimulatedServices.State.STOPPED);
+      startFromOutside(cluster, "n2");
+      cluster.succeed("cleanup", Map.of("resource", "web", "node", "n2"));
+      cluster.runFor(TWO_SECONDS);
+      assertThat(cluster.events()).contains("web on n2: probe found the resource running");
+
+      configure(cluster, "resource-stickiness=100");
+
+      assertThat(cluster.events()).doesNotContain("outside the cluster", "monitor failed");
+      cluster.awaitStatus("Nothing is wrong");
+    }
+  }
+
+  @Test
+  void unitThatWasMovedDuringAMaintenanceKeepsRunningAfterACleanup() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, UNIT)) {
+      configure(cluster, "resource-stickiness=100+maintenance-mode=true");
+      cluster.machine("n1").services.adopt("web", SimulatedServices.State.STOPPED);
+      startFromOutside(cluster, "n2");
+      cluster.succeed("cleanup", Map.of("resource", "web"));
+      cluster.runFor(TWO_SECONDS);
+
+      configure(cluster, "resource-stickiness=100");
+
+      assertThat(cluster.countCalls("stop web n2")).isZero();
+      assertThat(cluster.isRunning("web", "n2")).isTrue();
     }
   }
 
