@@ -27,6 +27,16 @@ final class UnitStopOperation extends UnitJobOperation {
   private boolean wasActive;
 
   private boolean wasInactive;
+
+  /** Whether the stop job was canceled, so that the next one continues the same stop. */
+  private boolean wasCanceled;
+
+  /** The id of the start that the latest job was queued for. */
+  private Optional<String> invocation = Optional.empty();
+
+  /** Whether a foreign start has run since this operation began, and hides how the first ended. */
+  private boolean wasStartedAgain;
+
   private boolean isRepeated;
   private boolean mustRepetitionSucceed;
 
@@ -36,8 +46,8 @@ final class UnitStopOperation extends UnitJobOperation {
   /** Whether the main process ran when this operation began, so that it was asked to end. */
   private boolean wasMainProcessRunning;
 
-  /** Whether a container may be left unless the engine says otherwise. */
-  private boolean needsEngineAnswer;
+  /** How the clients have ended, before any repetition. */
+  private ClientEnd clientEnd = ClientEnd.UNEXPLAINED;
 
   private boolean hasSeenContainer;
 
@@ -59,13 +69,7 @@ final class UnitStopOperation extends UnitJobOperation {
 
   private void queueJob(SystemdConnection connection, ServiceState service) {
     UnitStatus status = service.status();
-    wasActive = status.activeState.equals("active");
-    wasInactive = status.isInactive();
-    UnitRun observed = shared.runs().observe(unit, service);
-    if (!isRepeated) {
-      run = observed;
-      wasMainProcessRunning |= status.isRunning() && !status.subState.equals("exited");
-    }
+    recordStateBeforeJob(service);
     if (!wasInactive && service.forgetsFailure() && shared.dropIns().writeServiceSettings(unit)) {
       handleResponse(
           connection,
@@ -82,6 +86,38 @@ final class UnitStopOperation extends UnitJobOperation {
               .formatted(status.describe(), status.loadState));
     } else {
       super.queueJob(connection);
+    }
+  }
+
+  /** After a canceled job, keeps the earlier state unless the service was started again. */
+  private void recordStateBeforeJob(ServiceState service) {
+    UnitStatus status = service.status();
+    boolean isNewStart =
+        service.invocation().isPresent() && !service.invocation().equals(invocation);
+    boolean isSameStop = wasCanceled && !isNewStart;
+    wasStartedAgain |= wasCanceled && isNewStart;
+    invocation = service.invocation();
+    wasActive = status.activeState.equals("active") || (isSameStop && wasActive);
+    wasInactive = status.isInactive() && (!isSameStop || wasInactive);
+    UnitRun observed = shared.runs().observe(unit, service);
+    if (!isRepeated && !(wasCanceled && observed.isStopped())) {
+      run = observed;
+      wasMainProcessRunning |= status.isRunning() && !status.subState.equals("exited");
+    }
+  }
+
+  /**
+   * Queues the stop again. A foreign start replaces the job even if a guard then refuses the start.
+   * An irreversible job would make the start of each unit that wants this one fail.
+   */
+  @Override
+  void handleCanceledJob(AgentResult result) {
+    if (jobType() == UnitJobType.STOP) {
+      wasCanceled = true;
+      noteProgress("its stop job was canceled; hint: another unit may be starting it");
+      continueWith(UnitJobType.STOP);
+    } else {
+      handleFailedJob(result);
     }
   }
 
@@ -138,22 +174,32 @@ final class UnitStopOperation extends UnitJobOperation {
       return;
     }
     if (!isRepeated) {
-      boolean hasLeftNothing =
-          (wasMainProcessRunning && !service.wasContainerAbandoned())
-              || service.hasEndedAsAsked()
-              || (run.isSameStart(service) && service.hasMainCommandNotRun());
-      needsEngineAnswer = !hasLeftNothing;
+      clientEnd = judgeClients(service);
     }
     boolean wereCommandsSkipped = !wasActive && !wasInactive && !run.isStopped();
     if (wereCommandsSkipped && !isRepeated && service.mayHaveLeftovers()) {
-      isRepeated = true;
-      mustRepetitionSucceed = service.dependsOnStopCommands();
-      continueWith(UnitJobType.EMPTY_START);
+      repeatStop(service);
     } else if (run.isStopped() || UnitContainers.clientsOf(service).isEmpty()) {
       checkProcesses(connection, service, run.isStopped());
     } else {
       askEngine(connection, service);
     }
+  }
+
+  private ClientEnd judgeClients(ServiceState service) {
+    if (wasStartedAgain) {
+      return ClientEnd.UNEXPLAINED;
+    }
+    return wasMainProcessRunning
+        ? ClientEnd.afterStop(service, wasActive)
+        : ClientEnd.of(service, run);
+  }
+
+  private void repeatStop(ServiceState service) {
+    isRepeated = true;
+    wasCanceled = false;
+    mustRepetitionSucceed = service.dependsOnStopCommands();
+    continueWith(UnitJobType.EMPTY_START);
   }
 
   private void stopMembers(ServiceState target) {
@@ -163,23 +209,19 @@ final class UnitStopOperation extends UnitJobOperation {
             failure.ifPresentOrElse(this::fail, () -> finishWithExitCode(OcfExitCode.OK, "")));
   }
 
-  /**
-   * Asks the engine what the clients have left. After an ordinary stop, it is not asked about a
-   * container without a name that has received the signal: the answer could be about another one.
-   */
+  /** Asks the engine what the clients have left. */
   private void askEngine(SystemdConnection connection, ServiceState service) {
     UnitContainers containers = new UnitContainers(this, connection, service, run);
     if (obstacle == null) {
       noteProgress(service.status().describe() + ", and its container engine has not answered");
     }
     handleOnAgentThread(
-        containers.find(
-            client -> needsEngineAnswer || client.isIdentified() || !client.forwardsSignals()),
+        containers.find(clientEnd::asksAbout),
         (answer, cause) -> {
           if (cause == null) {
             endContainers(connection, service, containers, answer);
           } else {
-            handleSilentEngine(connection, service, containers.describeSilence(cause));
+            handleSilentEngine(connection, service, containers, cause);
           }
         });
   }
@@ -204,17 +246,26 @@ final class UnitStopOperation extends UnitJobOperation {
 
   /** Asks again until the timeout, because a restart of the engine may have ended the client. */
   private void handleSilentEngine(
-      SystemdConnection connection, ServiceState service, String problem) {
-    if (!hasSeenContainer && (!needsEngineAnswer || isWaived(StopWaiver.UNCONFIRMED_STOP))) {
+      SystemdConnection connection,
+      ServiceState service,
+      UnitContainers containers,
+      Throwable cause) {
+    boolean needsAnswer =
+        containers.needsAnswer(clientEnd) && !isWaived(StopWaiver.UNCONFIRMED_STOP);
+    // The stop commands know how to reach an engine that Drover cannot ask.
+    boolean dependsOnStopCommands =
+        service.hasStopCommandThatCanFail()
+            && !UnitContainers.clientsOf(service).stream().allMatch(ContainerClient::canAskEngine);
+    if (!hasSeenContainer && !needsAnswer) {
       checkProcesses(connection, service, false);
-    } else if (service.hasStopCommandThatCanFail()
-        && isRepeated
-        && !UnitContainers.clientsOf(service).stream().allMatch(ContainerClient::canAskEngine)) {
-      // The stop commands know how to reach the engine.
+    } else if (dependsOnStopCommands && isRepeated) {
       mustRepetitionSucceed = true;
       checkProcesses(connection, service, false);
+    } else if (dependsOnStopCommands && clientEnd == ClientEnd.ASKED) {
+      // systemd may have forgotten their result.
+      repeatStop(service);
     } else {
-      waitFor(problem);
+      waitFor(containers.describeSilence(cause));
       checkLater();
     }
   }

@@ -136,6 +136,34 @@ class StopEvidenceTest {
         .contains("CollectMode=inactive");
   }
 
+  /** The stop commands have run for the first start, but not for a second one that is under way. */
+  @ParameterizedTest
+  @CsvSource({"deactivating stop,1,false", "active exited,2,false", "activating start,2,true"})
+  void canceledStopIsQueuedAgain(String state, int invocation, boolean needsEmptyStart) {
+    systemd.addUnit(unit, "active exited").defineService("oneshot", true, "launch", "halt");
+    systemd.whenRequested =
+        request -> {
+          boolean isEmpty = Files.exists(dropIns.resolve("a.service.d/zzz-drover-stop.conf"));
+          systemd.defineService("oneshot", true, isEmpty ? "/bin/true" : "launch", "halt");
+          if (request.startsWith("stop") && !systemd.requests.contains(request)) {
+            systemd.beginInvocation(invocation).jobResult = "canceled";
+            systemd.stateAfterJob = state;
+          } else {
+            systemd.jobResult = "done";
+            systemd.stateAfterJob = isEmpty ? "active exited" : "inactive dead";
+          }
+        };
+    assertThat(run("stop")).isEqualTo(OperationResult.exited(0));
+    assertThat(systemd.requests.contains("start a.service ignore-dependencies"))
+        .isEqualTo(needsEmptyStart);
+  }
+
+  @Test
+  void stopThatIsAlwaysCanceledEndsAtItsTimeout() {
+    systemd.addUnit(unit, "active running").jobResult = "canceled";
+    assertThat(runBriefly("stop").status()).isEqualTo(OperationResult.TIMEOUT);
+  }
+
   @Test
   void skippedStartNamesItsCondition() {
     Object[] condition = {"ConditionPathExists", false, true, "/etc/off", -1};
@@ -190,6 +218,77 @@ class StopEvidenceTest {
     assertThat(run("monitor").exitCode()).isEqualTo(7);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          docker run --name peer img                                | ""   | 0
+          docker run --sig-proxy=false --name peer img              | ""   | 1
+          docker run -t img                                         | ""   | 1
+          docker run $OPTIONS --name peer img                       | ""   | 1
+          sh -c 'docker run -d --name peer img; docker wait peer'   | ""   | 1
+          su app -c 'docker start peer; docker logs -f peer'        | ""   | 1
+          su app -c 'docker run --name peer img'                    | ""   | 0
+          su app -c 'docker start peer; docker logs -f peer'        | halt | 0
+          docker run --sig-proxy=false --name peer img              | halt | 0
+          """)
+  void stopWithoutEngineNeedsForwardedSignalOrStopCommand(String start, String stop, int code) {
+    startClient(start, stop);
+    doesEngineAnswer = false;
+    systemd.stateAfterJob = "inactive dead";
+    assertThat((code == 0 ? run("stop") : runBriefly("stop")).exitCode()).isEqualTo(code);
+    assertThat(run("monitor").exitCode()).isEqualTo(code == 0 ? 7 : 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ExecStop,0", "ExecStopPost,0", "ExecStopPost,1"})
+  void stopCommandOfFailedUnitCountsOnlyIfItHasSucceeded(String setting, int code) {
+    startClient("docker run -t --name peer img", "");
+    doesEngineAnswer = false;
+    systemd.endCommand(setting, "halt", code);
+    systemd.stateAfterJob = "failed failed";
+    assertThat((code == 0 ? run("stop") : runBriefly("stop")).exitCode()).isEqualTo(code);
+  }
+
+  @Test
+  void containerOfPreparationNeedsAnswerAlthoughMainCommandHasNotRun() {
+    systemd.defineService("simple", false, "docker wait peer", "");
+    systemd.endCommand("ExecStartPre", "docker run -d --name peer img", 0);
+    failStart();
+    doesEngineAnswer = false;
+    assertThat(runBriefly("stop").exitCode()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          docker run --sig-proxy=false --name peer img
+          docker run --name peer img
+          sh -c 'docker run -d --name peer img; docker logs -f peer'
+          sh -c 'docker run -d --name peer img; docker run other; docker wait peer'
+          """)
+  void containerThatOutlivesStopFromOutsideIsFoundAndStopped(String command) {
+    stopFromOutside(command);
+    assertThat(run("monitor").reason()).contains("the container `peer` is `running`");
+    assertThat(run("stop").exitCode()).isZero();
+    assertThat(container).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--sig-proxy=false,1", "--rm,7"})
+  void stopFromOutsideCountsWithoutEngineOnlyIfSignalWasForwarded(String option, int code) {
+    stopFromOutside("docker run " + option + " --name peer img");
+    doesEngineAnswer = false;
+    assertThat(run("monitor").exitCode()).isEqualTo(code);
+    assertThat((code == 7 ? run("stop") : runBriefly("stop")).exitCode())
+        .isEqualTo(code == 7 ? 0 : 1);
+  }
+
   @Test
   void containerWithoutNameIsNeverStopped() {
     loseClient("docker run img", "failed failed");
@@ -215,24 +314,37 @@ class StopEvidenceTest {
     systemd.jobResult = "done";
   }
 
+  private void stopFromOutside(String command) {
+    loseClient(command, "failed failed");
+    long askedAt = (STARTED_AT_SECONDS + 10) * 1_000_000;
+    systemd.set("ActiveExitTimestampMonotonic", new Variant<>(new UInt64(askedAt)));
+    systemd.set("ExecMainExitTimestampMonotonic", new Variant<>(new UInt64(askedAt + 1)));
+    systemd.endService("exit-code", 143);
+  }
+
   private void loseClient(String command, String state) {
-    systemd.defineService("simple", false, command, "");
+    startClient(command, "");
+    systemd.addUnit(unit, state).stateAfterJob = state;
+  }
+
+  private void startClient(String command, String stopCommand) {
+    systemd.defineService("simple", false, command, stopCommand);
     for (String time :
         List.of("ConditionTimestamp", "InactiveExitTimestamp", "ExecMainStartTimestampMonotonic")) {
       systemd.set(time, new Variant<>(new UInt64(STARTED_AT_SECONDS * 1_000_000)));
     }
     assertThat(run("start").exitCode()).isZero();
     container = "running";
-    systemd.addUnit(unit, state).stateAfterJob = state;
   }
 
   private boolean runEngine(List<String> command, Map<String, Object> settings) {
     usersOfQueries.add(settings.getOrDefault("User", "root"));
-    if (!doesEngineAnswer) {
-      return false;
-    }
     String output = "";
-    if (command.contains("ps") && container != null) {
+    if (command.contains("--null")) {
+      output = "OPTIONS=--sig-proxy=false\0";
+    } else if (!doesEngineAnswer) {
+      return false;
+    } else if (command.contains("ps") && container != null) {
       output = "ab12\n";
     } else if (command.contains("inspect")) {
       output =

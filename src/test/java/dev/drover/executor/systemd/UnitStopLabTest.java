@@ -246,6 +246,24 @@ class UnitStopLabTest {
     assertEquals(0, runTask("monitor").exitCode());
   }
 
+  /** The stop command starts a unit that wants this one, and fails if it runs twice. */
+  @ParameterizedTest
+  @ValueSource(strings = {"ONESHOT, ExecStart=true", "ExecStart=sleep 99"})
+  void stopSucceedsDespiteRefusedForeignStart(String settings) throws Exception {
+    timeout = PATIENT_TIMEOUT;
+    write(unit + "b.service", "ExecStart=sleep 99, [Unit], Wants=NAME.service");
+    prepare(
+        "start",
+        settings
+            + ", TimeoutStopSec=15, ExecStartPost=UP, ExecStop=rm /run/NAME"
+            + ", ExecStop=systemctl start --no-block NAMEb, ExecStop=sleep 2"
+            + ", [Unit], AssertPathExists=!/run/NAME.guarded");
+    Files.createFile(run.resolve(unit + ".guarded"));
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    assertEquals(7, runTask("monitor").exitCode());
+    systemctl("is-active", unit + "b");
+  }
+
   /** The unit is ordered before Drover through another one, as containerd is through Docker. */
   @Test
   void stopsUnitThatWaitsForDrover() throws Exception {
@@ -513,6 +531,58 @@ class UnitStopLabTest {
       runInside("mv", "/run/hidden.sock", "/run/docker.sock");
     }
     timeout = PATIENT_TIMEOUT;
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    assertNoContainer();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ExecStart=docker run --sig-proxy=false --name NAME busybox serve NAME",
+        "ExecStart=sh -c 'docker run -d --name NAME busybox serve NAME; exec docker wait NAME'"
+      })
+  void stopOfClientThatForwardsNoSignalNeedsTheEngine(String settings) throws Exception {
+    startEngines();
+    startContainer(settings);
+    runInside("mv", "/run/docker.sock", "/run/hidden.sock");
+    try {
+      timeout = Duration.ofSeconds(8);
+      assertThat(runTask("stop").reason()).contains("its container engine has not");
+      awaitContainer();
+    } finally {
+      runInside("mv", "/run/hidden.sock", "/run/docker.sock");
+    }
+    timeout = PATIENT_TIMEOUT;
+    assertEquals(OperationResult.exited(0), runTask("stop"));
+    assertNoContainer();
+  }
+
+  /** The shell exits with 143, so the unit fails although its stop command has succeeded. */
+  @ParameterizedTest
+  @CsvSource({"docker stop NAME,true", "-false,false"})
+  void onlyStopCommandConfirmsDetachedContainerBehindSourcedFile(String stop, boolean isStopped)
+      throws Exception {
+    startEngines();
+    startContainer(
+        "TimeoutStopSec=15, ExecStart=sh -c '. /dev/null; trap \"exit 143\" TERM; docker run -d --name NAME busybox serve NAME; docker wait NAME; sleep 99', ExecStop="
+            + stop);
+    timeout = isStopped ? PATIENT_TIMEOUT : TIMEOUT;
+    assertEquals(isStopped, succeeds("stop"));
+    assertEquals(isStopped ? 7 : 1, runTask("monitor").exitCode());
+    runInside("docker", "rm", "--force", unit);
+  }
+
+  /** The shell exits with 143, as newer clients of Docker do. */
+  @ParameterizedTest
+  @ValueSource(strings = {"docker", "podman"})
+  void stopEndsContainerThatOutlivesStopFromOutside(String engine) throws Exception {
+    startEngines();
+    startContainer(
+        "KillMode=process, ExecStart=sh -c 'trap \"kill $$!; exit 143\" TERM; ENGINE run -d --name NAME busybox serve NAME; ENGINE wait NAME & touch /run/NAME; wait'"
+            .replace("ENGINE", engine));
+    awaitInside("test -e /run/" + unit);
+    systemctl("stop", unit);
+    assertEquals(1, runTask("monitor").exitCode());
     assertEquals(OperationResult.exited(0), runTask("stop"));
     assertNoContainer();
   }
