@@ -7,6 +7,7 @@ Feature: Nothing but the cluster starts the validator
     When nothing happens
     Then "Peer" runs on "pcmk1"
     When an operator starts "peerservice" manually on "pcmk2"
+    And 2 seconds pass
     Then nothing was done
     And "Peer" runs on "pcmk1"
 
@@ -14,6 +15,7 @@ Feature: Nothing but the cluster starts the validator
     When option "x-drover-refuse-foreign-starts" of resource "peerservice" is set to "false"
     Then "Peer" runs on "pcmk1"
     When an operator starts "peerservice" manually on "pcmk2"
+    And 2 seconds pass
     Then "Peer" runs on "pcmk1"
     And "peerservice" was not stopped on "pcmk1"
     And "Ctz" was not stopped

@@ -13,6 +13,7 @@ steps:
       - {runs: signers, on: b}
   - when:
       - started-manually: {resource: signer, on: a}
+      - time-passes: 2s
     then:
       - happens: stop signer on a
       - never: stop signer on b

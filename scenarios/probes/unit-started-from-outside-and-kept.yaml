@@ -27,15 +27,18 @@ steps:
       - {runs: exclusive, on: a}
   - when:
       - started-manually: {resource: [hidden, exclusive], on: b}
+      - time-passes: 2s
     then:
       - happens: nothing
   - when:
       - started-manually: {resource: blocked, on: b}
+      - time-passes: 2s
     then:
       - {resource: blocked, is: blocked}
       - never: stop blocked
   - when:
       - started-manually: {resource: restarted, on: b}
+      - time-passes: 2s
     then:
       - in-order: [stop restarted on a, start restarted on a]
       - {runs: restarted, on: a}
@@ -45,6 +48,7 @@ steps:
       - {runs: plain, on: a}
   - when:
       - started-manually: {resource: plain, on: b}
+      - time-passes: 2s
     then:
       - happens: nothing
   - step: once the resource is managed again, a probe finds the copy

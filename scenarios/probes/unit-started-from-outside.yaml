@@ -11,7 +11,7 @@ cluster:
       members:
         - {primitive: db, agent: "systemd:db", operations: {monitor: 10s}}
         - {primitive: web, agent: "systemd:web", operations: {monitor: 10s}}
-    - {primitive: off, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: "a b c"}}
+    - {primitive: power, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: "a b c"}}
   constraints:
     - {locate: site, on: b, score: 50}
 steps:
@@ -21,6 +21,7 @@ steps:
     when:
       - add-constraint: {locate: site, on: c, score: 100}
       - started-manually: {resource: db, on: a}
+      - time-passes: 2s
     then:
       - happens: stop db on a
       - {runs: site, on: b}
@@ -30,6 +31,7 @@ steps:
     when:
       - started-manually: {resource: web, on: a}
       - started-manually: {resource: web, on: c}
+      - time-passes: 2s
     then:
       - {runs: site, on: b}
       - never: [stop web on b, start web]
@@ -37,6 +39,7 @@ steps:
     when:
       - fails: {resource: db, operation: stop, on: a}
       - started-manually: {resource: db, on: a}
+      - time-passes: 2s
     then:
       - happens: fence a
       - {runs: site, on: b}
@@ -50,6 +53,7 @@ steps:
       - stopped: web
   - when:
       - started-manually: {resource: web, on: a}
+      - time-passes: 2s
     then:
       - happens: stop web on a
       - stopped: web

@@ -16,11 +16,15 @@ import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.cluster.Partition;
 import dev.drover.simulator.cluster.SimulatedWorld;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
 /** Starts services without the cluster. A node refuses or notices that if the service is a unit. */
 final class ManualStarts {
+  /** A node looks for started units at least this often. */
+  private static final Duration NOTICE_TIME = Duration.ofSeconds(1);
+
   private ManualStarts() {}
 
   static void start(
@@ -33,6 +37,13 @@ final class ManualStarts {
       return;
     }
     world.machines().setRole(node, service, Role.STARTED, description, false);
+    world.timer().scheduleInBackground(NOTICE_TIME, () -> notice(world, service, node));
+  }
+
+  private static void notice(SimulatedWorld world, String service, String node) {
+    if (world.machines().machine(node).role(service) == Role.STOPPED) {
+      return;
+    }
     world
         .membership()
         .partitionOf(node)

@@ -74,7 +74,7 @@ class UnrelatedChangeTest {
     fixture.finishOperations();
     assertTrue(
         fixture.events.contains("peerservice on pcmk2: stop succeeded"), fixture.events::toString);
-    assertTrue(
-        fixture.events.contains("peerservice on pcmk1: start succeeded"), fixture.events::toString);
+    assertFalse(
+        fixture.events.contains("peerservice on pcmk1: stop requested"), fixture.events::toString);
   }
 }

@@ -16,11 +16,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Changes the configuration continuously while members are killed in turn. No acknowledged change
- * may be lost, and their order must stay.
+ * may be lost, and their order must stay. No other test runs meanwhile, because the daemons need
+ * the processors to keep up the rate of changes.
  */
+@Isolated
 class ConfigurationDurabilityTest {
   private static final List<String> NAMES = List.of("a", "b", "c");
 

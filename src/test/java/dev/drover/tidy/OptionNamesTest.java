@@ -60,8 +60,8 @@ class OptionNamesTest {
           "daemon/command/MigrationHandler.java",
           // a new watchdog level is rejected before the rules see its configuration
           "daemon/command/check/WatchdogLevelCheck.java",
-          // without fencing, a new node needs no device
-          "daemon/command/FenceabilityCheck.java");
+          // without fencing, a new node needs no device, and a pair has no power fencing
+          "daemon/execution/FencingService.java");
 
   /** Names that mean other things as well: tasks, verbs, keys of other files. */
   private static final Set<String> ORDINARY_WORDS =

@@ -2,6 +2,7 @@ package dev.drover.model.config;
 
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.fact.ValueParser;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +57,11 @@ public record ResourceConfig(
       List<OperationConfig> operations) {
     return new ResourceConfig(
         id, kind, agent, template, meta, parameters, utilization, operations, members, container);
+  }
+
+  /** Returns whether the options in force are those of a promotable clone, or of an instance. */
+  public static boolean isPromotable(Map<String, String> options) {
+    return ValueParser.isTrue(options.getOrDefault("promotable", "false"));
   }
 
   /** Returns this resource and all of its descendants, parents first. */

@@ -10,7 +10,7 @@ import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.executor.check.CheckReading;
 import dev.drover.model.Role;
 import dev.drover.model.config.CheckConfig;
-import dev.drover.model.fact.ValueParser;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
@@ -101,7 +101,7 @@ public final class SimulatedMonitors {
             .toList();
     if (!applying.isEmpty()
         && OcfExitCode.isRunning(expected)
-        && ValueParser.isTrue(options.getOrDefault("promotable", "false"))
+        && ResourceConfig.isPromotable(options)
         && applying.stream().allMatch(check -> passesAtOnce(check, service, operation.node()))) {
       String now = Long.toString(machines.clock().toEpochMilli());
       membership.setAttribute(operation.node(), CheckConfig.PASSED_AT + service, now);

@@ -228,7 +228,8 @@ class OperatorCommandsTest {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       cluster.breakFencing();
       cluster.cutPower("n1");
-      cluster.awaitStatus("n1 could not be fenced (`power`: reboot failed after");
+      cluster.awaitStatus(
+          "n1 could not be fenced (`power`: reboot skipped: the device failed a query");
 
       String status = cluster.status();
       assertTrue(status.contains("Leader: none"), status);
