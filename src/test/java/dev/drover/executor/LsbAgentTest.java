@@ -6,6 +6,7 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.TaskName;
+import dev.drover.waiting.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,7 +88,7 @@ class LsbAgentTest {
     ResourceAgent.RunningCall stop =
         new LsbAgent(folder, supervisor, systemdUnits)
             .start(TestAgentCalls.create(TestAgentCalls.LSB, "stop"), result::complete);
-    Awaitility.await().until(() -> Files.exists(folder.resolve("thing.status")));
+    Waiting.await().until(() -> Files.exists(folder.resolve("thing.status")));
     stop.cancel();
     assertEquals(OperationResult.CANCELLED, TestPrograms.await(result).operationResult().status());
   }

@@ -12,6 +12,7 @@ import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.log.LogSegmentReader;
 import dev.drover.raft.log.RatisLogFiles;
+import dev.drover.waiting.Waiting;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -229,7 +229,7 @@ class MemberCatchUpTest {
    * connected to the member again after a few seconds.
    */
   private static void addMember(TestNode leader, RaftMember member) {
-    Awaitility.await()
+    Waiting.await()
         .atMost(Duration.ofMinutes(1))
         .ignoreExceptionsMatching(
             problem -> problem.getCause() instanceof ReconfigurationTimeoutException)

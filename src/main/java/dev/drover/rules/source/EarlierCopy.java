@@ -20,7 +20,7 @@ public final class EarlierCopy {
   private static final Pattern ADDED_FILE =
       Pattern.compile(
           "4-place/(bundles|groups)\\.drl|5-act/connections\\.drl"
-              + "|6-order/(?!(capacity|fencing|nodes|unfencing)\\.drl).*");
+              + "|6-order/(?!(before-fencing|capacity|fencing|nodes|ready-spares|unfencing)\\.drl).*");
 
   /** The name of an added rule. Finding it saves reading the rules of a later copy. */
   private static final String LATER_RULE =

@@ -1,7 +1,7 @@
 package dev.drover.cli.simulation;
 
+import static dev.drover.waiting.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.drover.cli.Drover;
 import java.io.IOException;

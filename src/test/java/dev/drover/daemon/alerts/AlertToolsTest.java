@@ -11,6 +11,7 @@ import dev.drover.executor.process.TestPrograms;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.waiting.Waiting;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,7 +132,7 @@ class AlertToolsTest {
             new StartTimeCheck(clock, clock),
             new DaemonLogger(new PrintWriter(log)))) {
       sender.nodeChanged("b", false);
-      Awaitility.await().atMost(TestPrograms.LONG_TIMEOUT).until(() -> Files.exists(mail));
+      Waiting.await().atMost(TestPrograms.LONG_TIMEOUT).until(() -> Files.exists(mail));
     }
     return Files.readString(mail);
   }

@@ -9,6 +9,7 @@ import dev.drover.cli.demo.FreePorts;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.transport.http.HttpServer;
 import dev.drover.transport.http.HttpServer.Response;
+import dev.drover.waiting.Waiting;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,7 +29,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -139,7 +139,7 @@ class MonitoringFilesTest {
               .redirectOutput(folder.resolve("log").toFile())
               .start();
       try {
-        Awaitility.await()
+        Waiting.await()
             .atMost(TIMEOUT)
             .ignoreExceptions()
             .untilAsserted(

@@ -1,6 +1,6 @@
 package dev.drover.executor.local;
 
-import static org.awaitility.Awaitility.await;
+import static dev.drover.waiting.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -12,6 +12,8 @@ import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.TestPlanners;
 import dev.drover.simulator.reader.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -45,6 +47,11 @@ class PastMovesTest {
                 "{primitive: $1, agent: \"ocf:pacemaker:Dummy\", operations: {monitor: 10s}"));
   }
 
+  /** Returns the validator pair, changed so that the scores of the citizen count for the peer. */
+  private static String pairWithInfluence() throws IOException {
+    return "\n" + Files.readString(Path.of(PAIR)).replace(", influence: false", "").indent(2);
+  }
+
   private static DecisionExplanation after(String cluster, String... events) throws InputException {
     String text =
         "scenario: moves\ncluster: %s\nsteps:\n  - when: []\n".formatted(cluster)
@@ -65,8 +72,8 @@ class PastMovesTest {
   }
 
   @Test
-  void memberOfPairIsExplainedByItsGroupAndTheOtherOne() throws InputException {
-    DecisionExplanation explanation = after(PAIR);
+  void memberOfPairIsExplainedByItsGroupAndTheOtherOne() throws Exception {
+    DecisionExplanation explanation = after(pairWithInfluence());
     assertThat(why(explanation, "peerservice"))
         .isEqualTo(
             "peerservice runs on pcmk1: Peer as a whole scores highest there, because of its `resource-stickiness` and that of Ctz.");
@@ -76,11 +83,11 @@ class PastMovesTest {
   }
 
   @Test
-  void ruleIsNamedWhileItFiresAndAfterwards() throws InputException {
-    assertThat(why(after(PAIR, HOT), "Peer"))
+  void ruleIsNamedWhileItFiresAndAfterwards() throws Exception {
+    assertThat(why(after(pairWithInfluence(), HOT), "Peer"))
         .isEqualTo(
             "VIP1 runs on pcmk2: the rule \"Services leave a node above 80 °C\" keeps it away from pcmk1 (its temperature).");
-    DecisionExplanation cool = after(PAIR, HOT, COOL);
+    DecisionExplanation cool = after(pairWithInfluence(), HOT, COOL);
     assertThat(why(cool, "peerservice"))
         .isEqualTo(
             "peerservice runs on pcmk2: it moved there at TIME, because of the rule \"Services leave a node above 80 °C\" (its temperature).");
@@ -212,12 +219,15 @@ class PastMovesTest {
   }
 
   @Test
-  void ruleAboutTheOtherGroupOfAPairIsNamed() throws InputException {
+  void ruleAboutTheOtherGroupOfAPairIsNamed() throws Exception {
     String report = "reports: {node: pcmk2, name: %s, value: ctzservice}";
-    assertThat(why(after(PAIR, report.formatted("backup"), "loses-power: pcmk1"), "Peer"))
+    assertThat(
+            why(
+                after(pairWithInfluence(), report.formatted("backup"), "loses-power: pcmk1"),
+                "Peer"))
         .isEqualTo(
             "VIP1 does not run: pcmk1 was fenced at TIME, and the rule \"A resource stays on its node during its backup\" holds the anti-colocated Ctz on pcmk2.");
-    assertThat(why(after(PAIR, report.formatted("rejects")), "Peer"))
+    assertThat(why(after(pairWithInfluence(), report.formatted("rejects")), "Peer"))
         .isEqualTo(
             "VIP1 runs on pcmk2: its score there is the highest, because of the rule \"A resource leaves a node that rejects it\" for Ctz and the colocation `Ctz-with-Peer` with Ctz.");
   }
