@@ -17,7 +17,7 @@ seed 5721190, members 2, workers 1, two-links, promotable, device-delay, fencing
 100s power-on n2
 100s power-on w1
 105.4s follow-status leader
-261.7s change-nodes n1 readdress
+263.5s change-nodes n1 readdress
 270s device-fails n2 for 11.3s
 270s agent-hangs n1 promote for 23.9s
 270s agent-hangs w1 promote for 13.3s

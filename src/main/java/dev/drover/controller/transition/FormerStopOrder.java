@@ -87,11 +87,7 @@ public record FormerStopOrder(InstanceTask first, InstanceTask next) {
   public static ClusterState recordWithoutRules(ClusterState state, Configuration changed) {
     StatusDraft status = new StatusDraft(state);
     for (NodeState node : state.status().nodes()) {
-      List<ResourceHistory> active =
-          node.history().stream()
-              .filter(ResourceHistory::mayBeActive)
-              .sorted(Comparator.comparingInt(FormerStopOrder::activation))
-              .toList();
+      List<ResourceHistory> active = inOrderOfStarts(node, state.configuration());
       List<String> started = active.stream().map(ResourceHistory::resource).toList();
       for (ResourceHistory history : active) {
         if (changed.findResource(history.primitive()).isEmpty() && of(history).isEmpty()) {
@@ -102,11 +98,35 @@ public record FormerStopOrder(InstanceTask first, InstanceTask next) {
     return status.toState();
   }
 
-  /** Returns the number of the call that has started or found a service. */
-  private static int activation(ResourceHistory history) {
-    return history.operations().stream()
+  /**
+   * Returns a node's active histories by the time of their start. Times are whole seconds, and
+   * probes end in any order, so the members of a group keep their configured order.
+   */
+  private static List<ResourceHistory> inOrderOfStarts(NodeState node, Configuration outgoing) {
+    List<ResourceHistory> remaining =
+        new ArrayList<>(node.history().stream().filter(ResourceHistory::mayBeActive).toList());
+    List<List<ResourceHistory>> services = new ArrayList<>();
+    for (ResourceConfig outermost : outgoing.resources()) {
+      List<ResourceHistory> members = new ArrayList<>();
+      for (ResourceConfig member : outermost.selfAndDescendants().toList()) {
+        remaining.stream()
+            .filter(each -> each.primitive().equals(member.id()))
+            .forEach(members::add);
+      }
+      remaining.removeAll(members);
+      services.add(members);
+    }
+    remaining.forEach(unconfigured -> services.add(List.of(unconfigured)));
+    services.sort(Comparator.comparingLong(FormerStopOrder::activationTime));
+    return services.stream().flatMap(List::stream).toList();
+  }
+
+  /** Returns when the last member of a service was started or found. */
+  private static long activationTime(List<ResourceHistory> members) {
+    return members.stream()
+        .flatMap(history -> history.operations().stream())
         .filter(each -> each.intervalMs() == 0)
-        .mapToInt(each -> each.runningTask() == Task.START ? Integer.MAX_VALUE : each.callId())
+        .mapToLong(each -> each.runningTask() == Task.START ? Long.MAX_VALUE : each.lastChange())
         .max()
         .orElse(0);
   }
