@@ -59,7 +59,7 @@ public record Step(
     FAULT
   }
 
-  /** What happens to the node. */
+  /** What happens to the node. Each seed draws from the kinds up to {@link #SHUT_DOWN}. */
   public enum Kind {
     POWER_LOSS,
     POWER_ON,
@@ -97,18 +97,6 @@ public record Step(
     DEVICE_ACTS_SILENTLY,
     /** Ends the service in the argument, wherever it runs. */
     KILL_SERVICE,
-    /** Breaks the service in the argument on the node, so that only its checks notice. */
-    HANG_SERVICE,
-    /** The chain halts. With the argument {@code ahead}, the node has one block more. */
-    HALT_CHAIN,
-    /** The node follows the chain 200 blocks behind. */
-    LAG,
-    /** The node reports the height 0. */
-    LOSE_DATABASE,
-    /** Stops the daemon in order, and then restarts the machine. */
-    REBOOT,
-    /** Moves the resource in the argument to the node, and clears the move when the step ends. */
-    MOVE_AND_CLEAR,
     /** The task in the argument fails on the node; {@code start:web} only for one service. */
     AGENT_FAILS,
     AGENT_HANGS,
@@ -125,6 +113,18 @@ public record Step(
     CONFIRM_OFF,
     RESTART,
     SHUT_DOWN,
+    /** Breaks the service in the argument on the node, so that only its checks notice. */
+    HANG_SERVICE,
+    /** The chain halts. With the argument {@code ahead}, the node has one block more. */
+    HALT_CHAIN,
+    /** The node follows the chain 200 blocks behind. */
+    LAG,
+    /** The node reports the height 0. */
+    LOSE_DATABASE,
+    /** Stops the daemon in order, and then restarts the machine. */
+    REBOOT,
+    /** Moves the resource in the argument to the node, and clears the move when the step ends. */
+    MOVE_AND_CLEAR,
     /** Does to the node what the argument says: see {@link ChangingNodes#change}. */
     CHANGE_NODES,
     /** Applies the cluster file with the edits in the argument: see {@link ClusterFile#edit}. */
