@@ -194,9 +194,10 @@ final class DeviceAttemptRunner {
    */
   private CompletableFuture<Void> interruptionOf(FencingDevice device, FenceAgentAction action) {
     CompletableFuture<Void> never = new CompletableFuture<>();
-    return action.isFencing() && level.size() == 1 && !permit.reconnectTime().isZero()
-        ? cutsPower(device).thenCompose(cutsPower -> cutsPower ? cancellation : never)
-        : never;
+    if (!action.isFencing() || level.size() != 1 || permit.reconnectTime().isZero()) {
+      return never;
+    }
+    return cutsPower(device).thenCompose(cutsPower -> cutsPower ? cancellation : never);
   }
 
   private boolean recordResult(

@@ -118,10 +118,10 @@ final class EngineCommand {
   private List<Selector> selectors() {
     if (verb == Verb.RUN) {
       String name = options.getOrDefault("--name", "");
-      return List.of(
-          name.isEmpty() || ShellScript.isUnresolved(name)
-              ? new Unnamed(compose == null ? words : List.of())
-              : new Named(name, true));
+      if (name.isEmpty() || ShellScript.isUnresolved(name)) {
+        return List.of(new Unnamed(compose == null ? words : List.of()));
+      }
+      return List.of(new Named(name, true));
     }
     if (compose != null && (verb == Verb.UP || verb == Verb.START)) {
       boolean areServicesKnown = operands.stream().noneMatch(ShellScript::isUnresolved);
