@@ -8,6 +8,7 @@ import dev.drover.model.config.CheckConfig;
 import dev.drover.transport.http.EndpointClient;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -154,14 +155,22 @@ class CheckReadingTest {
 
   @Test
   void hangingServerPassesOnlyATcpCheck() throws IOException {
-    String address;
     try (ServerSocket server = listen()) {
-      address = "127.0.0.1:" + server.getLocalPort();
+      String address = "127.0.0.1:" + server.getLocalPort();
       assertThat(take("tcp", address).join()).isEqualTo("passed");
       assertThat(take("http", "http://" + address, "timeout", "100ms").join())
           .isEqualTo("no response within 100 ms");
     }
-    assertThat(take("tcp", address).join()).contains("Connection refused");
+  }
+
+  /** The socket holds its port without listening, so that no other test can take that port. */
+  @Test
+  void closedPortFailsATcpCheck() throws IOException {
+    try (Socket idle = new Socket()) {
+      idle.bind(new InetSocketAddress("127.0.0.1", 0));
+      assertThat(take("tcp", "127.0.0.1:" + idle.getLocalPort()).join())
+          .contains("Connection refused");
+    }
   }
 
   @Test
