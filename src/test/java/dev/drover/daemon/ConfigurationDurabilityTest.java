@@ -36,7 +36,10 @@ class ConfigurationDurabilityTest {
   private static final int MIN_CHANGES_PER_MINUTE = 1000;
   private static final int MIN_KILLS = 2;
 
-  /** Members need some seconds of processor time to start, which take minutes on a busy machine. */
+  /**
+   * A member needs some seconds of processor time to start, which take minutes on a busy machine.
+   * The time of the other members does not count, because they go on with the changes.
+   */
   private static final Duration MAX_PROCESSOR_TIME = Duration.ofSeconds(60);
 
   /** After this time, members that do not come together are waiting for something else. */
@@ -76,7 +79,7 @@ class ConfigurationDurabilityTest {
       for (String name : NAMES) {
         processes.start(name);
       }
-      awaitAllMembers(observer, processes);
+      awaitAllMembers(observer, processes, NAMES);
       List<ConfigurationEditor> editors =
           List.of(
               new ConfigurationEditor("x", first, history),
@@ -100,7 +103,7 @@ class ConfigurationDurabilityTest {
         kills++;
         pause(DOWNTIME);
         processes.start(victim);
-        awaitAllMembers(observer, processes);
+        awaitAllMembers(observer, processes, List.of(victim));
       }
       double minutes = (System.nanoTime() - begin) / 60e9;
       clock.shutdown();
@@ -121,13 +124,18 @@ class ConfigurationDurabilityTest {
   }
 
   /** Waits until all members reach each other and one of them leads. */
-  private static void awaitAllMembers(CommandSession observer, MemberProcesses processes)
+  private static void awaitAllMembers(
+      CommandSession observer, MemberProcesses processes, List<String> starting)
       throws IOException, InterruptedException {
     long end = System.nanoTime() + MAX_RECOVERY_TIME.toNanos();
-    Duration maxProcessorTime = processes.processorTime().plus(MAX_PROCESSOR_TIME);
     while (!areAllMembersReachable(observer)) {
-      if (System.nanoTime() > end || processes.processorTime().compareTo(maxProcessorTime) > 0) {
-        throw new AssertionError("the members do not come together\n" + processes.readLogs());
+      for (String name : starting) {
+        Duration used = processes.processorTime(name);
+        if (System.nanoTime() > end || used.compareTo(MAX_PROCESSOR_TIME) > 0) {
+          throw new AssertionError(
+              "the members do not come together; %s has used %d s of processor time\n%s"
+                  .formatted(name, used.toSeconds(), processes.readLogs()));
+        }
       }
       pause(Duration.ofMillis(500));
     }

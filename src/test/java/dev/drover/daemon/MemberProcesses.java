@@ -117,11 +117,9 @@ final class MemberProcesses implements AutoCloseable {
     processes.remove(name).destroyForcibly().waitFor();
   }
 
-  /** Returns the processor time that the running members have used. */
-  Duration processorTime() {
-    return processes.values().stream()
-        .flatMap(process -> process.info().totalCpuDuration().stream())
-        .reduce(Duration.ZERO, Duration::plus);
+  /** Returns the processor time that a member has used since its last start. */
+  Duration processorTime(String name) {
+    return processes.get(name).info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
   /** Opens an operator's connections to the cluster. */
@@ -129,13 +127,19 @@ final class MemberProcesses implements AutoCloseable {
     return new CommandClient(site("ann", PeerRole.OPERATOR)).open();
   }
 
-  /** Returns the output of all members. */
+  /** Returns the output of all members, without lines that repeat the one before. */
   String readLogs() throws IOException {
     StringBuilder said = new StringBuilder();
     for (SiteConfiguration.Member member : members) {
       said.append("--- ").append(member.name()).append('\n');
       if (Files.exists(logFile(member.name()))) {
-        said.append(Files.readString(logFile(member.name())));
+        String previous = "";
+        for (String line : Files.readAllLines(logFile(member.name()))) {
+          if (!line.equals(previous)) {
+            said.append(line).append('\n');
+          }
+          previous = line;
+        }
       }
     }
     return said.toString();
