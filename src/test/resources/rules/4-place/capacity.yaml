@@ -7,3 +7,10 @@
     - changed: {Resource: {standard: stonith}}
     - changed: {Resource: {remoteConnection: true}}
     - changed: {Resource: {kind: GROUP}}
+
+"No healthy resource moves to free capacity for one that is not critical":
+  fires:
+    given: [{Resource: {id: mailer, kind: PRIMITIVE, options: {critical: "false"}}}]
+    concludes: [{TakesOnlyFreeCapacity: mailer}]
+  silent:
+    - changed: {Resource: {options: {critical: "true"}}}

@@ -40,6 +40,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Via;
 import dev.drover.scheduler.placement.ScoreHistory;
 import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
 import dev.drover.scheduler.placement.ScoreHistory.InstanceLimit;
+import dev.drover.scheduler.placement.ScoreHistory.NeededByOther;
 import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -130,10 +131,15 @@ record NodeObstacleFinder(ExplanationContext context) {
   /** Returns a ban that does not depend on where other resources and instances are placed. */
   Optional<Reason> findOwnBan(String primitive, NodeAssessment node) {
     return bans(primitive, node)
-        .takeWhile(
-            ban -> !(ban.cause() instanceof Colocation || ban.cause() instanceof InstanceLimit))
+        .takeWhile(ban -> !dependsOnOthers(ban.cause()))
         .min(Comparator.comparing(this::isByFailCount))
         .map(ban -> explain(primitive, node, ban));
+  }
+
+  private static boolean dependsOnOthers(Object cause) {
+    return cause instanceof Colocation
+        || cause instanceof InstanceLimit
+        || cause instanceof NeededByOther;
   }
 
   /** A fail count comes last, because its options do not matter beside another ban. */
@@ -228,6 +234,9 @@ record NodeObstacleFinder(ExplanationContext context) {
       return context.facts.explain(cause);
     } else if (cause instanceof InstanceLimit limit) {
       return Relation.INSTANCE_LIMIT.of(node.name(), limit.collective());
+    } else if (cause instanceof NeededByOther need) {
+      Relation relation = need.needsRoom() ? Relation.ROOM_NEEDED : Relation.LEAVES_NO_PLACE;
+      return relation.of(node.name(), InstanceName.primitiveOf(need.primitive()));
     }
     return AppliedLocation.behind(cause, context)
         .map(location -> location.toBan(effect, node.name()).citing(List.of(cause)))
@@ -256,12 +265,13 @@ record NodeObstacleFinder(ExplanationContext context) {
         .map(hold -> Link.PRIMARY_HELD.to(hold.resource(), context.facts.explain(hold)));
   }
 
-  /** Returns the resources that took a capacity of a node before a primitive was placed. */
+  /** Returns the resources that took a capacity of a node before a primitive got another. */
   private List<String> findUsers(String primitive, NodeAssessment node, CapacityShortage shortage) {
+    boolean isPlaced = context.placedNode(primitive).isPresent();
     Set<String> missing = shortage.missingAmounts().keySet();
     return Stream.concat(
             context.decision.transition().placementOrder().stream()
-                .takeWhile(id -> !id.equals(primitive)),
+                .takeWhile(id -> !(isPlaced && id.equals(primitive))),
             context.conclusions.facts(Stays.class).stream().map(Stays::resource))
         .filter(id -> context.isPlacedOn(id, node.name()))
         .flatMap(id -> context.resource(id).stream())

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.Score;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.NodeScoreForAllResources;
@@ -25,6 +26,7 @@ import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
 import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
 import dev.drover.scheduler.placement.ScoreHistory.InstanceLimit;
+import dev.drover.scheduler.placement.ScoreHistory.NeededByOther;
 import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,15 +112,11 @@ record ScoreReader(ExplanationContext context) {
     } else if (cause instanceof AgentScore) {
       origin = Origin.AGENT;
       name = promotionAttribute(resource);
+    } else if (cause instanceof NeededByOther need) {
+      origin = Origin.OTHER_RESOURCE;
+      name = InstanceName.primitiveOf(need.primitive());
     } else {
-      origin =
-          cause instanceof NodeScoreForAllResources
-              ? Origin.NODE
-              : cause instanceof CapacityShortage
-                  ? Origin.CAPACITY
-                  : cause instanceof InstanceLimit
-                      ? Origin.INSTANCE_LIMIT
-                      : given == null ? Origin.SEPARATION : Origin.BUILT_IN_RULE;
+      origin = originOf(cause, given != null);
       name = Objects.requireNonNullElse(given, "");
     }
     String key = given != null ? given : Sentences.keyOf(origin);
@@ -136,6 +134,17 @@ record ScoreReader(ExplanationContext context) {
                 .orElseGet(() -> context.facts.findHealth(cause));
     Factor factor = new Factor(origin, name, "", List.of(), context.outermost(resource).id());
     return new Part(factor, key, notes, term.score(), List.of(cause));
+  }
+
+  private static Origin originOf(Object cause, boolean hasReason) {
+    if (cause instanceof NodeScoreForAllResources) {
+      return Origin.NODE;
+    } else if (cause instanceof CapacityShortage) {
+      return Origin.CAPACITY;
+    } else if (cause instanceof InstanceLimit) {
+      return Origin.INSTANCE_LIMIT;
+    }
+    return hasReason ? Origin.BUILT_IN_RULE : Origin.SEPARATION;
   }
 
   /**

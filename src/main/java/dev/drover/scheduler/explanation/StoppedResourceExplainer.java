@@ -27,7 +27,9 @@ import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.Answer.State;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Joint;
 import dev.drover.scheduler.explanation.reason.Reason.Link;
+import dev.drover.scheduler.explanation.reason.Reason.Pair;
 import dev.drover.scheduler.explanation.reason.Reason.Relation;
 import dev.drover.scheduler.explanation.reason.Reason.Shortage;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
@@ -364,7 +366,11 @@ record StoppedResourceExplainer(ExplanationContext context) {
           .find(primitive.id(), node)
           .ifPresent(reason -> reasons.put(node.name(), reason));
     }
-    Reason all = context.obstacles.combine(primitive, reasons, keepsEvents);
+    Reason obstacles = context.obstacles.combine(primitive, reasons, keepsEvents);
+    Reason all =
+        context.trace.scores().isUndecided(primitive.id())
+            ? new Pair(obstacles, Joint.ASIDE, Condition.SEARCH_INCOMPLETE)
+            : obstacles;
     return all.find(Shortage.class)
         .map(shortage -> all.advising(Remedy.Kind.FREE_CAPACITY, primitive.baseName(), ""))
         .or(() -> reasons.isEmpty() ? Optional.empty() : Optional.of(all));

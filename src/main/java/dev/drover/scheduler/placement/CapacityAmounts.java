@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Combines the capacities that rules concluded with the configured ones. The configured ones count
@@ -91,6 +92,20 @@ final class CapacityAmounts {
     Map<String, Integer> combined = new TreeMap<>(amounts);
     concluded.forEach((name, amount) -> combined.merge(name, amount, Math::max));
     return combined;
+  }
+
+  /** Adds up what some resources require of each capacity. */
+  static Map<String, Integer> sum(Stream<ScoredResource> resources) {
+    Map<String, Integer> sums = new HashMap<>();
+    resources.forEach(
+        each ->
+            each.requiredCapacity.forEach(
+                (name, amount) -> sums.merge(name, amount, CapacityAmounts::add)));
+    return sums;
+  }
+
+  private static int add(int one, int other) {
+    return (int) Math.min(Integer.MAX_VALUE, (long) one + other);
   }
 
   static Map<String, Integer> parse(Map<String, String> values) {

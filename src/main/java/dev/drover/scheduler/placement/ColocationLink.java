@@ -1,6 +1,7 @@
 package dev.drover.scheduler.placement;
 
 import dev.drover.model.Role;
+import dev.drover.model.Score;
 import dev.drover.model.fact.Colocation;
 import dev.drover.scheduler.facts.ColocationDomains;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ record ColocationLink(
     List<ScoredResource> primaries,
     @Nullable Role primaryRole,
     ColocationDomains domains) {
+  /** What a node gains if it makes way for a dependent. INFINITY would hide all other scores. */
+  private static final int MAX_REWARD = Score.LIMIT / 10;
+
   boolean isMandatory() {
     return colocation.score().isMandatory();
   }
@@ -50,13 +54,25 @@ record ColocationLink(
     return domains.domainOf(colocation.nodeAttribute(), node.id, resource.resource);
   }
 
-  /** Returns where the primaries run. A blocked instance of a clone does not count. */
+  /** Returns the primitives that must follow the primaries, or stay apart from them. */
+  List<ScoredResource> dependentPrimitives() {
+    return affectsPlacement()
+        ? dependent.primitives(ScoredResource::leading)
+        : dependent.primitives();
+  }
+
+  /** A blocked instance of a clone does not count as a primary. */
+  static boolean counts(ScoredResource primary) {
+    return !(primary.collective != null && primary.state.blocked());
+  }
+
+  /** Returns where the primaries run. */
   private List<Object> primaryLocations() {
     List<Object> locations = new ArrayList<>(1);
     for (ScoredResource primary : primaries) {
       if (primary.node != null
           && (primaryRole == null || primary.role == primaryRole)
-          && !(primary.collective != null && primary.state.blocked())) {
+          && counts(primary)) {
         locations.add(locationOf(primary.node, primary));
       }
     }
@@ -76,6 +92,33 @@ record ColocationLink(
       return isShared ? 0 : NodeScores.BAN;
     }
     return isShared ? colocation.score().value() : 0;
+  }
+
+  /** Returns what a score of the dependent counts for the primary. It never shrinks to 0. */
+  int pull(int score) {
+    long product = (long) score * Math.abs(colocation.pull().value());
+    long scaled = Math.max(Math.abs(Long.signum(product)), Math.abs(product) / Score.LIMIT);
+    return (int) scaled * Integer.signum(score);
+  }
+
+  /** Returns the same if only the bans of the dependent count. */
+  int pullOfBan(int score) {
+    return score == NodeScores.BAN ? pull(score) : 0;
+  }
+
+  /**
+   * Returns what a score of a dependent that wants to be apart counts for the primary.
+   *
+   * @param makesWay whether the primary prefers the nodes from which the dependent is banned
+   */
+  int push(int score, boolean makesWay) {
+    if (score > 0) {
+      return -pull(score);
+    }
+    if (score == NodeScores.BAN && makesWay) {
+      return Math.min(-pull(score), MAX_REWARD);
+    }
+    return 0;
   }
 
   /** Adds to the scores of the dependent what follows from the nodes of the primaries. */

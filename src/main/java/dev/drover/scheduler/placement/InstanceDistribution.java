@@ -26,9 +26,9 @@ final class InstanceDistribution {
   private final int[] instanceCounts;
 
   /** One instance that a node could run. */
-  private record Place(TargetNode node, Unit unit, boolean isPresent) {
+  private record Slot(TargetNode node, NodeRanking ranking, boolean isPresent) {
     int rank() {
-      return unit.rank(node);
+      return ranking.rank(node);
     }
   }
 
@@ -40,33 +40,63 @@ final class InstanceDistribution {
   }
 
   void place(List<ScoredResource> instances) {
-    List<Unit> open = new ArrayList<>();
+    List<NodeRanking> open = new ArrayList<>();
     for (ScoredResource instance : instances) {
-      Unit unit = Unit.of(input, instance);
+      NodeRanking ranking = NodeRanking.of(input, instance);
       if (instance.isHeld()) {
-        assign(unit, instance.currentNode);
+        assign(ranking, instance.currentNode);
+      } else if (instance.prescription != null) {
+        banFullNodes(ranking.total);
+        assign(ranking, chooser.choose(ranking, node -> true));
       } else {
-        open.add(unit);
+        open.add(ranking);
       }
     }
-    open.sort(Comparator.comparing(unit -> unit.root, order(options)));
-    for (Place place : findBestPlaces(open)) {
-      if (place.isPresent() && place.unit().canRunOn(place.node())) {
-        banFullNodes(place.unit().total);
-        assign(place.unit(), place.node());
+    open.sort(Comparator.comparing(ranking -> ranking.resource, order(options)));
+    for (Slot place : findBestPlaces(open)) {
+      if (place.isPresent() && place.ranking().canRunOn(place.node())) {
+        banFullNodes(place.ranking().total);
+        assign(place.ranking(), place.node());
       }
     }
-    open.removeIf(unit -> unit.root.isDecided);
-    Map<Unit, Integer> bestRanks = new HashMap<>();
-    for (Unit unit : open) {
-      TargetNode best = chooser.choose(unit, this::hasRoom);
-      bestRanks.put(unit, best == null ? Integer.MIN_VALUE : unit.rank(best));
+    open.removeIf(ranking -> ranking.resource.isDecided);
+    Map<NodeRanking, Integer> bestRanks = new HashMap<>();
+    for (NodeRanking ranking : open) {
+      TargetNode best = chooser.choose(ranking, this::hasRoom);
+      bestRanks.put(ranking, best == null ? Integer.MIN_VALUE : ranking.rank(best));
     }
     open.sort(
-        Comparator.comparing(unit -> bestRanks.getOrDefault(unit, 0), Comparator.reverseOrder()));
-    for (Unit unit : open) {
-      Unit amongRest = Unit.of(input, unit.root, this::banFullNodes);
-      assign(amongRest, chooser.choose(amongRest, this::hasRoom));
+        Comparator.comparing(
+            ranking -> bestRanks.getOrDefault(ranking, 0), Comparator.reverseOrder()));
+    for (NodeRanking ranking : open) {
+      NodeRanking amongRest = NodeRanking.of(input, ranking.resource, this::banFullNodes);
+      assign(amongRest, chooseLeastOccupied(amongRest));
+    }
+  }
+
+  /** Of the nodes with the best score, those with the fewest instances come first. */
+  private @Nullable TargetNode chooseLeastOccupied(NodeRanking ranking) {
+    TargetNode best = chooser.choose(ranking, this::hasRoom);
+    while (best != null) {
+      int rank = ranking.rank(best);
+      int count = instanceCounts[best.index];
+      TargetNode emptier =
+          chooser.choose(
+              ranking, node -> ranking.rank(node) == rank && instanceCounts[node.index] < count);
+      if (emptier == null) {
+        break;
+      }
+      best = emptier;
+    }
+    return best;
+  }
+
+  /** Counts instances that already have their nodes. */
+  void count(List<ScoredResource> instances) {
+    for (ScoredResource instance : instances) {
+      if (instance.node != null) {
+        instanceCounts[instance.node.index]++;
+      }
     }
   }
 
@@ -84,7 +114,7 @@ final class InstanceDistribution {
     return switch (criterion) {
       case HIGHER_PRIORITY -> instance.priority;
       case ACTIVE -> node == null ? 0 : 1;
-      case ON_USABLE_NODE -> node == null || node.isGone ? 0 : node.canRunResources() ? 2 : 1;
+      case ON_USABLE_NODE -> usability(node);
       case NOT_FAILED -> instance.state.failed() || instance.state.activeNodes().size() > 1 ? 0 : 1;
       case ACTIVE_ON_FEWER_NODES -> -Math.max(1, instance.state.activeNodes().size());
       case ON_ALLOWED_NODE, NOT_BANNED_FROM_CURRENT_NODE ->
@@ -93,8 +123,15 @@ final class InstanceDistribution {
     };
   }
 
+  private static int usability(@Nullable TargetNode node) {
+    if (node == null || node.isGone) {
+      return 0;
+    }
+    return node.canRunResources() ? 2 : 1;
+  }
+
   /** Returns where an instance is active. For a cloned group, any member counts. */
-  private static @Nullable TargetNode presentNode(ScoredResource instance) {
+  static @Nullable TargetNode presentNode(ScoredResource instance) {
     ScoredResource group = instance.parent;
     if (instance.currentNode != null || group == null || !group.resource.isGroup()) {
       return instance.currentNode;
@@ -110,16 +147,16 @@ final class InstanceDistribution {
     return instanceCounts[node.index] < options.nodeMax();
   }
 
-  private List<Place> findBestPlaces(List<Unit> units) {
-    Map<TargetNode, Deque<Place>> present = new HashMap<>();
-    Map<TargetNode, Place> vacant = new HashMap<>();
+  private List<Slot> findBestPlaces(List<NodeRanking> rankings) {
+    Map<TargetNode, Deque<Slot>> present = new HashMap<>();
+    Map<TargetNode, Slot> vacant = new HashMap<>();
     int wanted = 0;
-    for (Unit unit : units) {
-      TargetNode home = presentNode(unit.root);
-      List<TargetNode> possible = input.nodes().stream().filter(unit::canRunOn).toList();
+    for (NodeRanking ranking : rankings) {
+      TargetNode home = presentNode(ranking.resource);
+      List<TargetNode> possible = input.nodes().stream().filter(ranking::canRunOn).toList();
       wanted += possible.isEmpty() ? 0 : 1;
       for (TargetNode node : possible) {
-        Place place = new Place(node, unit, node == home);
+        Slot place = new Slot(node, ranking, node == home);
         if (place.isPresent()) {
           present.computeIfAbsent(node, first -> new ArrayDeque<>()).add(place);
         } else {
@@ -128,16 +165,16 @@ final class InstanceDistribution {
       }
     }
     int[] counts = instanceCounts.clone();
-    List<Place> chosen = new ArrayList<>();
+    List<Slot> chosen = new ArrayList<>();
     while (chosen.size() < wanted) {
-      Place best = null;
+      Slot best = null;
       for (TargetNode node : input.nodes()) {
         if (counts[node.index] < options.nodeMax()) {
-          Deque<Place> active = present.get(node);
-          best = better(best, active == null ? null : active.peek(), counts, units);
+          Deque<Slot> active = present.get(node);
+          best = better(best, active == null ? null : active.peek(), counts, rankings);
           // An anonymous instance never displaces another one.
           if (active == null || active.isEmpty() || options.globallyUnique()) {
-            best = better(best, vacant.get(node), counts, units);
+            best = better(best, vacant.get(node), counts, rankings);
           }
         }
       }
@@ -154,20 +191,20 @@ final class InstanceDistribution {
   }
 
   /** Prefers the higher score, then an even spread, then an instance that need not move. */
-  private static @Nullable Place better(
-      @Nullable Place one, @Nullable Place other, int[] counts, List<Unit> order) {
+  private static @Nullable Slot better(
+      @Nullable Slot one, @Nullable Slot other, int[] counts, List<NodeRanking> order) {
     if (one == null || other == null) {
       return one == null ? other : one;
     }
-    Comparator<Place> preference =
-        Comparator.comparingInt(Place::rank)
+    Comparator<Slot> preference =
+        Comparator.comparingInt(Slot::rank)
             .thenComparingInt(place -> -counts[place.node().index])
-            .thenComparing(Place::isPresent)
-            .thenComparingInt(place -> place.isPresent() ? -order.indexOf(place.unit()) : 0);
+            .thenComparing(Slot::isPresent)
+            .thenComparingInt(place -> place.isPresent() ? -order.indexOf(place.ranking()) : 0);
     return preference.compare(other, one) > 0 ? other : one;
   }
 
-  private void banFullNodes(NodeScores scores) {
+  void banFullNodes(NodeScores scores) {
     InstanceLimit limit = new InstanceLimit(options.resource());
     for (TargetNode node : input.nodes()) {
       if (!hasRoom(node) && input.accepts(scores.on(node))) {
@@ -176,8 +213,8 @@ final class InstanceDistribution {
     }
   }
 
-  private void assign(Unit unit, @Nullable TargetNode chosen) {
-    chooser.assign(unit, chosen);
+  private void assign(NodeRanking ranking, @Nullable TargetNode chosen) {
+    chooser.assign(ranking, chosen);
     if (chosen != null) {
       instanceCounts[chosen.index]++;
     }

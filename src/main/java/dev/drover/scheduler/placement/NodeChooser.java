@@ -4,6 +4,7 @@ import dev.drover.model.Score;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.NodeCriterion;
 import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
+import dev.drover.scheduler.placement.search.Place;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the best node for a unit, places its root there, and records the scores. */
+/** Chooses the best node for a primitive, places it there, and records the scores. */
 final class NodeChooser {
   private final PlacementInput input;
   private final ScoreHistory history;
@@ -27,18 +28,24 @@ final class NodeChooser {
     return totals;
   }
 
-  /** Returns the best of the nodes that pass a filter; null if the unit can run on none. */
-  @Nullable TargetNode choose(Unit unit, Predicate<TargetNode> filter) {
-    if (unit.root.isHeld()) {
-      return unit.root.currentNode;
+  /** Returns the best of the nodes that pass a filter; null if the primitive can run on none. */
+  @Nullable TargetNode choose(NodeRanking ranking, Predicate<TargetNode> filter) {
+    if (ranking.resource.isHeld()) {
+      return ranking.resource.currentNode;
+    }
+    Prescription prescription = ranking.resource.prescription;
+    if (prescription != null) {
+      return prescription.place().isActive()
+          ? input.nodes().get(prescription.place().node())
+          : null;
     }
     TargetNode best = null;
     for (TargetNode node : input.nodes()) {
-      if (unit.canRunOn(node)
+      if (ranking.canRunOn(node)
           && filter.test(node)
           && (best == null
-              || unit.rank(node) > unit.rank(best)
-              || (unit.rank(node) == unit.rank(best) && winsTie(unit, node, best)))) {
+              || ranking.rank(node) > ranking.rank(best)
+              || (ranking.rank(node) == ranking.rank(best) && winsTie(ranking, node, best)))) {
         best = node;
       }
     }
@@ -46,25 +53,28 @@ final class NodeChooser {
   }
 
   /** Returns whether the strategy prefers a node to another one with the same score. */
-  boolean winsTie(Unit unit, TargetNode node, TargetNode other) {
-    NodeCriterion criterion = findTieBreak(unit, node, other);
-    return criterion != null && compare(criterion, unit, node, other) > 0;
+  boolean winsTie(NodeRanking ranking, TargetNode node, TargetNode other) {
+    NodeCriterion criterion = findTieBreak(ranking, node, other);
+    return criterion != null && compare(criterion, ranking, node, other) > 0;
   }
 
-  private @Nullable NodeCriterion findTieBreak(Unit unit, TargetNode node, TargetNode other) {
+  private @Nullable NodeCriterion findTieBreak(
+      NodeRanking ranking, TargetNode node, TargetNode other) {
     for (NodeCriterion criterion : input.strategy().nodeCriteria()) {
-      if (compare(criterion, unit, node, other) != 0) {
+      if (compare(criterion, ranking, node, other) != 0) {
         return criterion;
       }
     }
     return null;
   }
 
-  private static int compare(NodeCriterion criterion, Unit unit, TargetNode one, TargetNode other) {
-    int current = Boolean.compare(one == unit.root.currentNode, other == unit.root.currentNode);
+  private static int compare(
+      NodeCriterion criterion, NodeRanking ranking, TargetNode one, TargetNode other) {
+    int current =
+        Boolean.compare(one == ranking.resource.currentNode, other == ranking.resource.currentNode);
     return switch (criterion) {
       case CURRENT_NODE_IF_PREFERRED ->
-          unit.total.on(one) > 0 && !isUnique(unit.root) ? current : 0;
+          ranking.total.on(one) > 0 && !isUnique(ranking.resource) ? current : 0;
       case MORE_FREE_CAPACITY -> one.compareFreeCapacity(other);
       case FEWER_RESOURCES -> Integer.compare(other.resourceCount, one.resourceCount);
       case CURRENT_NODE -> current;
@@ -77,29 +87,49 @@ final class NodeChooser {
     return options != null && options.globallyUnique();
   }
 
-  /** Places the root of a unit on a node, or on none. */
-  void assign(Unit unit, @Nullable TargetNode chosen) {
-    totals.put(unit.root, unit.total);
+  /** Places a primitive on a node, or on none. */
+  void assign(NodeRanking ranking, @Nullable TargetNode chosen) {
+    totals.put(ranking.resource, ranking.total);
     if (history.isEnabled) {
       Map<String, ScoreHistory.NodeResult> results = new HashMap<>();
-      input.nodes().forEach(node -> results.put(node.id, describe(unit, node, chosen)));
-      history.resultsByResource.put(unit.root.id(), results);
+      input.nodes().forEach(node -> results.put(node.id, describe(ranking, node, chosen)));
+      history.resultsByResource.put(ranking.resource.id(), results);
     }
-    unit.root.assign(chosen);
+    ranking.resource.assign(chosen);
+  }
+
+  /** Bans a node that the primitive would have got, had the search not given it to another. */
+  private NodeScores withNeedsOfOthers(
+      NodeRanking ranking, TargetNode node, @Nullable TargetNode chosen) {
+    Prescription prescription = ranking.resource.prescription;
+    if (prescription == null
+        || chosen == null
+        || node == chosen
+        || !ranking.canRunOn(node)
+        || ranking.rank(node) < ranking.rank(chosen)) {
+      return ranking.total;
+    }
+    NodeScores scores = ranking.total.copy();
+    prescription
+        .obstacles()
+        .apply(new Place(node.index, prescription.place().isPromoted()))
+        .ifPresent(cause -> scores.add(node, NodeScores.BAN, cause));
+    return scores;
   }
 
   private ScoreHistory.NodeResult describe(
-      Unit unit, TargetNode node, @Nullable TargetNode chosen) {
-    List<ScoreTerm> terms = unit.total.termsOn(node);
-    Score total = new Score(unit.total.on(node));
+      NodeRanking ranking, TargetNode node, @Nullable TargetNode chosen) {
+    NodeScores scores = withNeedsOfOthers(ranking, node, chosen);
+    List<ScoreTerm> terms = scores.termsOn(node);
+    Score total = new Score(scores.on(node));
     boolean isOmitted =
         total.isMinusInfinity() && terms.stream().noneMatch(term -> term.score().isNegative());
     return new ScoreHistory.NodeResult(
         isOmitted ? null : total,
         terms,
-        node == chosen || (!total.isMinusInfinity() && unit.hasAcceptableScore(node)),
-        chosen != null && unit.rank(node) == unit.rank(chosen)
-            ? findTieBreak(unit, chosen, node)
+        node == chosen || (!total.isMinusInfinity() && ranking.hasAcceptableScore(node)),
+        chosen != null && ranking.rank(node) == ranking.rank(chosen)
+            ? findTieBreak(ranking, chosen, node)
             : null);
   }
 }

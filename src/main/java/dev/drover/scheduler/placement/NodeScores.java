@@ -1,9 +1,11 @@
 package dev.drover.scheduler.placement;
 
 import dev.drover.model.Score;
+import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
 import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Holds a score for each node. If the decision is to be explained, it also holds their terms. */
@@ -85,6 +87,23 @@ final class NodeScores {
         terms.add(new ScoreTerm(resource, node.id, term.score(), term.cause(), term.sources()));
       }
     }
+  }
+
+  /** Bans the nodes that have too little free capacity. */
+  void banFullNodes(List<TargetNode> nodes, Map<String, Integer> required) {
+    for (TargetNode node : nodes) {
+      Map<String, Integer> missing = node.findShortage(required);
+      if (!missing.isEmpty()) {
+        add(node, BAN, new CapacityShortage(missing));
+      }
+    }
+  }
+
+  /** Returns those of some nodes that are not banned, in a list that the caller may change. */
+  List<TargetNode> findUnbanned(List<TargetNode> nodes) {
+    List<TargetNode> unbanned = new ArrayList<>(nodes);
+    unbanned.removeIf(node -> on(node) == BAN);
+    return unbanned;
   }
 
   /** Rules out a node that the resource was never meant for. This needs no term. */

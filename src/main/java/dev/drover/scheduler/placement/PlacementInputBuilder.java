@@ -24,6 +24,7 @@ import dev.drover.model.fact.RequiredMember;
 import dev.drover.model.fact.ReservedNode;
 import dev.drover.model.fact.RoleLimit;
 import dev.drover.model.fact.Stays;
+import dev.drover.model.fact.TakesOnlyFreeCapacity;
 import dev.drover.model.fact.Usable;
 import dev.drover.model.fact.UsableWhenConnected;
 import dev.drover.model.fact.UsesCapacity;
@@ -157,6 +158,7 @@ public final class PlacementInputBuilder {
         new PlacementInput(
             List.copyOf(nodes.values()),
             nodes,
+            resources,
             roots,
             links,
             strategy,
@@ -232,7 +234,7 @@ public final class PlacementInputBuilder {
       if (root.hasInstances() && root.resource.cloneOptions() != null) {
         root.primitives(ScoredResource::leading).forEach(instance -> instance.collective = root);
         root.requiredCapacity =
-            Unit.requiredCapacity(
+            CapacityAmounts.sum(
                 root.leading().stream().limit(1).flatMap(first -> first.primitives().stream()));
       }
     }
@@ -255,7 +257,14 @@ public final class PlacementInputBuilder {
     forPrimitives(
         session.facts(Frozen.class),
         Frozen::resource,
-        (fact, resource) -> resource.isPromotionAllowed &= resource.state.role() == Role.PROMOTED);
+        (fact, resource) -> {
+          resource.isFrozen = true;
+          resource.isPromotionAllowed &= resource.state.role() == Role.PROMOTED;
+        });
+    forPrimitives(
+        session.facts(TakesOnlyFreeCapacity.class),
+        TakesOnlyFreeCapacity::resource,
+        (fact, resource) -> resource.takesOnlyFreeCapacity = true);
     forPrimitives(
         session.facts(PromotionNotAllowed.class),
         PromotionNotAllowed::resource,
@@ -285,6 +294,7 @@ public final class PlacementInputBuilder {
         session.facts(HeldByPolicy.class),
         HeldByPolicy::resource,
         (fact, resource) -> resource.isHeldByPolicy = true);
+    resources.values().forEach(resource -> resource.concludedHold = resource.hold);
   }
 
   private ColocationDomains domains(Function<ScoredResource, @Nullable TargetNode> nodeOf) {

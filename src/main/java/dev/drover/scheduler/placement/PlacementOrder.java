@@ -61,20 +61,20 @@ final class PlacementOrder {
             .findFirst()
             .orElse(null);
     // Running resources keep their order, because another one could move them.
-    Unit unit =
+    NodeRanking ranking =
         current != null && current.canRunResources()
-            ? Unit.of(input, first)
-            : Unit.regardlessOfRoom(input, first);
+            ? NodeRanking.of(input, first)
+            : NodeRanking.regardlessOfRoom(input, first);
     int[] scores =
         input.nodes().stream()
-            .mapToInt(node -> node.canRunResources() ? unit.total.on(node) : NodeScores.BAN)
+            .mapToInt(node -> node.canRunResources() ? ranking.total.on(node) : NodeScores.BAN)
             .toArray();
     IntStream merits = IntStream.of(root.priority);
     for (ResourceCriterion criterion : criteria) {
       IntStream next =
           switch (criterion) {
             case SCORE_FOR_CURRENT_NODE ->
-                IntStream.of(current == null ? Integer.MIN_VALUE : scoreOn(current, unit));
+                IntStream.of(current == null ? Integer.MIN_VALUE : scoreOn(current, ranking));
             case SCORE_FOR_BEST_NODES ->
                 IntStream.concat(
                     IntStream.of(Arrays.stream(scores).max().orElse(0)), Arrays.stream(scores));
@@ -84,17 +84,17 @@ final class PlacementOrder {
     return merits.toArray();
   }
 
-  /** A resource has no claim to a node that its primary has to leave. */
-  private static int scoreOn(TargetNode node, Unit unit) {
+  /** A resource has no claim to a node that is gone, or that its primary has to leave. */
+  private static int scoreOn(TargetNode node, NodeRanking ranking) {
     boolean losesPrimary =
-        unit.root.primaries.stream()
+        ranking.resource.primaries.stream()
             .filter(link -> link.colocation().score().isInfinity())
             .filter(link -> link.colocation().nodeAttribute().equals(Colocation.NODE))
             .anyMatch(
                 link ->
                     link.primaries().stream()
                         .allMatch(each -> each.preferences.on(node) == NodeScores.BAN));
-    return losesPrimary ? NodeScores.BAN : unit.total.on(node);
+    return losesPrimary || !node.isAvailable() ? NodeScores.BAN : ranking.total.on(node);
   }
 
   /** Returns all steps. Connections come first, because they decide which nodes exist. */

@@ -35,7 +35,7 @@ final class PreferenceReader {
   private final Map<String, ScoredResource> resources;
   private final Map<String, List<ScoredResource>> named;
 
-  /** The nodes for which a resource, or one around it, has a score. */
+  /** The nodes for which a resource, or one around it, has a score of 0 or more. */
   private final Map<ScoredResource, BitSet> namedNodes = new HashMap<>();
 
   PreferenceReader(
@@ -148,7 +148,9 @@ final class PreferenceReader {
 
   private void add(ScoredResource resource, TargetNode node, int score, Object cause) {
     resource.preferences.add(node, score, cause);
-    namedNodes.computeIfAbsent(resource, first -> new BitSet()).set(node.index);
+    if (score >= 0) {
+      namedNodes.computeIfAbsent(resource, first -> new BitSet()).set(node.index);
+    }
   }
 
   private static void avoid(ScoredResource resource, TargetNode node, AvoidsNode cause) {

@@ -26,7 +26,7 @@ final class PresentPlaces {
   private static boolean mayStay(ScoredResource primitive, TargetNode node, PlacementInput input) {
     return node.isUsable
         && primitive.stopCause == null
-        && input.accepts(primitive.preferences.on(node))
+        && input.allows(primitive, primitive.preferences.on(node))
         && (primitive.state.role() != Role.PROMOTED || mayStayPromoted(primitive, node, input));
   }
 

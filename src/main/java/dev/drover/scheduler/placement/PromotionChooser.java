@@ -7,6 +7,7 @@ import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.HasReason;
 import dev.drover.model.fact.PromotionCriterion;
 import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
+import dev.drover.scheduler.placement.search.Place;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -64,14 +65,14 @@ final class PromotionChooser {
     for (ScoredResource instance : clone.members) {
       TargetNode node = instance.primitives().get(0).node;
       if (node != null) {
-        ranked.add(rank(instance, node));
+        ranked.add(rank(instance, node, false));
       }
     }
     List<RankedInstance> candidates =
         ranked.stream().filter(PromotionChooser::mayBePromoted).toList();
-    Unit unit = addSharedScores(candidates);
+    NodeRanking ranking = addSharedScores(candidates);
     ranked.sort(order());
-    moveAvoidedBack(ranked, unit);
+    moveAvoidedBack(ranked, ranking);
     Map<RankedInstance, HasReason> overtaken = ReadinessOrder.apply(ranked);
     List<TargetNode> promotedNodes = new ArrayList<>();
     ranked.stream()
@@ -79,7 +80,7 @@ final class PromotionChooser {
         .forEach(each -> promotedNodes.add(each.node()));
     for (RankedInstance each : ranked) {
       if (!staysPromoted(each)
-          && mayBePromoted(each)
+          && isWanted(each)
           && promotedNodes.size() < options.promotedMax()
           && Collections.frequency(promotedNodes, each.node()) < options.promotedNodeMax()) {
         promotedNodes.add(each.node());
@@ -95,8 +96,53 @@ final class PromotionChooser {
     }
     overtaken.keySet().removeIf(each -> each.first().role == Role.PROMOTED);
     overtaken.forEach((each, cause) -> each.total().add(each.node(), NodeScores.BAN, cause));
+    if (ranked.stream().anyMatch(PromotionChooser::keepsRole)) {
+      overtaken.keySet().forEach(PromotionChooser::defer);
+    }
+    ranked.forEach(each -> addNeedsOfOthers(each, ranked));
     clone.isDecided = true;
     return ranked;
+  }
+
+  private static boolean isWanted(RankedInstance ranked) {
+    Prescription prescription = ranked.first().prescription;
+    return prescription == null ? mayBePromoted(ranked) : prescription.place().isPromoted();
+  }
+
+  private static boolean keepsRole(RankedInstance ranked) {
+    ScoredResource first = ranked.first();
+    return first.role == Role.PROMOTED && first.chosenPlace().equals(first.presentPlace());
+  }
+
+  private static void defer(RankedInstance ranked) {
+    ranked.instance().primitives().forEach(primitive -> primitive.isPromotionDeferred = true);
+  }
+
+  /** Bans an instance that would have been promoted, had the search not chosen another. */
+  private static void addNeedsOfOthers(RankedInstance one, List<RankedInstance> ranked) {
+    Prescription prescription = one.first().prescription;
+    List<RankedInstance> worse = ranked.subList(ranked.indexOf(one) + 1, ranked.size());
+    if (prescription != null
+        && !prescription.place().isPromoted()
+        && mayBePromoted(one)
+        && worse.stream().anyMatch(other -> other.first().role == Role.PROMOTED)) {
+      prescription
+          .obstacles()
+          .apply(new Place(one.node().index, true))
+          .ifPresent(cause -> one.total().add(one.node(), NodeScores.BAN, cause));
+    }
+  }
+
+  /**
+   * Returns the score that decides whether a primitive may be promoted on a node, provided that its
+   * mandatory colocations hold there.
+   */
+  int scoreIfPrimariesFollow(ScoredResource primitive, TargetNode node) {
+    ScoredResource instance = primitive;
+    while (instance.parent != null && instance.parent != clone) {
+      instance = instance.parent;
+    }
+    return rank(instance, node, true).own();
   }
 
   private static boolean staysPromoted(RankedInstance ranked) {
@@ -112,7 +158,7 @@ final class PromotionChooser {
             .allMatch(each -> each.node != null && each.isPromotionAllowed && !each.isHeld());
   }
 
-  private RankedInstance rank(ScoredResource instance, TargetNode node) {
+  private RankedInstance rank(ScoredResource instance, TargetNode node, boolean doPrimariesFollow) {
     NodeScores scores = instance.preferences.blank();
     Optional<Score> agentScore =
         instance.primitives().stream()
@@ -127,7 +173,11 @@ final class PromotionChooser {
       }
       for (ColocationLink link : owner.primaries) {
         if (!link.affectsPlacement() && link.isDecided()) {
-          scores.add(node, colocationScore(link, node), link.colocation());
+          boolean isShared =
+              doPrimariesFollow && link.isMandatory() && link.dependentRole() == Role.PROMOTED
+                  ? link.colocation().score().isPositive()
+                  : link.hasPrimaryAt(node);
+          scores.add(node, colocationScore(link, isShared), link.colocation());
         }
       }
     }
@@ -135,17 +185,17 @@ final class PromotionChooser {
   }
 
   /** A colocation of the unpromoted role has the opposite effect on promotion. */
-  private static int colocationScore(ColocationLink link, TargetNode node) {
+  private static int colocationScore(ColocationLink link, boolean isShared) {
     boolean isPromoted = link.dependentRole() == Role.PROMOTED;
     int score = link.colocation().score().value();
-    if (link.hasPrimaryAt(node)) {
+    if (isShared) {
       return isPromoted ? score : -score;
     }
     return isPromoted ? link.score(false) : 0;
   }
 
   /** Adds what the clone and the dependents of its promoted role think of each node. */
-  private Unit addSharedScores(List<RankedInstance> candidates) {
+  private NodeRanking addSharedScores(List<RankedInstance> candidates) {
     Set<TargetNode> locations = new HashSet<>();
     candidates.forEach(each -> locations.add(locationOf(each)));
     NodeScores scores = clone.parent == null ? clone.preferences.copy() : clone.preferences.blank();
@@ -156,20 +206,22 @@ final class PromotionChooser {
             .filter(link -> link.primaryRole() == Role.PROMOTED)
             .toList();
     // They count twice, as in earlier releases. Otherwise an upgrade could move the role.
-    Unit once = Unit.withDependents(input, clone, scores, links);
-    Unit twice = Unit.withDependents(input, clone, once.total, links);
+    NodeRanking once = NodeRanking.withDependents(input, clone, scores, links);
+    NodeRanking twice = NodeRanking.withDependents(input, clone, once.total, links);
     // Doubling must not make a finite score equal to an infinite one.
     long infinite = countInfinite(candidates, once);
-    Unit unit = infinite > 0 && countInfinite(candidates, twice) > infinite ? once : twice;
+    NodeRanking ranking =
+        infinite > 0 && countInfinite(candidates, twice) > infinite ? once : twice;
     for (RankedInstance each : candidates) {
-      each.total().addFrom(unit.total, locationOf(each), each.node());
+      each.total().addFrom(ranking.total, locationOf(each), each.node());
     }
-    return unit;
+    return ranking;
   }
 
-  private static long countInfinite(List<RankedInstance> candidates, Unit unit) {
+  private static long countInfinite(List<RankedInstance> candidates, NodeRanking ranking) {
     return candidates.stream()
-        .filter(each -> NodeScores.sum(each.own(), unit.total.on(locationOf(each))) == Score.LIMIT)
+        .filter(
+            each -> NodeScores.sum(each.own(), ranking.total.on(locationOf(each))) == Score.LIMIT)
         .count();
   }
 
@@ -177,13 +229,13 @@ final class PromotionChooser {
    * Ranks the instances on avoided nodes behind the others, except for those on whose nodes a
    * dependent could not follow.
    */
-  private static void moveAvoidedBack(List<RankedInstance> ranked, Unit unit) {
+  private static void moveAvoidedBack(List<RankedInstance> ranked, NodeRanking ranking) {
     Map<RankedInstance, AvoidsNode> avoided = new LinkedHashMap<>();
     int lastOther = -1;
     for (int i = 0; i < ranked.size(); i++) {
       RankedInstance each = ranked.get(i);
       if (mayBePromoted(each) && each.score() > NodeScores.BAN) {
-        AvoidsNode cause = unit.findAvoidance(locationOf(each));
+        AvoidsNode cause = ranking.findAvoidance(locationOf(each));
         if (cause == null) {
           lastOther = i;
         } else {

@@ -1,24 +1,18 @@
 package dev.drover.scheduler.placement;
 
-import dev.drover.model.Role;
-import dev.drover.model.Score;
-import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.MustNotBePlaced;
 import dev.drover.model.plan.Decision.AllocationScore;
-import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import dev.drover.scheduler.resources.Placement;
-import java.util.AbstractList;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
- * Chooses a node and a role for every primitive, one step of the {@link PlacementOrder} at a time.
+ * Chooses a node and a role for every primitive: by a {@link GreedyPass}, and by a {@link
+ * PlacementReview} if that pass may have missed a goal.
  */
 public final class ResourcePlacer {
   /**
@@ -37,13 +31,18 @@ public final class ResourcePlacer {
 
   private final PlacementInput input;
   private final ScoreHistory history;
-  private final NodeChooser chooser;
-  private final List<AllocationScore> promotionScores = new ArrayList<>();
+  private final List<ScoredResource> roots;
+  private final GreedyPass pass;
+  private boolean wasReviewed;
 
   ResourcePlacer(PlacementInput input, ScoreHistory history) {
     this.input = input;
     this.history = history;
-    this.chooser = new NodeChooser(input, history);
+    input.roots().forEach(root -> root.primitives().forEach(ScoredResource::reserveIfHeld));
+    input.nodes().forEach(TargetNode::clear);
+    PlacementOrder order = new PlacementOrder(input);
+    this.roots = order.sortRoots();
+    this.pass = new GreedyPass(input, order.steps(roots), history);
   }
 
   /**
@@ -51,21 +50,15 @@ public final class ResourcePlacer {
    *
    * @param recordScores whether the result contains the scores
    */
-  public PlacementResult place(boolean recordScores) {
-    input.roots().forEach(root -> root.primitives().forEach(ScoredResource::reserveIfHeld));
-    PlacementOrder order = new PlacementOrder(input);
-    List<ScoredResource> roots = order.sortRoots();
-    for (PlacementOrder.Step step : order.steps(roots)) {
-      if (step.isPromotion()) {
-        promote(step.resource());
-      } else if (step.resource().hasInstances()) {
-        distribute(step.resource());
-      } else {
-        Unit unit = Unit.of(input, step.resource());
-        chooser.assign(unit, chooser.choose(unit, node -> true));
-      }
-    }
-    withdrawViolations();
+  public PlacementResult place(Prerequisites prerequisites, boolean recordScores) {
+    roots.forEach(root -> root.primitives().forEach(primitive -> primitive.prescription = null));
+    pass.run();
+    wasReviewed = PlacementReview.isNeeded(input);
+    history.undecided =
+        wasReviewed
+            ? new PlacementReview(input, pass)
+                .run(new ProblemBuilder(input).build(roots, prerequisites).split())
+            : Set.of();
     Map<String, Placement> placements = new LinkedHashMap<>();
     Map<String, String> reasons = new HashMap<>();
     for (ScoredResource root : roots) {
@@ -78,7 +71,20 @@ public final class ResourcePlacer {
         }
       }
     }
-    return new PlacementResult(placements, reasons, recordScores ? listScores() : List.of());
+    return new PlacementResult(placements, reasons, recordScores ? pass.scores() : List.of());
+  }
+
+  /**
+   * Returns whether a resource has got a place but cannot start, although places were scarce.
+   * Otherwise the placement is also the best one that respects the prerequisites.
+   */
+  public boolean mayHaveWastedPlace(Supplier<Prerequisites> prerequisites) {
+    if (!wasReviewed) {
+      return false;
+    }
+    Prerequisites known = prerequisites.get();
+    return !(known.dependencies().isEmpty() && known.withheld().isEmpty())
+        && new ProblemBuilder(input).build(roots, known).blocksProposal();
   }
 
   private String reasonOf(ScoredResource primitive) {
@@ -90,117 +96,11 @@ public final class ResourcePlacer {
           : "it is to be stopped";
     } else if (primitive.resource.isRemoved()) {
       return "it is no longer configured";
+    } else if (history.isUndecided(primitive.id())) {
+      return "the search for a node reached its limit";
     }
     return input.nodes().stream().anyMatch(TargetNode::canRunResources)
         ? "no available node may run it"
         : "no node is available";
-  }
-
-  /** If the members of a cloned group need not share a node, each is distributed by itself. */
-  private void distribute(ScoredResource collective) {
-    CloneOptions options = Objects.requireNonNull(collective.resource.cloneOptions());
-    Map<String, List<ScoredResource>> instancesByName = new LinkedHashMap<>();
-    for (ScoredResource instance : collective.primitives(ScoredResource::leading)) {
-      String name = collective.resource.isClone() ? instance.resource.baseName() : "";
-      instancesByName.computeIfAbsent(name, first -> new ArrayList<>()).add(instance);
-    }
-    for (List<ScoredResource> instances : instancesByName.values()) {
-      new InstanceDistribution(input, chooser, options).place(instances);
-    }
-  }
-
-  private void promote(ScoredResource clone) {
-    List<Candidate> candidates = new ArrayList<>();
-    for (PromotionChooser.RankedInstance each : new PromotionChooser(input, clone).promote()) {
-      String id = each.instance().id();
-      Score score = new Score(each.score());
-      candidates.add(new Candidate(id, each.node().id, score, each.total().termsOn(each.node())));
-      promotionScores.add(
-          new AllocationScore(AllocationScore.PROMOTION, id, each.node().name, score));
-    }
-    history.candidatesByClone.put(clone.id(), candidates);
-  }
-
-  /**
-   * Takes the node or role from each dependent whose mandatory colocation is violated. This happens
-   * only in a cycle, where a dependent is placed before its primary, or if a policy holds it.
-   */
-  private void withdrawViolations() {
-    Deque<ColocationLink> toCheck = new ArrayDeque<>(input.links());
-    while (!toCheck.isEmpty()) {
-      ColocationLink link = toCheck.remove();
-      for (ScoredResource dependent : findViolators(link)) {
-        dependent.hold = null;
-        if (link.affectsPlacement()) {
-          chooser.assign(Unit.of(input, dependent), null);
-        } else {
-          dependent.role = Role.UNPROMOTED;
-        }
-        for (ScoredResource each = dependent; each != null; each = each.parent) {
-          toCheck.addAll(each.dependents);
-        }
-      }
-    }
-  }
-
-  private static List<ScoredResource> findViolators(ColocationLink link) {
-    if (!link.isMandatory() || link.dependentRole() == Role.UNPROMOTED) {
-      return List.of();
-    }
-    ScoredResource dependent = link.dependent();
-    List<ScoredResource> violators =
-        new ArrayList<>(
-            link.affectsPlacement()
-                ? dependent.primitives(ScoredResource::leading)
-                : dependent.primitives());
-    violators.removeIf(
-        each ->
-            each.node == null
-                || (each.isHeld() && !each.isHeldByPolicy)
-                || (!link.affectsPlacement() && each.role != Role.PROMOTED)
-                || link.score(link.hasPrimaryAt(each.node)) == 0);
-    return violators;
-  }
-
-  /** Creates each entry when it is read, because there is one for each primitive and node. */
-  private List<AllocationScore> listScores() {
-    List<String> ids = chooser.totals().keySet().stream().map(ScoredResource::id).toList();
-    List<NodeScores> totals = List.copyOf(chooser.totals().values());
-    List<String> names = input.nodes().stream().map(node -> node.name).toList();
-    return new ScoreList(ids, totals, names, promotionScores);
-  }
-
-  private static final class ScoreList extends AbstractList<AllocationScore> {
-    private final List<String> ids;
-    private final List<NodeScores> totals;
-    private final List<String> nodes;
-    private final List<AllocationScore> promotions;
-
-    ScoreList(
-        List<String> ids,
-        List<NodeScores> totals,
-        List<String> nodes,
-        List<AllocationScore> promotions) {
-      this.ids = ids;
-      this.totals = totals;
-      this.nodes = nodes;
-      this.promotions = promotions;
-    }
-
-    @Override
-    public AllocationScore get(int index) {
-      if (index >= ids.size() * nodes.size()) {
-        return promotions.get(index - ids.size() * nodes.size());
-      }
-      int row = index / nodes.size();
-      int column = index % nodes.size();
-      Score score = new Score(totals.get(row).at(column));
-      return new AllocationScore(AllocationScore.PLACEMENT, ids.get(row), nodes.get(column), score);
-    }
-
-    @Override
-    public int size() {
-      return ids.size() * nodes.size() + promotions.size();
-    }
   }
 }

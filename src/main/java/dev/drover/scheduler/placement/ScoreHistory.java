@@ -5,6 +5,7 @@ import dev.drover.model.fact.NodeCriterion;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,8 @@ public final class ScoreHistory {
    * @param resource the id of the resource that has the score
    * @param node the node's id
    * @param cause the concluded fact, such as a ban or a colocation, or else a {@link
-   *     CapacityShortage}, an {@link InstanceLimit} or an {@link AgentScore}
+   *     CapacityShortage}, an {@link InstanceLimit}, a {@link NeededByOther} or an {@link
+   *     AgentScore}
    * @param sources if the cause is the colocation of a dependent: the terms of that dependent, and
    *     of those that follow it
    */
@@ -30,6 +32,13 @@ public final class ScoreHistory {
 
   /** A node has as many instances of a clone or bundle as it may have. */
   public record InstanceLimit(String collective) {}
+
+  /**
+   * Another primitive could not run if this one had the node, or were promoted there.
+   *
+   * @param needsRoom whether the other one needs the capacity; otherwise a colocation would break
+   */
+  public record NeededByOther(String primitive, boolean needsRoom) {}
 
   /** The promotion score that the agent has set for a node, or the default if it has set none. */
   public record AgentScore(boolean isSet) {}
@@ -61,6 +70,7 @@ public final class ScoreHistory {
   final boolean isEnabled;
   final Map<String, Map<String, NodeResult>> resultsByResource = new HashMap<>();
   final Map<String, List<Candidate>> candidatesByClone = new HashMap<>();
+  Set<String> undecided = Set.of();
 
   /**
    * Creates an empty history.
@@ -74,6 +84,11 @@ public final class ScoreHistory {
   /** Returns how a primitive judged a node, by their ids. */
   public NodeResult result(String primitive, String node) {
     return resultsByResource.getOrDefault(primitive, Map.of()).getOrDefault(node, NodeResult.NONE);
+  }
+
+  /** Returns whether a primitive may lack its role only because the search ran out of tries. */
+  public boolean isUndecided(String primitive) {
+    return undecided.contains(primitive);
   }
 
   /** Returns the instances of a clone that were considered for promotion, the best first. */

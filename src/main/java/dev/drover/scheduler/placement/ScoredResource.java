@@ -6,6 +6,7 @@ import dev.drover.model.fact.AwaitsSuccessor;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.LimitedReadiness;
 import dev.drover.model.fact.Stays;
+import dev.drover.scheduler.placement.search.Place;
 import dev.drover.scheduler.resources.PrimitiveState;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the rules' conclusions about the placement of one resource, and the result. */
@@ -47,6 +49,11 @@ final class ScoredResource {
   @Nullable TargetNode reservedNode;
 
   @Nullable TargetNode currentNode;
+
+  /** The hold that the rules have concluded. */
+  @Nullable Stays concludedHold;
+
+  /** The same, unless a mandatory colocation has ended it. */
   @Nullable Stays hold;
 
   /** Whether the cluster can stop the resource despite its hold. */
@@ -60,7 +67,15 @@ final class ScoredResource {
 
   int priority;
   boolean isPromotionAllowed = true;
+  boolean isFrozen;
+  boolean takesOnlyFreeCapacity;
   boolean usesHostAttributes;
+
+  /** The place of a primitive if the search has decided on one. */
+  @Nullable Prescription prescription;
+
+  /** Whether an instance is not promoted yet, because one that is readier keeps the role. */
+  boolean isPromotionDeferred;
 
   /** For a primitive, whether its node is chosen; for a promotable clone, whether its roles are. */
   boolean isDecided;
@@ -135,6 +150,76 @@ final class ScoredResource {
     return found;
   }
 
+  /** Returns the colocations in which this resource, or the clone around it, is the dependent. */
+  List<ColocationLink> allPrimaries() {
+    return collective == null
+        ? primaries
+        : Stream.concat(primaries.stream(), collective.primaries.stream()).toList();
+  }
+
+  /** Returns the colocations in which this resource, or the clone around it, is the primary. */
+  List<ColocationLink> allDependents() {
+    return collective == null
+        ? dependents
+        : Stream.concat(dependents.stream(), collective.dependents.stream()).toList();
+  }
+
+  /** Returns whether a mandatory colocation draws the resource to the node of another one. */
+  boolean followsPrimary() {
+    for (ColocationLink link : allPrimaries()) {
+      if (link.colocation().score().isInfinity() && link.affectsPlacement()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the preferences, without the nodes that placed primaries forbid. */
+  NodeScores scoresBesidePrimaries(List<TargetNode> nodes) {
+    NodeScores scores = preferences.copy();
+    for (ColocationLink link : allPrimaries()) {
+      if (link.isMandatory() && link.affectsPlacement() && link.isDecided() && !isHeld()) {
+        link.addTo(scores, nodes);
+      }
+    }
+    return scores;
+  }
+
+  /** Returns whether another resource is this one, or a member of its group. */
+  boolean sharesGroupWith(ScoredResource other) {
+    return other == this || (parent != null && other.parent == parent && parent.resource.isGroup());
+  }
+
+  boolean isPrescribedToStop() {
+    return prescription != null && !prescription.place().isActive();
+  }
+
+  /** Returns whether it is known in advance that the resource gets no node. */
+  boolean isLeftOut() {
+    return resource.isPrimitive()
+        ? stopCause != null || isPrescribedToStop()
+        : members.stream().allMatch(ScoredResource::isLeftOut);
+  }
+
+  Place presentPlace() {
+    boolean isPromoted = state.role() == Role.PROMOTED && promotableClone() != null;
+    return currentNode == null ? Place.NONE : new Place(currentNode.index, isPromoted);
+  }
+
+  Place chosenPlace() {
+    return node == null ? Place.NONE : new Place(node.index, role == Role.PROMOTED);
+  }
+
+  /** Forgets the places of this resource and its members. */
+  void clear() {
+    isDecided = false;
+    isPromotionDeferred = false;
+    node = null;
+    role = Role.STOPPED;
+    hold = concludedHold;
+    members.forEach(ScoredResource::clear);
+  }
+
   /** Records the node of a primitive, which uses up capacity there. */
   void assign(@Nullable TargetNode chosen) {
     isDecided = true;
@@ -143,9 +228,10 @@ final class ScoredResource {
       role = Role.STOPPED;
       return;
     }
-    role = isHeld() ? state.role() : promotableClone() == null ? Role.STARTED : Role.UNPROMOTED;
+    Role lowest = promotableClone() == null ? Role.STARTED : Role.UNPROMOTED;
+    role = isHeld() ? state.role() : lowest;
     chosen.resourceCount++;
-    useCapacityOf(chosen);
+    subtractFrom(chosen.freeCapacity);
     if (currentNode != null && currentNode != chosen) {
       currentNode.isBeingLeft = true;
     }
@@ -154,13 +240,12 @@ final class ScoredResource {
   /** Uses up the capacity of a primitive that cannot leave, before any other one can take it. */
   void reserveIfHeld() {
     if (isHeld() && currentNode != null) {
-      useCapacityOf(currentNode);
+      subtractFrom(currentNode.capacity);
       requiredCapacity = Map.of();
     }
   }
 
-  private void useCapacityOf(TargetNode host) {
-    requiredCapacity.forEach(
-        (name, amount) -> host.freeCapacity.merge(name, -amount, Integer::sum));
+  private void subtractFrom(Map<String, Integer> capacity) {
+    requiredCapacity.forEach((name, amount) -> capacity.merge(name, -amount, Integer::sum));
   }
 }

@@ -10,7 +10,11 @@ final class TargetNode {
   final int index;
   final String id;
   final String name;
-  final Map<String, Integer> freeCapacity;
+
+  /** The capacity that resources which cannot leave do not use. */
+  final Map<String, Integer> capacity;
+
+  final Map<String, Integer> freeCapacity = new TreeMap<>();
 
   /** Whether resources can start here now. */
   boolean isUsable;
@@ -35,7 +39,20 @@ final class TargetNode {
     this.index = index;
     this.id = entry.id();
     this.name = entry.name();
-    this.freeCapacity = capacity;
+    this.capacity = capacity;
+  }
+
+  /** Forgets what has been placed here. */
+  void clear() {
+    freeCapacity.clear();
+    freeCapacity.putAll(capacity);
+    resourceCount = 0;
+    isBeingLeft = false;
+  }
+
+  /** Returns whether resources can start here, now or once the node's connection is placed. */
+  boolean isAvailable() {
+    return canRunResources() || isUsableWhenConnected;
   }
 
   boolean canRunResources() {
@@ -56,10 +73,10 @@ final class TargetNode {
     }
     Map<String, Integer> missing = new TreeMap<>();
     required.forEach(
-        (capacity, amount) -> {
-          int free = freeCapacity.getOrDefault(capacity, 0);
+        (kind, amount) -> {
+          int free = freeCapacity.getOrDefault(kind, 0);
           if (amount > 0 && amount > free) {
-            missing.put(capacity, amount - free);
+            missing.put(kind, amount - free);
           }
         });
     return missing;

@@ -1,5 +1,6 @@
 /**
- * Chooses a node for each resource by the scores that the rules concluded, in order of priority.
+ * Chooses a node and a role for each resource. {@link ResourcePlacer} does so by the scores that
+ * the rules have concluded, and lets the search correct the result where more could run.
  */
 @NullMarked
 package dev.drover.scheduler.placement;

@@ -20,6 +20,7 @@ public record NodeScore(String unit, String node, Score total, List<Part> parts)
     AGENT,
     CAPACITY,
     INSTANCE_LIMIT,
+    OTHER_RESOURCE,
     OWN_RULE,
     BUILT_IN_RULE,
     SEPARATION,

@@ -58,6 +58,8 @@ final class Phrases {
       case GIVEN -> "it is known from the state of the cluster";
       case CYCLE -> "its dependencies form a cycle";
       case LONG_CHAIN -> "it depends on further resources that do not run";
+      case SEARCH_INCOMPLETE ->
+          "the search for another arrangement reached its limit, so one may exist";
       case PROBED_FIRST -> "it is probed first, and the next transition decides about its start";
       case IMPOSSIBLE_ACTION -> "an action that must come first cannot run";
       case DEMOTED -> "it is demoted";
@@ -150,6 +152,8 @@ final class Phrases {
       case RUN_BY -> "%2$s runs %1$s";
       case PLACED_ON -> "%s {is|are} on %s";
       case INSTANCE_LIMIT -> "no more instances of %2$s may run on %1$s";
+      case ROOM_NEEDED -> "%2$s needs the room on %1$s";
+      case LEAVES_NO_PLACE -> "%1$s would leave %2$s no place";
       case SEPARATED -> "it cannot share a node with %2$s, which runs on %1$s";
       case FAILED_ON -> "%s failed on %s";
       case TASK_FAILED -> "the %2$s of %1$s failed";
@@ -254,6 +258,7 @@ final class Phrases {
           case AGENT -> "the agent's `%s`";
           case CAPACITY -> "lack of capacity";
           case INSTANCE_LIMIT -> "limit of instances";
+          case OTHER_RESOURCE -> "place for %s";
           case OWN_RULE -> of(Topic.RULE);
           case BUILT_IN_RULE -> "%s";
           case SEPARATION -> "apart from another resource";

@@ -1,0 +1,167 @@
+package dev.drover.scheduler.placement;
+
+import dev.drover.model.Role;
+import dev.drover.model.fact.CloneOptions;
+import dev.drover.scheduler.placement.ScoreHistory.NeededByOther;
+import dev.drover.scheduler.placement.search.ConnectedPart;
+import dev.drover.scheduler.placement.search.Place;
+import dev.drover.scheduler.placement.search.Primitive;
+import dev.drover.scheduler.placement.search.TryBudget;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Corrects the result of a {@link GreedyPass} where it leaves something down or evicts something.
+ *
+ * <p>The search decides what runs. A second pass then places only that, so that the scores still
+ * decide the rest. Where that pass fails, a last one takes the places of the search, and records
+ * the scores for explanations.
+ */
+final class PlacementReview {
+  /** The tries of one decision. */
+  private static final int MAX_TRIES = 50_000;
+
+  private final PlacementInput input;
+  private final GreedyPass pass;
+  private final TryBudget budget = new TryBudget(MAX_TRIES);
+  private final Set<String> undecided = new HashSet<>();
+
+  PlacementReview(PlacementInput input, GreedyPass pass) {
+    this.input = input;
+    this.pass = pass;
+  }
+
+  /** Returns whether a pass may have missed a goal. Most decisions end with this quick test. */
+  static boolean isNeeded(PlacementInput input) {
+    for (ScoredResource root : input.roots()) {
+      if (lacksPromotion(root)) {
+        return true;
+      }
+      for (ScoredResource primitive : root.primitives()) {
+        if (leavesAllowedPlace(input, primitive) || lacksNode(input, primitive, root)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean lacksPromotion(ScoredResource root) {
+    CloneOptions options = root.resource.cloneOptions();
+    return options != null
+        && options.promotable()
+        && root.members.stream().filter(PlacementReview::isPromoted).count()
+            < options.promotedMax();
+  }
+
+  private static boolean isPromoted(ScoredResource instance) {
+    return instance.primitives().get(0).role == Role.PROMOTED;
+  }
+
+  private static boolean leavesAllowedPlace(PlacementInput input, ScoredResource primitive) {
+    TargetNode present = primitive.currentNode;
+    return present != null
+        && !primitive.chosenPlace().equals(primitive.presentPlace())
+        && AllowedPlaces.isAllowed(input, primitive, present);
+  }
+
+  private static boolean lacksNode(
+      PlacementInput input, ScoredResource primitive, ScoredResource root) {
+    if (primitive.node != null || primitive.isHeld()) {
+      return false;
+    }
+    CloneOptions options = root.resource.cloneOptions();
+    List<TargetNode> nodes = new ArrayList<>(input.nodes());
+    if (options != null && options.nodeMax() == 1) {
+      root.primitives().stream()
+          .filter(other -> other.resource.baseName().equals(primitive.resource.baseName()))
+          .forEach(other -> nodes.remove(other.node));
+    }
+    return nodes.stream().anyMatch(node -> AllowedPlaces.isAllowed(input, primitive, node));
+  }
+
+  /** Corrects the placement, and returns the primitives for which the tries did not suffice. */
+  Set<String> run(List<ConnectedPart> parts) {
+    List<ConnectedPart> toCorrect = new ArrayList<>();
+    for (ConnectedPart part : parts) {
+      if (part.isDoubtful() && !part.decideWhatRuns(budget)) {
+        toCorrect.add(part);
+      }
+    }
+    if (!toCorrect.isEmpty()) {
+      correct(toCorrect, parts);
+    }
+    parts.forEach(part -> part.findUndecided().forEach(each -> undecided.add(each.id())));
+    return undecided;
+  }
+
+  private void correct(List<ConnectedPart> toCorrect, List<ConnectedPart> parts) {
+    parts.forEach(this::keepFixed);
+    toCorrect.forEach(this::leaveOutWhatCannotRun);
+    pass.run();
+    Set<ConnectedPart> prescribed = new HashSet<>();
+    for (ConnectedPart part : toCorrect) {
+      if (!part.choosePlaces(this::chosenPlace, budget)) {
+        prescribed.add(part);
+      }
+    }
+    prescribed.forEach(this::prescribe);
+    boolean needsPass = !prescribed.isEmpty();
+    // Ties depend on how many resources a node has, so a pass can change the other parts too.
+    do {
+      if (needsPass) {
+        pass.run();
+      }
+      needsPass = false;
+      for (ConnectedPart part : parts) {
+        if (!prescribed.contains(part) && !part.isAsGood(this::chosenPlace)) {
+          prescribed.add(part);
+          prescribe(part);
+          needsPass = true;
+        }
+      }
+    } while (needsPass);
+  }
+
+  private void keepFixed(ConnectedPart part) {
+    for (Primitive primitive : part.primitives()) {
+      ScoredResource resource = resourceOf(primitive);
+      if (primitive.isFixed() && resource.concludedHold == null) {
+        resource.prescription = Prescription.of(primitive.place());
+      }
+    }
+  }
+
+  private void leaveOutWhatCannotRun(ConnectedPart part) {
+    for (Primitive primitive : part.primitives()) {
+      ScoredResource resource = resourceOf(primitive);
+      if (!primitive.place().isActive() && !primitive.isFixed()) {
+        resource.prescription = Prescription.of(Place.NONE);
+      }
+    }
+  }
+
+  private void prescribe(ConnectedPart part) {
+    for (Primitive primitive : part.primitives()) {
+      if (!primitive.isFixed()) {
+        resourceOf(primitive).prescription =
+            new Prescription(
+                primitive.place(),
+                other ->
+                    part.findConflict(primitive, other)
+                        .map(found -> new NeededByOther(found.other().id(), found.needsRoom())));
+      }
+    }
+  }
+
+  private Place chosenPlace(Primitive primitive) {
+    return resourceOf(primitive).chosenPlace();
+  }
+
+  private ScoredResource resourceOf(Primitive primitive) {
+    return Objects.requireNonNull(input.resources().get(primitive.id()));
+  }
+}
