@@ -20,14 +20,25 @@ final class Dependents {
         primitives.stream().collect(Collectors.groupingBy(each -> each.description.service()));
   }
 
-  /** Returns whether one set depends on another, and not the other way round too. */
+  /** Returns whether one set depends on another. In a cycle, none counts as the primary. */
   boolean dependsOn(InstanceSet dependent, InstanceSet primary) {
-    return includes(primary, dependent) && !includes(dependent, primary);
+    return dependent.members.stream().anyMatch(dependentsOf(primary)::contains)
+        && !leadsTo(dependent, primary);
   }
 
-  private boolean includes(InstanceSet primary, InstanceSet dependent) {
-    Set<Primitive> all = found.computeIfAbsent(primary, this::find);
-    return dependent.members.stream().anyMatch(all::contains);
+  private boolean leadsTo(InstanceSet start, InstanceSet end) {
+    Set<InstanceSet> visited = new HashSet<>();
+    Deque<InstanceSet> toVisit = new ArrayDeque<>(List.of(start));
+    while (!toVisit.isEmpty() && !visited.contains(end)) {
+      for (Primitive dependent : dependentsOf(toVisit.remove())) {
+        dependent.sets.stream().filter(visited::add).forEach(toVisit::add);
+      }
+    }
+    return visited.contains(end);
+  }
+
+  private Set<Primitive> dependentsOf(InstanceSet primary) {
+    return found.computeIfAbsent(primary, this::find);
   }
 
   /** What must stay apart from a group depends on all its members. */

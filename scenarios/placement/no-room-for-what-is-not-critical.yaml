@@ -1,0 +1,22 @@
+# yaml-language-server: $schema=../../docs/schema/scenario.schema.json
+scenario: no-room-for-what-is-not-critical
+about: >
+  No healthy machine moves to free capacity for one with critical off.
+cluster:
+  options: {placement-strategy: utilization}
+  defaults: {resource: {resource-stickiness: 100}}
+  nodes: {a: {utilization: {cpu: 4}}, b: {utilization: {cpu: 5}}}
+  resources:
+    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: wiki, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 2}}
+    - {primitive: build, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 5}, options: {target-role: Stopped, critical: false}}
+  constraints:
+    - {locate: wiki, on: b, score: 10}
+steps:
+  - then:
+      - {runs: wiki, on: b}
+  - when:
+      - resource-options: {resource: build, values: {target-role: }}
+    then:
+      - {never: stop wiki}
+      - {stopped: build}
