@@ -27,7 +27,7 @@ final class CibFile {
   static String write(Situation situation, String status) {
     CibFile file = new CibFile(situation);
     file.add(
-        "<cib validate-with='pacemaker-3.7' crm_feature_set='3.16.2' have-quorum='1' admin_epoch='0' epoch='1' num_updates='0'>");
+        "<cib validate-with='pacemaker-3.7' have-quorum='1' admin_epoch='0' epoch='1' num_updates='0'>");
     file.addConfiguration();
     return file.xml + status + "</cib>\n";
   }

@@ -4,6 +4,8 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
@@ -13,6 +15,7 @@ import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -29,6 +32,9 @@ final class DroverCluster implements SimulatedCluster {
   private final Scheduler scheduler;
   private final StringBuilder text;
   private @Nullable ScenarioSimulator simulator;
+  private @Nullable Decided latest;
+
+  private record Decided(ClusterState state, Instant time, ExecutableDecision decision) {}
 
   private DroverCluster(Scheduler scheduler, Cluster cluster) {
     this.scheduler = scheduler;
@@ -44,7 +50,7 @@ final class DroverCluster implements SimulatedCluster {
   public Result run(Step step) {
     Scenario scenario = read(text.append(ScenarioFile.step(step)).toString());
     if (simulator == null) {
-      simulator = new ScenarioSimulator(scheduler::decideWithAgentCalls, scenario);
+      simulator = new ScenarioSimulator(this::decide, scenario);
     }
     StepReport report = simulator.runUnchecked(scenario.steps().get(scenario.steps().size() - 1));
     Placement placement = Placement.EMPTY;
@@ -71,6 +77,14 @@ final class DroverCluster implements SimulatedCluster {
         .filter(each -> each.action().kind() != ExecutorKind.PSEUDO)
         .map(DroverCluster::describe)
         .toList();
+  }
+
+  /** Decisions are most of the cost, and the same state and time always give the same one. */
+  private ExecutableDecision decide(ClusterState state, Instant now) {
+    if (latest == null || !latest.time().equals(now) || !latest.state().equals(state)) {
+      latest = new Decided(state, now, scheduler.decideWithAgentCalls(state, now));
+    }
+    return latest.decision();
   }
 
   private static boolean isMigration(PerformedAction performed) {

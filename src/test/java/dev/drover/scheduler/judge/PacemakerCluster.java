@@ -113,7 +113,7 @@ final class PacemakerCluster implements SimulatedCluster {
       process.destroyForcibly().waitFor();
       throw new IOException("no result after " + TIMEOUT_SECONDS + " s");
     }
-    if (!Files.exists(folder.resolve("output.xml"))) {
+    if (!Files.exists(folder.resolve("graph.xml"))) {
       throw new IOException(Files.readString(folder.resolve("report.xml")));
     }
     String output = Files.readString(folder.resolve("output.xml"));

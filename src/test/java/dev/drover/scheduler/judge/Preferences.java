@@ -44,7 +44,7 @@ final class Preferences {
 
   /** Returns whether no score of a service speaks for the other instances. */
   boolean areAsGood(Service service, Instances these, Instances others) {
-    ToIntFunction<String> agent = node -> service.resource.promotionScores.getOrDefault(node, 0);
+    ToIntFunction<String> agent = service.resource::promotionScore;
     ToIntFunction<String> role = node -> situation.locationScore(service, Role.PROMOTED, node);
     ToIntFunction<String> location = node -> situation.locationScore(service, Role.ANY, node);
     return score(service, these) >= score(service, others)
@@ -74,7 +74,7 @@ final class Preferences {
     Service primary = colocation.primary().first();
     return colocation.score() > 0
         && placement.of(primary).equals(before.of(primary))
-        && placement.of(primary).nodes().stream()
+        && placement.of(primary).nodesWith(colocation.primaryRole()).stream()
             .noneMatch(node -> situation.mayRun(colocation.dependent().first(), node));
   }
 }

@@ -43,7 +43,7 @@ final class Resource {
   final Kind kind;
   final List<Service> services;
 
-  /** The scores that the agent reports. It cannot be promoted on a node without one. */
+  /** The scores that the agent reports. */
   final Map<String, Integer> promotionScores = new TreeMap<>();
 
   int priority;
@@ -64,6 +64,11 @@ final class Resource {
 
   Service last() {
     return services.get(services.size() - 1);
+  }
+
+  /** Without a score of the agent, only a location for the role permits a promotion. */
+  int promotionScore(String node) {
+    return promotionScores.getOrDefault(node, -1);
   }
 
   boolean isClone() {

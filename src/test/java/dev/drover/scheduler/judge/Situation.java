@@ -60,10 +60,8 @@ final class Situation {
   }
 
   boolean mayBePromoted(Service service, String node) {
-    Integer score = service.resource.promotionScores.get(node);
-    return score != null
-        && mayRun(service, node)
-        && score + locationScore(service, Role.PROMOTED, node) >= 0;
+    int score = service.resource.promotionScore(node) + locationScore(service, Role.PROMOTED, node);
+    return score >= 0 && mayRun(service, node);
   }
 
   private List<Location> locationsOn(Service service, Role role, String node) {
