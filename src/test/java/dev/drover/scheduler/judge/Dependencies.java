@@ -23,7 +23,8 @@ final class Dependencies {
     AFTER
   }
 
-  record Dependency(Service dependent, Type type, Service primary, Role role, boolean hasInfluence) {
+  record Dependency(
+      Service dependent, Type type, Service primary, Role role, boolean hasInfluence) {
     /** Returns whether the dependent runs only while the primary does. */
     boolean isNeed() {
       return type != Type.APART;

@@ -63,7 +63,8 @@ final class DroverCluster implements SimulatedCluster {
     List<String> actions =
         report.performedActions().stream()
             .filter(each -> each.action().kind() == ExecutorKind.RESOURCE)
-            .filter(each -> ROLE_CHANGES.contains(each.action().task().known()) || isMigration(each))
+            .filter(
+                each -> ROLE_CHANGES.contains(each.action().task().known()) || isMigration(each))
             .map(DroverCluster::describe)
             .toList();
     return new Result(placement, actions, report.errors());

@@ -107,7 +107,9 @@ final class HardConstraints {
         .anyMatch(each -> each.dependent() == resource || each.primary() == resource);
   }
 
-  /** Returns the instances that run, and may stay on their nodes with all that they must be with. */
+  /**
+   * Returns the instances that run, and may stay on their nodes with all that they must be with.
+   */
   Placement healthyPartOf(Placement placement) {
     Placement healthy = Placement.EMPTY;
     for (Service service : services) {

@@ -65,8 +65,7 @@ final class NeedlessMoveSearch {
                         && each.dependent().resource != service.resource);
     // A higher priority may stop a resource, which then starts elsewhere.
     boolean mayStopIt =
-        service.priority() > moved.priority()
-            && outcome.constraints().cluster.usesCapacity();
+        service.priority() > moved.priority() && outcome.constraints().cluster.usesCapacity();
     Set<Service> unit = dependencies.connectedWith(moved, each -> each.type() == Type.WITH);
     boolean mustMakeWay =
         dependencies.all().stream()
@@ -82,8 +81,10 @@ final class NeedlessMoveSearch {
         !service.isCritical
             || relations.stream()
                 .anyMatch(
-                    each -> each.dependent().resource == service.resource && !each.hasInfluence()
-                        && !outcome.healthy().of(each.dependent()).runs());
+                    each ->
+                        each.dependent().resource == service.resource
+                            && !each.hasInfluence()
+                            && !outcome.healthy().of(each.dependent()).runs());
     boolean isUnrelated = !dependencies.connectedWith(moved, any -> true).contains(service);
     return lacksInfluence
         || (outcome.isHeld(moved) && !unit.contains(service))

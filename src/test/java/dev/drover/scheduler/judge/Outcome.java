@@ -63,7 +63,8 @@ record Outcome(HardConstraints constraints, Placement before, Placement healthy,
    * Lists what a better placement may do with each service. It changes only the part of the cluster
    * around one service, and uses no further node on which a total score might be negative.
    */
-  Map<Service, List<Instances>> choicesAround(Service centre, BiPredicate<Service, Instances> test) {
+  Map<Service, List<Instances>> choicesAround(
+      Service centre, BiPredicate<Service, Instances> test) {
     Set<Service> part = dependencies().partOf(centre);
     Map<Service, List<Instances>> choices = new HashMap<>();
     for (Service service : constraints.services) {

@@ -119,7 +119,8 @@ final class Patterns {
   }
 
   private void addSite() {
-    Resource site = dice.percent(50) ? group("site", "ip", "web") : group("site", "dir", "ip", "web");
+    Resource site =
+        dice.percent(50) ? group("site", "ip", "web") : group("site", "dir", "ip", "web");
     site.last().isCritical = dice.percent(80);
     if (dice.percent(50)) {
       Resource mailer = primitive("mailer");

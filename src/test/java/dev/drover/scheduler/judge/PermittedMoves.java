@@ -85,7 +85,8 @@ final class PermittedMoves {
     Set<Service> justified = new HashSet<>();
     for (Service service : moved) {
       Set<Service> followers = dependencies.withDependents(List.of(service), movesAlong);
-      boolean makesWay = opponents.contains(service) && followers.stream().noneMatch(outcome::isHeld);
+      boolean makesWay =
+          opponents.contains(service) && followers.stream().noneMatch(outcome::isHeld);
       if (primaries.contains(service) || makesWay || freesCapacity(service, followers, placement)) {
         justified.addAll(followers);
       }

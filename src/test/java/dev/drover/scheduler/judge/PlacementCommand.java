@@ -84,7 +84,8 @@ public final class PlacementCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     if (threads < 1 || scenarioCount < 1 || maxSeeds < 0) {
-      throw invalid("`--threads` and `--scenarios` must be at least 1, and `--max-seeds` at least 0");
+      throw invalid(
+          "`--threads` and `--scenarios` must be at least 1, and `--max-seeds` at least 0");
     }
     if (judgesPacemaker && (checkout != null || printedVariant == Variant.INTERRUPTED)) {
       throw invalid("`--pacemaker` excludes `--checkout` and `--variant interrupted`");

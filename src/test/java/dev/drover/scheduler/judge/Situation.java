@@ -48,7 +48,9 @@ final class Situation {
     return isInfinite ? INFINITY : sum;
   }
 
-  /** Returns whether a service may run on a node, regardless of finite scores and other services. */
+  /**
+   * Returns whether a service may run on a node, regardless of finite scores and other services.
+   */
   boolean mayRun(Service service, String node) {
     boolean isNamed =
         locationsOn(service, Role.ANY, node).stream().anyMatch(location -> location.score() >= 0);

@@ -53,7 +53,8 @@ final class Tally {
 
   /** Returns a line for each of the given kinds, with its number of scenarios and their seeds. */
   synchronized String report(Set<Kind> kinds, int maxSeeds) {
-    StringBuilder text = new StringBuilder("%d scenarios, %d states\n".formatted(scenarios, states));
+    StringBuilder text =
+        new StringBuilder("%d scenarios, %d states\n".formatted(scenarios, states));
     for (Kind kind : kinds) {
       SortedSet<Long> found = seeds.get(kind);
       String listed =
