@@ -820,6 +820,7 @@ public final class ClusterController {
     waitTimer.set(decision.decision().executionPolicy().timedWaits().nextDecision(), now);
     transitionPlanner.adoptLastDecision(token);
     listener.transitionPlanned(decision, state());
+    memoryRecorder.recordDestinations(decision);
     StatusDraft status = new StatusDraft(state());
     ActiveTransition transition =
         new ActiveTransition(

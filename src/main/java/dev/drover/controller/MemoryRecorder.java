@@ -142,6 +142,9 @@ final class MemoryRecorder {
           default -> Role.UNKNOWN;
         };
     String resource = operation.entry().resource();
+    if (role != Role.UNKNOWN) {
+      set(DestinationUpdate.afterArrival(memory(), resource, operation.node(), role));
+    }
     Location last = memory().locations().get(resource);
     MoveCause cause = last == null ? null : last.departure();
     boolean isThere = last != null && last.node().equals(operation.node());
@@ -176,6 +179,11 @@ final class MemoryRecorder {
                 assessment.nodes().stream().map(NodeAssessment::name).collect(Collectors.toSet()),
                 resource -> assessment.resourcesNamed(resource).anyMatch(each -> !each.removed())));
     return update.hasNewLocation();
+  }
+
+  /** Records where the transition that is about to run starts and promotes resources. */
+  void recordDestinations(ExecutableDecision decision) {
+    set(DestinationUpdate.afterDecision(memory(), decision.decision()));
   }
 
   /** Records which of the rules' own conditions are true, and returns whether that has changed. */

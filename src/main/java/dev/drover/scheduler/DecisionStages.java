@@ -289,7 +289,8 @@ final class DecisionStages {
         inputBuilder.build(
             situation.constraints().configuredColocations(session),
             situation.constraints().impliedColocations(session),
-            situation.histories().evaluated());
+            situation.histories().evaluated(),
+            state.status().memory().plannedDestinations());
     PlacementResult result = placer.place(prerequisites, detail != Detail.ACTIONS);
     decisionInput.resources().sortByPlacement(List.copyOf(result.placements().keySet()));
     session.insertAll(placedFacts(result));

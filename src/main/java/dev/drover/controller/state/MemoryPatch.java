@@ -5,6 +5,7 @@ import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.SkippedWaits;
+import dev.drover.model.status.Destination;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.TrackedCondition;
 import java.util.List;
@@ -22,7 +23,8 @@ public record MemoryPatch(
     @Nullable MapPatch<SkippedWaits> skippedWaits,
     @Nullable MapPatch<Long> reboots,
     @Nullable ClockLag clockLag,
-    @Nullable MapPatch<TrackedCondition> conditions) {
+    @Nullable MapPatch<TrackedCondition> conditions,
+    @Nullable MapPatch<Destination> destinations) {
 
   /**
    * The changes of one map.
@@ -96,7 +98,17 @@ public record MemoryPatch(
         MapPatch.between(before == null ? null : before.skippedWaits(), after.skippedWaits()),
         MapPatch.between(before == null ? null : before.reboots(), after.reboots()),
         before != null && before.clockLag().equals(after.clockLag()) ? null : after.clockLag(),
-        MapPatch.between(before == null ? null : conditionsOf(before), conditionsOf(after)));
+        MapPatch.between(before == null ? null : conditionsOf(before), conditionsOf(after)),
+        betweenDestinations(before, after));
+  }
+
+  private static @Nullable MapPatch<Destination> betweenDestinations(
+      @Nullable ClusterMemory before, ClusterMemory after) {
+    return MapPatch.between(before == null ? null : destinationsOf(before), destinationsOf(after));
+  }
+
+  private static Map<String, Destination> destinationsOf(ClusterMemory memory) {
+    return Objects.requireNonNullElse(memory.destinations(), Map.of());
   }
 
   private static Map<String, TrackedCondition> conditionsOf(ClusterMemory memory) {
@@ -105,6 +117,7 @@ public record MemoryPatch(
 
   ClusterMemory applyTo(ClusterMemory before) {
     Map<String, TrackedCondition> tracked = MapPatch.apply(conditions, conditionsOf(before));
+    Map<String, Destination> planned = MapPatch.apply(destinations, destinationsOf(before));
     return new ClusterMemory(
         MapPatch.apply(fencings, before.fencings()),
         MapPatch.apply(locations, before.locations()),
@@ -113,6 +126,7 @@ public record MemoryPatch(
         MapPatch.apply(reboots, before.reboots()),
         clockLag == null ? before.clockLag() : clockLag,
         tracked.isEmpty() ? null : tracked,
+        planned.isEmpty() ? null : planned,
         null);
   }
 
@@ -122,7 +136,8 @@ public record MemoryPatch(
         || MapPatch.canSplit(attributes)
         || MapPatch.canSplit(skippedWaits)
         || MapPatch.canSplit(reboots)
-        || MapPatch.canSplit(conditions);
+        || MapPatch.canSplit(conditions)
+        || MapPatch.canSplit(destinations);
   }
 
   MemoryPatch half(boolean isFirst) {
@@ -133,6 +148,7 @@ public record MemoryPatch(
         MapPatch.half(skippedWaits, isFirst),
         MapPatch.half(reboots, isFirst),
         clockLag,
-        MapPatch.half(conditions, isFirst));
+        MapPatch.half(conditions, isFirst),
+        MapPatch.half(destinations, isFirst));
   }
 }

@@ -225,6 +225,7 @@ public final class RecordingMask {
             memory.reboots(),
             memory.clockLag(),
             null,
+            memory.destinations(),
             memory.guarded())
         .withConditions(memory.trackedConditions().stream().map(this::maskCondition).toList());
   }

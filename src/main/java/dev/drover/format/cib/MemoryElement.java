@@ -8,6 +8,7 @@ import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.Move;
+import dev.drover.model.status.Destination;
 import dev.drover.model.status.RememberedAttributes.Value;
 import dev.drover.model.status.TrackedCondition;
 import java.util.ArrayList;
@@ -87,6 +88,13 @@ final class MemoryElement {
               .with("holds", each.isTrue());
       each.starts().forEach(time -> tracked.add("began").with("at-ms", time));
     }
+    for (Destination each : memory.plannedDestinations()) {
+      element
+          .add("planned")
+          .with("primitive", each.primitive())
+          .with("promoted", each.isPromotion())
+          .with("host", each.node());
+    }
     return element;
   }
 
@@ -105,6 +113,7 @@ final class MemoryElement {
     Map<String, Location> locations = new TreeMap<>();
     Map<String, Map<String, Value>> attributes = new TreeMap<>();
     List<TrackedCondition> conditions = new ArrayList<>();
+    List<Destination> destinations = new ArrayList<>();
     for (XmlElement child : element.children()) {
       long time = document.number(child, "at-ms", 0);
       String node = child.get("host", "");
@@ -142,6 +151,12 @@ final class MemoryElement {
                         time,
                         document.number(child, "erased-ms", 0),
                         child.get("earlier-positive")));
+        case "planned" ->
+            destinations.add(
+                new Destination(
+                    child.get("primitive", ""),
+                    node,
+                    document.booleanValue(child, "promoted", false)));
         case "tracked" -> {
           List<Long> starts = new ArrayList<>();
           for (XmlElement start : child.children()) {
@@ -166,7 +181,7 @@ final class MemoryElement {
           memory.withSkippedWait(
               skipped.get(i).get("for", ""), document.number(skipped.get(i), "until-ms", 0));
     }
-    return memory.withConditions(conditions);
+    return memory.withConditions(conditions).withDestinations(destinations);
   }
 
   private static List<Move> moves(CibDocument document, XmlElement location, String name)

@@ -10,5 +10,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the resource's id
  * @param value the stickiness
  */
-@ConcludedFact(from = Stage.SCORE, until = Stage.SCORE)
+@ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
 public record Stickiness(String resource, int value) {}

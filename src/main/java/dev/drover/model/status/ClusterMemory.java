@@ -5,6 +5,7 @@ import dev.drover.model.fact.MoveCause;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param reboots when each node last came back from an unexpected reboot, by node name
  * @param clockLag converts the times to the present clock
  * @param conditions the conditions that rules have concluded; null if there are none
+ * @param destinations where the running transition starts and promotes primitives, by {@link
+ *     Destination#key}; null if nowhere. Members of release 0.4.0 and earlier ignore them.
  * @param guarded what may not start, in a decision in place of a failed policy; never replicated
  */
 public record ClusterMemory(
@@ -34,11 +37,12 @@ public record ClusterMemory(
     Map<String, Long> reboots,
     ClockLag clockLag,
     @Nullable Map<String, TrackedCondition> conditions,
+    @Nullable Map<String, Destination> destinations,
     @Nullable GuardedResources guarded) {
   /** The memory of a new cluster. */
   public static final ClusterMemory EMPTY =
       new ClusterMemory(
-          Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), ClockLag.NONE, null, null);
+          Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), ClockLag.NONE, null, null, null);
 
   /** The number of moves that are kept of each primitive. */
   public static final int MAX_MOVES = 10;
@@ -187,7 +191,7 @@ public record ClusterMemory(
     Map<String, RememberedAttributes> attributes = new TreeMap<>();
     valuesByNode.forEach((node, values) -> attributes.put(node, new RememberedAttributes(values)));
     return new ClusterMemory(
-        fencings, locations, attributes, Map.of(), Map.of(), ClockLag.NONE, null, null);
+        fencings, locations, attributes, Map.of(), Map.of(), ClockLag.NONE, null, null, null);
   }
 
   public Collection<TrackedCondition> trackedConditions() {
@@ -201,27 +205,42 @@ public record ClusterMemory(
     Map<String, TrackedCondition> kept = all.isEmpty() ? null : byKey;
     return thisIfEqual(
         new ClusterMemory(
-            fencings, locations, attributes, skippedWaits, reboots, clockLag, kept, guarded));
+            fencings, locations, attributes, skippedWaits, reboots, clockLag, kept, destinations, guarded));
+  }
+
+  public Collection<Destination> plannedDestinations() {
+    return destinations == null ? List.of() : destinations.values();
+  }
+
+  /** Returns the memory with other destinations; this object if they are the same. */
+  public ClusterMemory withDestinations(Collection<Destination> all) {
+    Map<String, Destination> byKey = new TreeMap<>();
+    all.forEach(destination -> byKey.put(destination.key(), destination));
+    Map<String, Destination> kept = all.isEmpty() ? null : byKey;
+    return Objects.equals(kept, destinations)
+        ? this
+        : new ClusterMemory(
+            fencings, locations, attributes, skippedWaits, reboots, clockLag, conditions, kept, guarded);
   }
 
   /** Returns the memory for a decision in place of a policy that has failed closed. */
   public ClusterMemory withGuarded(GuardedResources resources) {
     return new ClusterMemory(
-        fencings, locations, attributes, skippedWaits, reboots, clockLag, conditions, resources);
+        fencings, locations, attributes, skippedWaits, reboots, clockLag, conditions, destinations, resources);
   }
 
   /** Returns the memory after a node was fenced. */
   public ClusterMemory withFencing(String node, Fencing fencing) {
     Map<String, Fencing> all = put(fencings, node, fencing);
     return new ClusterMemory(
-        all, locations, attributes, skippedWaits, reboots, clockLag, conditions, guarded);
+        all, locations, attributes, skippedWaits, reboots, clockLag, conditions, destinations, guarded);
   }
 
   /** Returns the memory after a node came back from an unexpected reboot. */
   public ClusterMemory withReboot(String node, long time) {
     Map<String, Long> all = put(reboots, node, time);
     return new ClusterMemory(
-        fencings, locations, attributes, skippedWaits, all, clockLag, conditions, guarded);
+        fencings, locations, attributes, skippedWaits, all, clockLag, conditions, destinations, guarded);
   }
 
   /** Records that a fenced node is in the cluster again; returns this object if that is no news. */
@@ -241,7 +260,7 @@ public record ClusterMemory(
   /** Returns the memory with other locations of all primitives. */
   public ClusterMemory withLocations(Map<String, Location> all) {
     return new ClusterMemory(
-        fencings, all, attributes, skippedWaits, reboots, clockLag, conditions, guarded);
+        fencings, all, attributes, skippedWaits, reboots, clockLag, conditions, destinations, guarded);
   }
 
   /** Returns the memory after an operator has ended a wait of a resource. */
@@ -255,7 +274,7 @@ public record ClusterMemory(
                 .toList());
     Map<String, SkippedWaits> all = put(skippedWaits, resource, skipped);
     return new ClusterMemory(
-        fencings, locations, attributes, all, reboots, clockLag, conditions, guarded);
+        fencings, locations, attributes, all, reboots, clockLag, conditions, destinations, guarded);
   }
 
   /** Records the current attributes of a node; returns this object if they have not changed. */
@@ -267,7 +286,7 @@ public record ClusterMemory(
     }
     Map<String, RememberedAttributes> all = put(attributes, node.name(), updated);
     return new ClusterMemory(
-        fencings, locations, all, skippedWaits, reboots, clockLag, conditions, guarded);
+        fencings, locations, all, skippedWaits, reboots, clockLag, conditions, destinations, guarded);
   }
 
   /** Forgets all other nodes and resources; returns this object if there are none. */
@@ -282,8 +301,7 @@ public record ClusterMemory(
                 skippedWaits, (resource, skipped) -> isResource.test(resource) ? skipped : null),
             replace(reboots, (node, time) -> nodes.contains(node) ? time : null),
             clockLag,
-            conditions,
-            guarded));
+            conditions, destinations, guarded));
   }
 
   /**
@@ -305,7 +323,7 @@ public record ClusterMemory(
     ClockLag lag = clockLag.update(LongStream.concat(times(), otherTimes), now);
     return thisIfEqual(
         new ClusterMemory(
-            fencings, locations, attributes, waits, reboots, lag, conditions, guarded));
+            fencings, locations, attributes, waits, reboots, lag, conditions, destinations, guarded));
   }
 
   private LongStream times() {

@@ -79,6 +79,15 @@ record ColocationLink(
     return locations;
   }
 
+  /** Returns whether a primary is in the location of a node before anything is placed. */
+  boolean hasPresentPrimaryAt(TargetNode node) {
+    Object location = locationOf(node, dependent);
+    return primaries.stream()
+        .filter(each -> primaryRole == null || each.presentPlace().isPromoted() == (primaryRole == Role.PROMOTED))
+        .anyMatch(
+            each -> each.currentNode != null && locationOf(each.currentNode, each).equals(location));
+  }
+
   boolean hasPrimaryAt(TargetNode node) {
     return primaryLocations().contains(locationOf(node, dependent));
   }

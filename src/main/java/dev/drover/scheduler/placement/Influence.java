@@ -1,6 +1,7 @@
 package dev.drover.scheduler.placement;
 
 import dev.drover.model.Role;
+import dev.drover.model.Score;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ final class Influence {
 
   private @Nullable TargetNode findPromotedNode() {
     for (ScoredResource instance : resource.primitives()) {
-      if (instance.state.role() == Role.PROMOTED && instance.currentNode != null) {
+      if (instance.presentPlace().isPromoted() && instance.currentNode != null) {
         return instance.currentNode.isReserved ? instance.currentNode.host() : instance.currentNode;
       }
     }
@@ -41,6 +42,14 @@ final class Influence {
   /** Returns whether the scores of a dependent would drive the resource from its node. */
   boolean bansPresentNode(NodeScores scores) {
     return presentNode != null && scores.on(presentNode) == NodeScores.BAN;
+  }
+
+  /**
+   * Returns the highest score of a dependent that counts. One that will not run may hold the
+   * resource on its node, but draws it to no other.
+   */
+  int limitFor(ColocationLink link, NodeScores scores) {
+    return presentNode != null && link.dependent().isLeftOut() ? scores.on(presentNode) : Score.LIMIT;
   }
 
   /** A dependent without influence counts only if that moves no healthy resource. */

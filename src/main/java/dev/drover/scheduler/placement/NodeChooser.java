@@ -52,8 +52,15 @@ final class NodeChooser {
     return best;
   }
 
-  /** Returns whether the strategy prefers a node to another one with the same score. */
+  /** Returns whether the interrupted plan, or else the strategy, prefers one of two equal nodes. */
   boolean winsTie(NodeRanking ranking, TargetNode node, TargetNode other) {
+    ScoredResource primitive = ranking.resource;
+    boolean isPlanned = node == primitive.destination || other == primitive.destination;
+    boolean couldStay =
+        primitive.state.isActive() && (node == primitive.currentNode || other == primitive.currentNode);
+    if (isPlanned && !couldStay) {
+      return node == primitive.destination;
+    }
     NodeCriterion criterion = findTieBreak(ranking, node, other);
     return criterion != null && compare(criterion, ranking, node, other) > 0;
   }

@@ -161,10 +161,11 @@ final class NodeRanking {
   /** A companion follows whatever its finite scores are, so they may count while its bans do. */
   private void addCompanion(Companion companion, ColocationLink link) {
     NodeScores scores = influence.scoresOfDependent(link);
-    if (link.dependent().isLeftOut() && influence.bansPresentNode(scores)) {
+    int limit = influence.limitFor(link, scores);
+    if (limit == NodeScores.BAN) {
       return;
     }
-    if (addIfNodeRemains(companion.passOn(scores, link::pull, this, input))
+    if (addIfNodeRemains(companion.passOn(scores, score -> link.pull(Math.min(score, limit)), this, input))
         || addIfNodeRemains(companion.passOn(scores, link::pullOfBan, this, input))) {
       companions.add(companion);
     }
@@ -280,7 +281,8 @@ final class NodeRanking {
         scores.add(node, other.total.on(node), link.colocation(), other.total.termsOn(node));
       }
     }
-    addIfNodeRemains(path.passOn(scores, link::pull, this, input));
+    int limit = influence.limitFor(link, scores);
+    addIfNodeRemains(path.passOn(scores, score -> link.pull(Math.min(score, limit)), this, input));
   }
 
   /** The resource avoids the nodes that the dependent prefers, and may leave it its only node. */

@@ -40,7 +40,10 @@ import dev.drover.scheduler.resources.ScheduledResource;
 import dev.drover.scheduler.resources.ValuesByResource;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import dev.drover.model.fact.Stickiness;
+import dev.drover.model.status.Destination;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -147,9 +150,10 @@ public final class PlacementInputBuilder {
    *
    * @param configured the configured colocations, in configuration order
    * @param implied the colocations that only rules have concluded
+   * @param destinations where the transition that this decision interrupts was to start resources
    */
   public ResourcePlacer build(
-      List<Colocation> configured, List<Colocation> implied, EvaluatedHistories histories) {
+      List<Colocation> configured, List<Colocation> implied, EvaluatedHistories histories, Collection<Destination> destinations) {
     readNodes();
     readStructure();
     readRestrictions();
@@ -166,6 +170,12 @@ public final class PlacementInputBuilder {
     new PreferenceReader(session, input, resources, named).read(domains(each -> each.currentNode));
     if (!session.facts(Fence.class).isEmpty()) {
       session.insertAll(PresentPlaces.findAllowed(input));
+    }
+    if (!destinations.isEmpty()) {
+      new DestinationReader(input, named)
+          .read(
+              destinations,
+              session.index(Stickiness.class, Stickiness::resource, Stickiness::value, Math::max));
     }
     return new ResourcePlacer(input, history);
   }

@@ -108,6 +108,7 @@ final class ProblemBuilder {
             amounts(primitive.requiredCapacity),
             isFixed ? Map.of() : allowedPlaces.of(primitive),
             primitive.presentPlace(),
+            !primitive.isOnItsWay(),
             isAnchored(primitive),
             mayClaimRoom(primitive));
     primitives.put(primitive, problem.add(description, primitive.chosenPlace(), isFixed));

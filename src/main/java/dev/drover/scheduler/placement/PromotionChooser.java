@@ -111,7 +111,7 @@ final class PromotionChooser {
 
   private static boolean keepsRole(RankedInstance ranked) {
     ScoredResource first = ranked.first();
-    return first.role == Role.PROMOTED && first.chosenPlace().equals(first.presentPlace());
+    return first.state.role() == Role.PROMOTED && first.chosenPlace().equals(first.presentPlace());
   }
 
   private static void defer(RankedInstance ranked) {
@@ -253,6 +253,15 @@ final class PromotionChooser {
     return ranked.node().isReserved ? ranked.node().host() : ranked.node();
   }
 
+  /** An instance that was about to be promoted comes right after one that is. */
+  private static int claimToRole(ScoredResource instance) {
+    Role role = instance.state.role();
+    if (instance.isToBePromoted && role != Role.PROMOTED) {
+      return 2 * Role.PROMOTED.ordinal() - 1;
+    }
+    return 2 * role.ordinal();
+  }
+
   private Comparator<RankedInstance> order() {
     Comparator<RankedInstance> order = (one, other) -> 0;
     for (PromotionCriterion criterion : options.promotionCriteria()) {
@@ -261,7 +270,7 @@ final class PromotionChooser {
               each ->
                   switch (criterion) {
                     case PROMOTION_SCORE -> -each.score();
-                    case CURRENT_ROLE -> -each.first().state.role().compareTo(Role.STOPPED);
+                    case CURRENT_ROLE -> -claimToRole(each.first());
                   });
     }
     return order.thenComparing(RankedInstance::first, InstanceDistribution.order(options));

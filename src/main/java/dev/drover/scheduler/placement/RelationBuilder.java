@@ -52,7 +52,7 @@ final class RelationBuilder {
     prerequisites.dependencies().forEach(each -> addDependency(each, prerequisites.orders()));
     for (String id : prerequisites.withheld()) {
       for (ScoredResource primitive : primitivesOf(id)) {
-        if (!primitive.isActive()
+        if (!primitive.state.isActive()
             || primitive.currentNode == null
             || !primitive.currentNode.canRunResources()) {
           relate(Kind.AFTER, primitive, Roles.ANY, side(List.of(), Roles.ANY, anywhere));

@@ -48,7 +48,17 @@ final class ScoredResource {
   /** The guest node that exists for this primitive. */
   @Nullable TargetNode reservedNode;
 
+  /** The node on which a primitive is active, or to which it is on its way while it is stopped. */
   @Nullable TargetNode currentNode;
+
+  /** The node on which the interrupted transition was to start the primitive. */
+  @Nullable TargetNode destination;
+
+  /** Whether the interrupted transition was to promote the primitive on its current node. */
+  boolean isToBePromoted;
+
+  /** Whether, in addition, no other instance has the role. */
+  boolean countsAsPromoted;
 
   /** The hold that the rules have concluded. */
   @Nullable Stays concludedHold;
@@ -104,7 +114,7 @@ final class ScoredResource {
 
   boolean isActive() {
     return resource.isPrimitive()
-        ? state.isActive()
+        ? state.isActive() || currentNode != null
         : members.stream().anyMatch(ScoredResource::isActive);
   }
 
@@ -202,8 +212,13 @@ final class ScoredResource {
   }
 
   Place presentPlace() {
-    boolean isPromoted = state.role() == Role.PROMOTED && promotableClone() != null;
+    boolean isPromoted = countsAsPromoted || (state.role() == Role.PROMOTED && promotableClone() != null);
     return currentNode == null ? Place.NONE : new Place(currentNode.index, isPromoted);
+  }
+
+  /** Returns whether the primitive has its present place only according to the interrupted plan. */
+  boolean isOnItsWay() {
+    return currentNode != null && !state.isActive();
   }
 
   Place chosenPlace() {

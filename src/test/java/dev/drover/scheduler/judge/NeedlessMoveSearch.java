@@ -49,10 +49,25 @@ final class NeedlessMoveSearch {
         && (service != moved || hasReasonToStay(choice, present));
   }
 
-  /** A tie may move an instance without stickiness, but not the promoted role. */
+  /**
+   * A tie may move an instance without stickiness, but not the promoted role. The scores of a
+   * dependent without influence do not count for its primary.
+   */
   private boolean hasReasonToStay(Instances choice, Instances present) {
+    boolean counts =
+        dependencies.of(moved).stream()
+            .noneMatch(each -> each.type() == Type.WITH && !each.hasInfluence() && hasMoved(each));
     return choice.nodes().equals(present.nodes())
-        || preferences.score(moved, choice) > preferences.score(moved, present);
+        || (counts && preferences.score(moved, choice) > preferences.score(moved, present));
+  }
+
+  /** Returns whether a primary has moved by a tie, since no score of its own held it. */
+  private boolean hasMoved(Dependency dependency) {
+    Service primary = dependency.primary();
+    Instances before = outcome.before().of(primary);
+    Instances after = outcome.after().of(primary);
+    return !after.nodes().equals(before.nodes())
+        && preferences.score(primary, after) >= preferences.score(primary, before);
   }
 
   /** Returns whether a service has to stay down if it can run only thanks to the move. */
@@ -70,7 +85,12 @@ final class NeedlessMoveSearch {
     boolean mustMakeWay =
         dependencies.all().stream()
             .anyMatch(each -> each.isConflict() && unit.contains(each.dependent()));
-    if (isPrimary || mayStopIt || mustMakeWay) {
+    // The moved service may have left because of its own finite colocation with this one.
+    boolean isAvoided =
+        outcome.constraints().cluster.colocations.stream()
+            .anyMatch(
+                each -> each.primary() == service.resource && each.dependent() == moved.resource);
+    if (isPrimary || isAvoided || mayStopIt || mustMakeWay) {
       return false;
     }
     List<Dependency> relations =

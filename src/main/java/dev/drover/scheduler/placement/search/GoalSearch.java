@@ -200,7 +200,7 @@ final class GoalSearch {
     for (Goal other : yielding) {
       boolean isRegained =
           other.isNext() && (takeFreePlace(other) || reachWithMoves(other, rights, primitives));
-      if (!isRegained && dependents.dependsOn(other.set(), goal.set())) {
+      if (!isRegained && dependents.dependsOn(other, goal)) {
         lostToPrimary.add(other);
       }
     }
@@ -211,10 +211,10 @@ final class GoalSearch {
 
   private boolean givesWay(Goal other, Goal goal) {
     if (other.set().first() == goal.set().first()
-        || dependents.dependsOn(goal.set(), other.set())) {
+        || dependents.dependsOn(goal, other)) {
       return false;
     }
-    return goal.outranks(other) || dependents.dependsOn(other.set(), goal.set());
+    return goal.outranks(other) || dependents.dependsOn(other, goal);
   }
 
   /** A primitive may have moved for a goal that was lost afterwards. */

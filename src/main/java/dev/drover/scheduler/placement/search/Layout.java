@@ -74,7 +74,8 @@ final class Layout {
 
   /**
    * Demotes and stops primitives until the limits, the capacities and some relations hold.
-   * Dependents go before their primaries, and low priorities before high ones.
+   * Dependents go before their primaries, what does not run yet before what does, and low priorities
+   * before high ones.
    */
   void dropViolators(Predicate<Relation> isEnforced) {
     dropDependents(primitives, isEnforced);
@@ -82,7 +83,8 @@ final class Layout {
         primitives.stream()
             .filter(each -> !each.isFixed)
             .sorted(
-                Comparator.comparingInt(Primitive::priority)
+                Comparator.comparing((Primitive each) -> each.description.isRunning())
+                    .thenComparingInt(Primitive::priority)
                     .thenComparing(each -> each.place.equals(each.proposed)))
             .toList();
     for (Primitive primitive : leastImportantFirst) {

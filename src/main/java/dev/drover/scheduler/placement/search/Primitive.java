@@ -13,7 +13,8 @@ public final class Primitive {
    * @param service the id of the outermost resource that contains it
    * @param demand how much it requires of each capacity
    * @param scores the score of each allowed place, in the order of the nodes
-   * @param present where it is active
+   * @param present where it is active, or about to be
+   * @param isRunning whether it is active there already
    * @param isAnchored whether a score of {@code INFINITY} holds it there
    * @param mayClaimRoom whether healthy resources may move to free capacity for it
    */
@@ -24,6 +25,7 @@ public final class Primitive {
       long[] demand,
       Map<Place, Long> scores,
       Place present,
+      boolean isRunning,
       boolean isAnchored,
       boolean mayClaimRoom) {}
 

@@ -78,7 +78,7 @@ public final class Relation {
 
   /** Lets the dependent keep the place that it has, even without its primaries. */
   public Relation onlyToTakeRole() {
-    exemptPlace = dependent.description.present();
+    exemptPlace = dependent.description.isRunning() ? dependent.description.present() : Place.NONE;
     return this;
   }
 
