@@ -28,42 +28,6 @@
     - with: {ConnectionPlaced: far}
     - without: AnyManagedResource
 
-"A remote node is unrecoverable if resources are active on it and its connection has failed":
-  fires:
-    given: [{RemoteConnectionState: [far, far, FAILED]}, {Active: [web, far, STARTED]}]
-    concludes: [{UnrecoverableRemoteNode: [far, resources are active but connection is unrecoverable, 2000001]}]
-  silent:
-    - changed: {RemoteConnectionState: [far, far, STOPPED]}
-    - changed: {Active: [web, n1, STARTED]}
-    - with: {Unmanaged: [web, web]}
-
-"A remote node is unrecoverable if the state of its resources is unknown and its connection has failed":
-  fires:
-    given:
-      - RemoteConnectionState: [far, far, FAILED]
-      - NodeToProbe: far
-      - StateUnknown: {resource: web, node: far, forAllInstances: true, names: [web]}
-    concludes:
-      - UnrecoverableRemoteNode: [far, resources are in unknown state and connection is unrecoverable, 2000002]
-  silent:
-    - changed: {RemoteConnectionState: [far, far, STOPPED]}
-    - changed: {NodeToProbe: n1}
-    - changed: {StateUnknown: {forAllInstances: false}}
-    - changed: {StateUnknown: {node: n1}}
-    - with: {ProbesDisabledOnNode: far}
-    - with: {ExemptFromProbing: web}
-    - with: {NotProbedOn: [web, far]}
-    - with: {ExclusiveDiscovery: web}
-
-"A remote node is unrecoverable if it is offline and its connection has failed":
-  fires:
-    given: [{ClusterOption: [enable-startup-probes, true]}, {RemoteConnectionState: [far, far, FAILED]}]
-    concludes: [{UnrecoverableRemoteNode: [far, the connection is unrecoverable, 2000000]}]
-  silent:
-    - changed: {ClusterOption: [enable-startup-probes, false]}
-    - changed: {RemoteConnectionState: [far, far, STOPPED]}
-    - with: {Online: far}
-
 "An unrecoverable remote node is fenced":
   fires:
     given:

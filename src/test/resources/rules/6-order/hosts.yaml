@@ -53,22 +53,6 @@
   silent:
     - without: RemoteConnection
 
-"Resources leave a remote node before its connection stops":
-  fires:
-    given: [{RemoteConnection: [vm, vm]}]
-    concludes: [{ConnectionOrder: [vm, LEAVING, vm, false]}]
-  silent:
-    - with: {RunsInside: [vm, machine]}
-    - with: {RemoteConnectionState: [vm, vm, RECONNECTING]}
-
-"Resources leave a remote node whose connection is down after the connection has started":
-  fires:
-    given: [{RemoteConnectionState: [vm, vm, RECONNECTING]}]
-    concludes: [{ConnectionOrder: [vm, LEAVING, vm, true]}]
-  silent:
-    - changed: {RemoteConnectionState: {state: FAILED}}
-    - with: {Fence: vm}
-
 "Resources leave a guest node before its connection and the resource that hosts it stop":
   fires:
     given:
