@@ -26,3 +26,32 @@
     - changed: {ClusterOption: [fencing-enabled, false]}
     - changed: {NodeAttribute: [far, resource-discovery-enabled, "true"]}
 
+"Connections and fencing devices are probed only on members":
+  fires:
+    given: [{Node: {id: far, kind: REMOTE}}, {Resource: {id: ipmi, standard: stonith}}]
+    concludes: [{NotProbedOn: [ipmi, far]}]
+  silent:
+    - changed: {Node: {kind: MEMBER}}
+    - changed: {Resource: {standard: ocf}}
+
+"The machine of a guest node is probed only on members":
+  fires:
+    given: [{RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}, {Node: {id: far, kind: REMOTE}}]
+    concludes: [{NotProbedOn: [machine, far]}]
+  silent:
+    - changed: {Node: {kind: MEMBER}}
+    - with: {BundleReplica: [box, machine, "", vm]}
+
+"A resource inside another one is not probed, because it starts and ends with that one":
+  fires:
+    given: [{RunsInside: [web, box]}]
+    concludes: [{ExemptFromProbing: web}]
+  silent:
+    - with: {RemoteConnection: [web, web]}
+
+"Nothing can be active on a guest node whose machine is not, so starts wait only for the machine's probes":
+  fires:
+    given: [{RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}]
+    concludes: [{GuestNodeNotProbed: [vm, machine, false]}]
+  silent:
+    - with: {Active: [machine, n1]}

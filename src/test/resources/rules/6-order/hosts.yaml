@@ -51,6 +51,7 @@
     given: [{RemoteConnection: [vm, vm]}]
     concludes: [{ConnectionOrder: [vm, ARRIVING, vm, true]}]
   silent:
+    - with: [{Online: vm}, {Unavailable: [vm, STARTED]}]
     - without: RemoteConnection
 
 "Resources leave a guest node before its connection and the resource that hosts it stop":

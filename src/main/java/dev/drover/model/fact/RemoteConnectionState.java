@@ -5,7 +5,9 @@ import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * States how the connection to a remote node will be during this transition.
+ * States how the connection to a remote node will be during this transition. This is the former
+ * form of {@link CutOff} and {@link ConnectionOrder}, and exists only if a user's rule names it. A
+ * connection that is alive or stopped has no such fact.
  *
  * @param node the remote node
  * @param resource its connection

@@ -19,7 +19,7 @@ public final class EarlierCopy {
   /** Finds the built-in files that are added to a copy. */
   private static final Pattern ADDED_FILE =
       Pattern.compile(
-          "4-place/(bundles|groups)\\.drl|5-act/connections\\.drl"
+          "4-place/(bundles|groups)\\.drl|5-act/remote-fencing\\.drl"
               + "|6-order/(?!(before-fencing|capacity|fencing|nodes|ready-spares|unfencing)\\.drl).*");
 
   /** The name of an added rule. Finding it saves reading the rules of a later copy. */
@@ -75,6 +75,7 @@ public final class EarlierCopy {
             file ->
                 files.add(
                     RetiredRules.asAdded(RuleCatalogue.withoutRules(file, leftOut::contains))));
+    files.addAll(RetiredRules.aliasesFor(files));
     files.addAll(RetiredRules.remaindersOf(kept));
     files.sort(RuleFile.BY_STAGE);
     return new RuleFolder(copy.path(), List.copyOf(files));

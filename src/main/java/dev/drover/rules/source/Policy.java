@@ -78,6 +78,7 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
                     name ->
                         RetiredRules.ownSuccessorsOf(name).stream().anyMatch(changes::containsKey))
                 .toList()));
+    files.addAll(RetiredRules.aliasesFor(ownRules.files()));
     for (RuleFile file : ownRules.files()) {
       String text =
           RuleCatalogue.withEditedRules(

@@ -5,6 +5,7 @@ import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +27,13 @@ public final class RetiredRules {
           .map(line -> List.of(line.split("\t", -1)))
           .collect(
               Collectors.toUnmodifiableMap(row -> row.get(0), row -> row.subList(1, row.size())));
+
+  /** Finds the fact that only the alias files conclude, also by its first name. */
+  private static final Pattern CONNECTION_STATE =
+      Pattern.compile("\\b(RemoteConnectionState|Link)\\s*\\(");
+
+  private static final List<String> CONNECTION_STATE_FILES =
+      List.of("5-act/connection-states.drl", "6-order/connection-states.drl");
 
   private RetiredRules() {}
 
@@ -64,12 +72,20 @@ public final class RetiredRules {
         .flatMap(name -> marked(name, REMAINDER))
         .distinct()
         .sorted()
-        .map(
-            name ->
-                asAdded(
-                    RuleFile.of(
-                        name, FILE_PREFIX + name, RuleResources.read("remainders/" + name))))
+        .map(name -> readAdded("remainders/", name))
         .toList();
+  }
+
+  /** Returns the files that translate the retired facts which some of a user's files name. */
+  static List<RuleFile> aliasesFor(Collection<RuleFile> files) {
+    if (files.stream().noneMatch(file -> CONNECTION_STATE.matcher(file.text()).find())) {
+      return List.of();
+    }
+    return CONNECTION_STATE_FILES.stream().map(name -> readAdded("aliases/", name)).toList();
+  }
+
+  private static RuleFile readAdded(String directory, String name) {
+    return asAdded(RuleFile.of(name, FILE_PREFIX + name, RuleResources.read(directory + name)));
   }
 
   /** Returns a file under the name that it has among a user's files. */

@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 
 /** Tells the author of rules for an earlier release what to write today. */
 public final class CompatibilityNotices {
-  private static final Pattern CONSTANT =
-      Pattern.compile("\\b(DependencyType|InstanceCriterion)\\s*\\.\\s*([A-Z_]+)\\b");
+  private static final Pattern ALIAS =
+      Pattern.compile(
+          "\\b((DependencyType|InstanceCriterion)\\s*\\.\\s*[A-Z_]+|RemoteConnectionState)\\b");
 
   private CompatibilityNotices() {}
 
@@ -32,14 +33,14 @@ public final class CompatibilityNotices {
     for (RuleFile file : CurrentFactNames.applyTo(rules).files()) {
       RuleSourceText source = new RuleSourceText(file.text());
       Map<String, String> hints = hintsByAlias();
-      Matcher constant = CONSTANT.matcher(source.code());
-      while (constant.find()) {
-        String alias = constant.group(1) + "." + constant.group(2);
+      Matcher found = ALIAS.matcher(source.code());
+      while (found.find()) {
+        String alias = found.group().replaceAll("\\s", "");
         String hint = hints.remove(alias);
         if (hint != null) {
           notices.add(
               "%s:%d: `%s` is an alias for rules of earlier releases%nhint: %s"
-                  .formatted(file.displayPath(), source.line(constant.start()), alias, hint));
+                  .formatted(file.displayPath(), source.line(found.start()), alias, hint));
         }
       }
     }
@@ -86,6 +87,9 @@ public final class CompatibilityNotices {
             InstanceCriterion.COLOCATION_SCORE,
             "remove it; the scores of colocated resources always count")
         .forEach((criterion, hint) -> hints.put("InstanceCriterion." + criterion, hint));
+    hints.put(
+        "RemoteConnectionState",
+        "use `CutOff` for the state `FAILED`, and `ConnectionOrder` for the others");
     return hints;
   }
 

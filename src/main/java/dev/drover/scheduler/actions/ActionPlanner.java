@@ -150,7 +150,7 @@ public final class ActionPlanner {
         || report(formerOrders.findEffects(steps, outcomes, reported))) {
       return null;
     }
-    primitives.forEach(primitive -> probes.order(primitive, steps));
+    primitives.forEach(primitive -> probes.order(primitive, outcomes, steps));
     fencing.orderAfterFencings();
     new NodeSteps(input, steps, session).add();
     fencing.addShutdowns();

@@ -5,6 +5,7 @@ import dev.drover.model.fact.Cause;
 import dev.drover.model.fact.Fence;
 import dev.drover.model.fact.FencingBlocked;
 import dev.drover.model.fact.FencingRevoked;
+import dev.drover.model.fact.GuestNodeNotProbed;
 import dev.drover.model.fact.Interrupted;
 import dev.drover.model.fact.LeftAsIs;
 import dev.drover.model.fact.LockedToNode;
@@ -39,6 +40,7 @@ final class Outcomes {
   private final Map<ResourceRole, Cause> blocks;
   private final Map<ResourceRole, Cause> pins;
   private final Set<String> unfenceableGuests;
+  private final Map<String, GuestNodeNotProbed> unprobedGuests;
   private final Set<ResourceRole> due;
   private final Set<ResourceRole> taken;
   private final Set<ResourceRole> unavailable;
@@ -69,6 +71,12 @@ final class Outcomes {
             Pinned::cause,
             first);
     unfenceableGuests = session.values(FencingBlocked.class, FencingBlocked::node);
+    unprobedGuests =
+        session.index(
+            GuestNodeNotProbed.class,
+            GuestNodeNotProbed::node,
+            fact -> fact,
+            (one, other) -> one.launcherStops() ? one : other);
     due = session.values(RoleDue.class, fact -> new ResourceRole(fact.resource(), fact.role()));
     taken = session.values(TakesRole.class, fact -> new ResourceRole(fact.resource(), fact.role()));
     unavailable =
@@ -96,6 +104,10 @@ final class Outcomes {
 
   boolean isFencingBlocked(String node) {
     return unfenceableGuests.contains(node);
+  }
+
+  @Nullable GuestNodeNotProbed unprobedGuest(String node) {
+    return unprobedGuests.get(node);
   }
 
   @Nullable MovesLive liveMove(ScheduledResource primitive) {

@@ -56,7 +56,6 @@ final class ProbeSteps {
   private final NodesByResourceId exclusiveNodes = new NodesByResourceId();
   private final NodesByResource known;
   private final NodesByResource toProbeAgain;
-  private final Map<String, GuestNodeNotProbed> closedGuests;
 
   /** The replicas of bundles by their connection, which is also the name of their node. */
   private final Map<String, BundleReplica> replicas = new HashMap<>();
@@ -85,12 +84,6 @@ final class ProbeSteps {
         .forEach(fact -> exclusiveNodes.add(fact.resource(), fact.node()));
     known = input.histories().knownNodes();
     toProbeAgain = input.histories().resourcesToProbeAgain(session.facts(ProbeAgain.class));
-    closedGuests =
-        session.index(
-            GuestNodeNotProbed.class,
-            GuestNodeNotProbed::node,
-            fact -> fact,
-            (one, other) -> one.launcherStops() ? one : other);
     input.decisionInput().replicas().values().stream()
         .flatMap(List::stream)
         .forEach(replica -> replicas.put(replica.connection(), replica));
@@ -212,7 +205,7 @@ final class ProbeSteps {
     }
     String key = Steps.key(primitive, Task.MONITOR, 0);
     for (String node : nodes) {
-      if (!closedGuests.containsKey(node)) {
+      if (outcomes.unprobedGuest(node) == null) {
         Role role = input.stateOf(primitive).roles().getOrDefault(node, Role.STOPPED);
         Map<String, String> expected =
             role == Role.PROMOTED ? EXPECT_PROMOTED : role.isActive() ? Map.of() : EXPECT_STOPPED;
@@ -244,7 +237,7 @@ final class ProbeSteps {
   }
 
   /** Orders the probes of a primitive before its start, once all steps exist. */
-  void order(ScheduledResource primitive, Steps steps) {
+  void order(ScheduledResource primitive, Outcomes outcomes, Steps steps) {
     List<String> nodes = unknown.get(primitive);
     if (nodes == null) {
       return;
@@ -269,9 +262,14 @@ final class ProbeSteps {
       NodeEntry node = input.decisionInput().nodes().byId(probe.node());
       boolean isMember = node != null && node.kind() == NodeKind.MEMBER;
       starts.forEach(start -> steps.graph.order(probe, start, isMember));
+      ScheduledResource connection = node == null || isMember ? null : input.find(node.name());
+      if (connection != null && outcomes.isUnavailable(connection.id())) {
+        // The node can answer only until its connection has stopped.
+        steps.graph.order(List.of(probe), steps.executed(connection, Task.STOP), false);
+      }
     }
-    for (String node : closedGuests.isEmpty() ? List.<String>of() : nodes) {
-      GuestNodeNotProbed guest = closedGuests.get(node);
+    for (String node : nodes) {
+      GuestNodeNotProbed guest = outcomes.unprobedGuest(node);
       ScheduledResource host = guest == null ? null : input.find(guest.launcher());
       if (guest != null && host != null) {
         // The primitive does not run in a guest that has stopped, or was found to be down.

@@ -34,7 +34,7 @@ public final class FirstReleaseCopy {
       String missingFiles =
           HAS_HISTORY
               ? "git archive dd6e298:rules 5-act/connections.drl 6-order"
-              : "tar -c -C rules 4-place/bundles.drl 4-place/groups.drl 5-act/connections.drl 6-order";
+              : "tar -c -C rules 4-place/bundles.drl 4-place/groups.drl 5-act/remote-fencing.drl 6-order";
       String script =
           missingFiles + " | tar -x -C \"$0\" && cp -R src/test/resources/formats/rules-1/. \"$0\"";
       assertThat(run(script, folder)).as(script).isTrue();

@@ -139,8 +139,7 @@ class RetiredRulesTest {
 
     assertThat(RuleEngine.load(folder, null).catalogue().rules())
         .extracting(RuleDescription::name)
-        .contains(
-            "A connection is beyond recovery if it is placed nowhere, and its host is unclean");
+        .contains("All members of a group stop before any starts again");
   }
 
   @Test

@@ -1,0 +1,78 @@
+package dev.drover.rules.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.Drover;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Policies can still read and conclude the state of a connection. */
+class ConnectionStateAliasTest {
+  private static final String IMPORTS =
+      """
+      import dev.drover.model.fact.*;
+      import dev.drover.model.fact.RemoteConnectionState.State;
+
+      """;
+
+  @TempDir Path policy;
+
+  private void writeRules(String rules) throws IOException {
+    Files.writeString(policy.resolve("policy.yaml"), "");
+    Files.writeString(
+        Files.createDirectory(policy.resolve("5-act")).resolve("own.drl"), IMPORTS + rules);
+  }
+
+  private String run(String... arguments) {
+    StringWriter out = new StringWriter();
+    int exitCode = Drover.run(new PrintWriter(out), new PrintWriter(out), arguments);
+    assertThat(exitCode).as(out::toString).isZero();
+    return out.toString();
+  }
+
+  private String simulate(String name) {
+    return run("simulate", "--rules", policy.toString(), "scenarios/remote/" + name + ".xml");
+  }
+
+  @Test
+  void policyReadsTheState() throws IOException {
+    writeRules(
+        """
+        rule "A remote node is fenced whenever its connection has a state"
+        when
+          RemoteConnectionState($n : node, $state : state)
+        then
+          insertLogical(new Fence($n, "off", "it is " + $state, 0));
+        end
+        """);
+
+    assertThat(simulate("host-lost-for-good")).contains("it is FAILED");
+    assertThat(simulate("host-lost")).contains("it is RECONNECTING");
+    assertThat(simulate("connection-down")).contains("it is UNKNOWN");
+    assertThat(simulate("connection-moves")).doesNotContain("Fence");
+    assertThat(run("rules", "check", policy.toString()))
+        .contains("`RemoteConnectionState` is an alias", "`CutOff`");
+  }
+
+  @Test
+  void policyConcludesThatAConnectionHasFailed() throws IOException {
+    writeRules(
+        """
+        rule "A connection is never taken over from an unclean member"
+        when
+          Unclean($host : node)
+          Active(node == $host, $c : resource)
+          RemoteConnection(resource == $c, $n : node)
+        then
+          insertLogical(new RemoteConnectionState($n, $c, State.FAILED));
+        end
+        """);
+
+    assertThat(simulate("host-lost")).contains("Fence (reboot) far");
+  }
+}
