@@ -1,20 +1,24 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: probed-before-it-leaves
 about: >
-  A service is added while the connection to a remote node is disabled. It is probed there before the connection stops, and
-  starts only afterwards.
+  A service was never probed on a remote node. It is enabled just as the node's connection is disabled. The probe precedes
+  both the stop of the connection and the start of the service.
 cluster:
   options: {startup-fencing: false}
   nodes: {a: , far: {kind: remote}}
   resources:
     - {primitive: fencer, agent: "stonith:fence_xvm"}
     - {primitive: far, agent: "ocf:pacemaker:remote"}
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", options: {target-role: Stopped}}
+  constraints:
+    - {id: unprobed, locate: web, on: far, score: -INFINITY, discovery: never}
 steps:
   - then:
       - {runs: far, on: a}
   - when:
       - resource-options: {resource: far, values: {target-role: Stopped}}
-      - add-resource: {primitive: web, agent: "ocf:pacemaker:Dummy"}
+      - remove-constraint: unprobed
+      - resource-options: {resource: web, values: {target-role: Started}}
     then:
       - in-order: [probe web on far, stop far on a]
       - in-order: [probe web on far, start web on a]

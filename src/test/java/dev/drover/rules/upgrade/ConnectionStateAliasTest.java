@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Policies can still read and conclude the state of a connection. */
+/** Policies and copies can still read and conclude the state of a connection. */
 class ConnectionStateAliasTest {
   private static final String IMPORTS =
       """
@@ -35,8 +35,8 @@ class ConnectionStateAliasTest {
     return out.toString();
   }
 
-  private String simulate(String name) {
-    return run("simulate", "--rules", policy.toString(), "scenarios/remote/" + name + ".xml");
+  private String simulate(Path rules, String name) {
+    return run("simulate", "--rules", rules.toString(), "scenarios/remote/" + name + ".xml");
   }
 
   @Test
@@ -51,12 +51,21 @@ class ConnectionStateAliasTest {
         end
         """);
 
-    assertThat(simulate("host-lost-for-good")).contains("it is FAILED");
-    assertThat(simulate("host-lost")).contains("it is RECONNECTING");
-    assertThat(simulate("connection-down")).contains("it is UNKNOWN");
-    assertThat(simulate("connection-moves")).doesNotContain("Fence");
+    assertThat(simulate(policy, "host-lost-for-good")).contains("it is FAILED");
+    assertThat(simulate(policy, "host-lost")).contains("it is RECONNECTING");
+    assertThat(simulate(policy, "connection-down")).contains("it is UNKNOWN");
+    assertThat(simulate(policy, "connection-moves")).doesNotContain("Fence");
     assertThat(run("rules", "check", policy.toString()))
         .contains("`RemoteConnectionState` is an alias", "`CutOff`");
+  }
+
+  @Test
+  void earlierCopyFencesOnlyANodeThatIsCutOff() {
+    FirstReleaseCopy.assumeRetiredRules();
+    Path copy = FirstReleaseCopy.FOLDER;
+
+    assertThat(simulate(copy, "host-lost-for-good")).contains("Fence (reboot) far");
+    assertThat(simulate(copy, "host-lost")).doesNotContain("Fence (reboot) far");
   }
 
   @Test
@@ -73,6 +82,6 @@ class ConnectionStateAliasTest {
         end
         """);
 
-    assertThat(simulate("host-lost")).contains("Fence (reboot) far");
+    assertThat(simulate(policy, "host-lost")).contains("Fence (reboot) far");
   }
 }

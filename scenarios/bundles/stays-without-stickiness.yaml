@@ -1,0 +1,23 @@
+# yaml-language-server: $schema=../../docs/schema/scenario.schema.json
+scenario: stays-without-stickiness
+about: >
+  Of equal nodes, a container starts on a member, beside its connection. That preference does not move a container that runs
+  on a remote node, even without stickiness.
+cluster:
+  options: {fencing-enabled: false}
+  nodes: [a]
+  resources:
+    - {primitive: far, agent: "ocf:pacemaker:remote", operations: {monitor: 10s}}
+    - bundle: box
+      container: {engine: podman, image: "web:1", replicas: 1}
+      network: {ip-range-start: 192.0.2.10, control-port: 9999}
+      of: {primitive: inside, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+  constraints:
+    - {id: at-first, locate: box, on: far, score: INFINITY}
+steps:
+  - then:
+      - {runs: box-podman-0, on: far}
+  - when:
+      - remove-constraint: at-first
+    then:
+      - never: stop box-podman-0
