@@ -2,7 +2,16 @@
   fires:
     given: [{RunsInside: [web, box]}]
     concludes:
-      - Colocation: ["#inside", web, null, box, null, "#uname", INFINITY, true, INFINITY, true, true]
+      - Colocation:
+          id: "#inside"
+          dependent: web
+          primary: box
+          nodeAttribute: "#uname"
+          score: INFINITY
+          influence: true
+          pull: INFINITY
+          primaryMakesWay: true
+          dependentNeedsPrimary: true
   silent:
     - with: {RemoteConnection: [web, web]}
     - with: {RemoteConnection: [box, box]}
@@ -12,7 +21,16 @@
   fires:
     given: [{RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}]
     concludes:
-      - Colocation: ["#guest", vm, null, machine, null, "#uname", INFINITY, true, INFINITY, true, true]
+      - Colocation:
+          id: "#guest"
+          dependent: vm
+          primary: machine
+          nodeAttribute: "#uname"
+          score: INFINITY
+          influence: true
+          pull: INFINITY
+          primaryMakesWay: true
+          dependentNeedsPrimary: true
   silent:
     - changed: {RunsInside: [web, machine]}
     - with: {BundleReplica: [box, machine, "", vm]}
@@ -21,7 +39,16 @@
   fires:
     given: [{BundleReplica: [box, box-podman-0, box-ip]}]
     concludes:
-      - Colocation: ["#address", box-ip, null, box-podman-0, null, "#uname", INFINITY, true, INFINITY, true, true]
+      - Colocation:
+          id: "#address"
+          dependent: box-ip
+          primary: box-podman-0
+          nodeAttribute: "#uname"
+          score: INFINITY
+          influence: true
+          pull: INFINITY
+          primaryMakesWay: true
+          dependentNeedsPrimary: true
   silent:
     - changed: {BundleReplica: {address: ""}}
 
@@ -29,6 +56,15 @@
   fires:
     given: [{BundleReplica: [box, box-podman-0, "", box-0]}]
     concludes:
-      - Colocation: ["#replica", box-0, null, box-podman-0, null, "#uname", 100000, true, 1, true, false]
+      - Colocation:
+          id: "#replica"
+          dependent: box-0
+          primary: box-podman-0
+          nodeAttribute: "#uname"
+          score: 100000
+          influence: true
+          pull: 1
+          primaryMakesWay: true
+          dependentNeedsPrimary: false
   silent:
     - changed: {BundleReplica: {connection: ""}}

@@ -39,10 +39,13 @@
   fires:
     given:
       - CutOff: far
+      - ClusterOption: [enable-startup-probes, true]
       - StateUnknown: [web, far, true, [web, site]]
     concludes:
       - UnrecoverableRemoteNode: [far, resources are in unknown state and the connection is unrecoverable, 2000002]
   silent:
+    - changed: {ClusterOption: [enable-startup-probes, false]}
+    - with: {ProbesDisabledOnNode: far}
     - changed: {StateUnknown: {forAllInstances: false}}
     - with: {WorkerSession: [far, ABSENT]}
     - with: {WorkerSession: [far, READY]}

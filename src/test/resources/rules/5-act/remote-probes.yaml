@@ -34,12 +34,12 @@
     - changed: {Node: {kind: MEMBER}}
     - changed: {Resource: {standard: ocf}}
 
-"The machine of a guest node is probed only on members":
+"Guest nodes are not nested, so none is probed for the machine of a guest node":
   fires:
-    given: [{RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}, {Node: {id: far, kind: REMOTE}}]
-    concludes: [{NotProbedOn: [machine, far]}]
+    given: [{RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}, {Node: {id: vm2, kind: GUEST}}]
+    concludes: [{NotProbedOn: [machine, vm2]}]
   silent:
-    - changed: {Node: {kind: MEMBER}}
+    - changed: {Node: {kind: REMOTE}}
     - with: {BundleReplica: [box, machine, "", vm]}
 
 "A resource inside another one is not probed, because it starts and ends with that one":
