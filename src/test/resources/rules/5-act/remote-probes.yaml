@@ -26,59 +26,32 @@
     - changed: {ClusterOption: [fencing-enabled, false]}
     - changed: {NodeAttribute: [far, resource-discovery-enabled, "true"]}
 
-"A connection or fencing device is not probed on a remote or guest node":
+"Connections and fencing devices are probed only on members":
   fires:
-    given: [{Resource: {id: ipmi, standard: stonith}}, {Node: {id: far, kind: REMOTE}}]
+    given: [{Node: {id: far, kind: REMOTE}}, {Resource: {id: ipmi, standard: stonith}}]
     concludes: [{NotProbedOn: [ipmi, far]}]
   silent:
-    - changed: {Resource: {standard: ocf}}
     - changed: {Node: {kind: MEMBER}}
+    - changed: {Resource: {standard: ocf}}
 
-"A resource that hosts a guest node is not probed on guest nodes":
+"Guest nodes are not nested, so none is probed for the machine of a guest node":
   fires:
-    given: [{RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}, {Node: {id: other, kind: GUEST}}]
-    concludes: [{NotProbedOn: [machine, other]}]
+    given: [{RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}, {Node: {id: vm2, kind: GUEST}}]
+    concludes: [{NotProbedOn: [machine, vm2]}]
   silent:
     - changed: {Node: {kind: REMOTE}}
+    - with: {BundleReplica: [box, machine, "", vm]}
 
-"A resource inside another one is not probed, unless it is a connection":
+"A resource inside another one is not probed, because it starts and ends with that one":
   fires:
-    given: [{RunsInside: [web, machine]}, {Resource: web}]
+    given: [{RunsInside: [web, box]}]
     concludes: [{ExemptFromProbing: web}]
   silent:
-    - changed: {Resource: {remoteConnection: true}}
+    - with: {RemoteConnection: [web, web]}
 
-"A guest node is not probed while the resource that hosts it is down":
+"Nothing can be active on a guest node whose machine is not, so starts wait only for the machine's probes":
   fires:
     given: [{RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}]
     concludes: [{GuestNodeNotProbed: [vm, machine, false]}]
   silent:
-    - with: {Active: [machine, n1, STARTED]}
-
-"A guest node that is being recovered is not probed":
-  fires:
-    given: [{GuestNodeDown: vm}, {RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}, {Active: [machine, n1, STARTED]}]
-    concludes: [{GuestNodeNotProbed: [vm, machine, true]}]
-  silent:
-    - without: GuestNodeDown
-    - changed: {Active: [other, n1, STARTED]}
-
-"A guest node is not probed if the resource that hosts it stops":
-  fires:
-    given: [{RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}, {Active: [machine, n1, STARTED]}]
-    concludes: [{GuestNodeNotProbed: [vm, machine, true]}]
-  silent:
-    - with: {Placed: [machine, n1, STARTED]}
-    - changed: {Active: [other, n1, STARTED]}
-
-"A guest node is not probed if the resource that hosts it moves":
-  fires:
-    given:
-      - RemoteConnection: [vm, vm]
-      - RunsInside: [vm, machine]
-      - Active: [machine, n1, STARTED]
-      - Placed: [machine, n2, STARTED]
-    concludes:
-      - GuestNodeNotProbed: [vm, machine, true]
-  silent:
-    - changed: {Placed: [machine, n1, STARTED]}
+    - with: {Active: [machine, n1]}
