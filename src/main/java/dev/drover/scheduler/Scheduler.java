@@ -429,6 +429,7 @@ public final class Scheduler {
     private void act(
         ValuesByResource<PrimitiveState> primitiveStates, PlacementResult placementResult) {
       session.insertAll(histories.resultsSinceStart(primitiveStates));
+      session.insertAll(histories.runningOperations());
       StateUnknownFacts unknownFacts = new StateUnknownFacts(decisionInput, histories.knownNodes());
       session.insertAll(unknownFacts.onUnconnectedNodes(session, placementResult.placements()));
       session.fireStage(ACT);

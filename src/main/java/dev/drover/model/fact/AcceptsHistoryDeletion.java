@@ -5,7 +5,7 @@ import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A node can be asked to delete resource histories.
+ * A node can delete resource histories without delay.
  *
  * @param node the node's id
  */

@@ -5,7 +5,7 @@ import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A recorded result is compared with the current configuration.
+ * A result that is still in effect was recorded with other parameters than the configured ones.
  *
  * @param resource the resource's id
  * @param result the recorded result

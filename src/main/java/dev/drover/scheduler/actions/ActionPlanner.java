@@ -145,7 +145,7 @@ public final class ActionPlanner {
     RecurringSteps recurring = new RecurringSteps(input, outcomes, steps, session);
     CollectiveSteps collectives = new CollectiveSteps(input, outcomes, steps);
     input.roots().forEach(root -> addSteps(root, steps, roles, recurring, collectives));
-    HistorySteps.add(input, steps, session);
+    new HistorySteps(input, outcomes, steps).add(session);
     if (report(new OrderEdges(input, steps, session).add(resources))
         || report(formerOrders.findEffects(steps, outcomes, reported))) {
       return null;
@@ -153,6 +153,8 @@ public final class ActionPlanner {
     primitives.forEach(primitive -> probes.order(primitive, steps));
     fencing.orderAfterFencings();
     new NodeSteps(input, steps, session).add();
+    CapacityOrders capacityOrders = new CapacityOrders(input, steps, session);
+    capacityOrders.add();
     fencing.addShutdowns();
     new PostponedStops(input, steps, session).orderAfter(fencing.executedFencings());
 
@@ -168,6 +170,9 @@ public final class ActionPlanner {
         resolved.findInCycles(migrations).stream()
             .map(step -> new MigrationInCycle(Objects.requireNonNull(step.resource()).id()))
             .toList())) {
+      return null;
+    }
+    if (report(capacityOrders.findObstructions(resolved))) {
       return null;
     }
     ActionParameters parameters = new ActionParameters(input.decisionInput(), session);

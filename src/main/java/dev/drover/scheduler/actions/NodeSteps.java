@@ -1,11 +1,9 @@
 package dev.drover.scheduler.actions;
 
 import dev.drover.model.fact.ConnectionOrder;
-import dev.drover.model.fact.FreesCapacity;
 import dev.drover.model.fact.NeverUnfenced;
 import dev.drover.model.fact.NodeActions;
 import dev.drover.model.fact.NotifyMaintenance;
-import dev.drover.model.fact.StartsAfterCapacityFreed;
 import dev.drover.model.fact.StartsAfterUnfencing;
 import dev.drover.model.fact.StopsBeforeUnfencing;
 import dev.drover.model.fact.StoredDeviceDigest;
@@ -31,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds what concerns a node as a whole: unfencing, freed capacity, its connection, its maintenance.
+ * Adds what concerns a node as a whole: unfencing, its connection, its maintenance.
  */
 record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
   private static final String UNFENCE = "on";
@@ -40,12 +38,10 @@ record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
   void add() {
     Map<String, List<Unfence>> unfenced = Steps.group(session, Unfence.class, Unfence::node);
     Set<String> neverUnfenced = session.values(NeverUnfenced.class, NeverUnfenced::node);
-    Set<String> withCapacity =
-        session.values(StartsAfterCapacityFreed.class, StartsAfterCapacityFreed::node);
     Map<String, List<ConnectionOrder>> orders =
         Steps.group(session, ConnectionOrder.class, ConnectionOrder::node);
     Map<String, List<Step>> byNode = new HashMap<>();
-    Stream.of(unfenced.keySet(), neverUnfenced, withCapacity, orders.keySet())
+    Stream.of(unfenced.keySet(), neverUnfenced, orders.keySet())
         .flatMap(Set::stream)
         .forEach(node -> byNode.put(node, new ArrayList<>()));
     for (Step step : byNode.isEmpty() ? List.<Step>of() : steps.graph.steps()) {
@@ -64,9 +60,6 @@ record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
       orders.getOrDefault(node.id(), List.of()).stream()
           .sorted(Comparator.comparing(ConnectionOrder::toString))
           .forEach(order -> orderAroundConnection(order, onNode));
-    }
-    if (!withCapacity.isEmpty()) {
-      addCapacityBarriers(withCapacity, byNode);
     }
     addMaintenanceUpdate();
   }
@@ -165,36 +158,6 @@ record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
     } else {
       steps.graph.order(ordered, steps.of(resource, Task.STOP), true);
       steps.graph.order(ordered, steps.of(resource, Task.MIGRATE_TO), false);
-    }
-  }
-
-  /** Lets the starts on a node wait until the stops there have freed its capacity. */
-  private void addCapacityBarriers(Set<String> nodes, Map<String, List<Step>> byNode) {
-    Set<FreesCapacity> freeing = Set.copyOf(session.facts(FreesCapacity.class));
-    Set<StartsAfterCapacityFreed> waiting =
-        Set.copyOf(session.facts(StartsAfterCapacityFreed.class));
-    for (NodeEntry node : input.decisionInput().nodes().entries()) {
-      List<Step> stops = new ArrayList<>();
-      List<Step> starts = new ArrayList<>();
-      for (Step step :
-          nodes.contains(node.id()) ? byNode.getOrDefault(node.id(), List.of()) : List.<Step>of()) {
-        if (step.task() == Task.STOP
-            && freeing.contains(new FreesCapacity(resourceOf(step), node.id()))) {
-          stops.add(step);
-        } else if ((step.task() == Task.START || step.task() == Task.MIGRATE_TO)
-            && waiting.contains(new StartsAfterCapacityFreed(resourceOf(step), node.id()))) {
-          starts.add(step);
-        }
-      }
-      if (!stops.isEmpty() && !starts.isEmpty()) {
-        String key = "load_stopped_" + node.name();
-        TaskName task = TaskName.of(key);
-        Step freed =
-            steps.addForNode(
-                ExecutorKind.PSEUDO, key, task, node.id(), Status.EXECUTED, Map.of(), null);
-        steps.graph.order(stops, List.of(freed), true);
-        steps.graph.order(List.of(freed), starts, false);
-      }
     }
   }
 

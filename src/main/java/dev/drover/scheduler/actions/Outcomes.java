@@ -46,6 +46,7 @@ final class Outcomes {
   private final Map<String, List<LockedToNode>> locks;
   private final Set<String> leftAsIs;
   private final Set<String> unreachableNodes;
+  private final Set<String> fencedNodes;
   private final Set<String> uncleanNodes;
 
   Outcomes(RuleSession session) {
@@ -77,9 +78,10 @@ final class Outcomes {
     locks = Steps.group(session, LockedToNode.class, LockedToNode::resource);
     leftAsIs = session.values(LeftAsIs.class, LeftAsIs::resource);
     unreachableNodes = session.values(Unreachable.class, Unreachable::node);
+    fencedNodes = session.values(Fence.class, Fence::node);
     uncleanNodes = session.values(Unclean.class, Unclean::node);
     uncleanNodes.removeAll(session.values(FencingRevoked.class, FencingRevoked::node));
-    uncleanNodes.addAll(session.values(Fence.class, Fence::node));
+    uncleanNodes.addAll(fencedNodes);
   }
 
   @Nullable Cause interruption(ScheduledResource primitive, Role role) {
@@ -108,6 +110,14 @@ final class Outcomes {
 
   boolean isReachable(String node) {
     return !unreachableNodes.contains(node);
+  }
+
+  /**
+   * Returns whether a node can be asked to cancel an operation or to delete a history. One that is
+   * fenced may never answer, and the fencing has both effects.
+   */
+  boolean acceptsBookkeeping(String node) {
+    return isReachable(node) && !fencedNodes.contains(node);
   }
 
   boolean isUnclean(String node) {

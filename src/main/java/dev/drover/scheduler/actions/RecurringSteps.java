@@ -11,18 +11,15 @@ import dev.drover.model.fact.RescheduleRecurring;
 import dev.drover.model.fact.RestartRecurring;
 import dev.drover.model.fact.RunRecurring;
 import dev.drover.model.fact.RunRecurringForStopped;
+import dev.drover.model.fact.RunningOperation;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Notification;
-import dev.drover.model.status.OperationRecord;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
-import dev.drover.scheduler.assessment.EvaluatedHistories.EvaluatedHistory;
-import dev.drover.scheduler.facts.SortedHistory;
 import dev.drover.scheduler.ordering.Step;
 import dev.drover.scheduler.ordering.Step.Status;
 import dev.drover.scheduler.resources.ScheduledResource;
-import dev.drover.scheduler.resources.ValuesByResource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -38,9 +35,6 @@ final class RecurringSteps {
   private static final Comparator<Operation> BY_NAME_AND_INTERVAL =
       Comparator.comparing(Operation::name).thenComparingLong(Operation::intervalMs);
 
-  private static final Set<TaskName> ENDS_RECURRING =
-      Set.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_FROM);
-
   /** A recurring operation of a primitive on a node. */
   private record Recurrence(String node, String name, long intervalMs) {
     static Recurrence of(String node, Operation operation) {
@@ -55,7 +49,7 @@ final class RecurringSteps {
   private final PlanningInput input;
   private final Outcomes outcomes;
   private final Steps steps;
-  private final ValuesByResource<List<Recurrence>> running = new ValuesByResource<>();
+  private final Map<String, List<RunningOperation>> running;
   private final Map<String, List<RunRecurring>> wanted;
   private final Map<String, List<RunRecurringForStopped>> wantedWhereStopped;
   private final Map<String, List<CancelRecurring>> unwanted;
@@ -69,6 +63,7 @@ final class RecurringSteps {
     this.input = input;
     this.outcomes = outcomes;
     this.steps = steps;
+    running = Steps.group(session, RunningOperation.class, RunningOperation::resource);
     wanted = Steps.group(session, RunRecurring.class, RunRecurring::resource);
     wantedWhereStopped =
         Steps.group(session, RunRecurringForStopped.class, RunRecurringForStopped::resource);
@@ -79,28 +74,6 @@ final class RecurringSteps {
     rescheduled = Steps.group(session, RescheduleRecurring.class, RescheduleRecurring::resource);
     reloads = Steps.group(session, Reload.class, Reload::resource);
     restarts = Set.copyOf(session.facts(RestartRecurring.class));
-    for (EvaluatedHistory entry : input.histories().entries()) {
-      if (entry.history().hasRecurringOperation()) {
-        addRunning(entry.resource(), entry.history());
-      }
-    }
-  }
-
-  /** A recurring operation runs from its first result until the next change of role. */
-  private void addRunning(ScheduledResource primitive, SortedHistory history) {
-    List<Recurrence> found = new ArrayList<>(1);
-    for (OperationRecord record : history.records()) {
-      if (record.awaitsResult() || record.attributes().containsKey(OperationRecord.CANCELLED)) {
-        continue;
-      }
-      if (ENDS_RECURRING.contains(record.operation())) {
-        found.clear();
-      } else if (record.intervalMs() > 0) {
-        found.add(new Recurrence(history.node(), record.operation().text(), record.intervalMs()));
-      }
-    }
-    found.addAll(running.get(primitive, List.of()));
-    running.put(primitive, found);
   }
 
   /** Adds the steps of a primitive whose probes and changes of role exist. */
@@ -135,6 +108,11 @@ final class RecurringSteps {
             primitive, Recurrence.of(fact.node(), fact.operation()), ProbeSteps.EXPECT_STOPPED);
       }
     }
+  }
+
+  private boolean isRunning(ScheduledResource primitive, Recurrence recurrence) {
+    return running.getOrDefault(primitive.id(), List.of()).stream()
+        .anyMatch(fact -> Recurrence.of(fact.result()).equals(recurrence));
   }
 
   private boolean isBlocked(ScheduledResource primitive, Task task) {
@@ -174,7 +152,7 @@ final class RecurringSteps {
     boolean isDue =
         !changes.isEmpty()
             || hasChanged
-            || !running.get(primitive, List.of()).contains(recurrence)
+            || !isRunning(primitive, recurrence)
             || restarts.contains(new RestartRecurring(primitive.id(), node))
             || rescheduled.getOrDefault(primitive.id(), List.of()).stream()
                 .anyMatch(fact -> Recurrence.of(fact.result()).equals(recurrence));
@@ -222,7 +200,7 @@ final class RecurringSteps {
       boolean restarts = steps.executedOn(primitive, fact.node(), Task.STOP, Task.START).size() > 1;
       if (!keepsRole
           && !restarts
-          && running.get(primitive, List.of()).contains(recurrence)
+          && isRunning(primitive, recurrence)
           && cancelled.add(recurrence)) {
         addCancellation(primitive, recurrence);
       }
@@ -231,7 +209,7 @@ final class RecurringSteps {
 
   /** Cancels an operation before the change of role that would make it fail. */
   private void addCancellation(ScheduledResource primitive, Recurrence recurrence) {
-    if (outcomes.isReachable(recurrence.node)) {
+    if (outcomes.acceptsBookkeeping(recurrence.node)) {
       Step cancel =
           addStep(primitive, recurrence, true, Map.of("operation", recurrence.name), null);
       steps.graph.order(

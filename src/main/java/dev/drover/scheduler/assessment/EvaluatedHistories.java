@@ -6,8 +6,10 @@ import dev.drover.model.fact.ClearFailCount;
 import dev.drover.model.fact.HistorySummary;
 import dev.drover.model.fact.InstanceNumberReleased;
 import dev.drover.model.fact.ProbeAgain;
+import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.fact.RecordedShutdownLock;
 import dev.drover.model.fact.ResultSinceStart;
+import dev.drover.model.fact.RunningOperation;
 import dev.drover.model.fact.TrustedHistory;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.DecisionInput;
@@ -324,6 +326,17 @@ public final class EvaluatedHistories {
       }
       for (int i = Math.max(0, history.lastStart()); i < history.facts().size(); i++) {
         facts.add(new ResultSinceStart(entry.resource().id(), history.facts().get(i)));
+      }
+    }
+    return facts;
+  }
+
+  /** Returns the recurring operations that run, on all nodes. */
+  public List<RunningOperation> runningOperations() {
+    List<RunningOperation> facts = new ArrayList<>();
+    for (EvaluatedHistory entry : entries) {
+      for (RecordedResult result : entry.history().resultsOfRunningOperations()) {
+        facts.add(new RunningOperation(entry.resource().id(), result));
       }
     }
     return facts;

@@ -186,6 +186,11 @@ public final class DecisionInput {
     }
   }
 
+  /** Returns the time for which the decision is made. */
+  public Instant now() {
+    return now;
+  }
+
   /** Returns how many operation results are recorded. */
   public int resultCount() {
     return resultCount;

@@ -7,8 +7,11 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.resources.ScheduledResource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * them. Therefore, values that every decision needs are computed once, and facts only on request.
  */
 public final class SortedHistory {
+  private static final Set<TaskName> ENDS_RECURRING =
+      Set.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_FROM);
+
   private final int number;
   private final ResourceHistory recordedHistory;
   private final PrimitiveDefinition primitive;
@@ -159,8 +165,27 @@ public final class SortedHistory {
     return !isAllAsExpected && facts().stream().anyMatch(RecordedResult::isUnrunnableProbe);
   }
 
-  public boolean hasRecurringOperation() {
-    return hasRecurringOperation;
+  /**
+   * Returns the results of the recurring operations that run. Such an operation runs from its first
+   * result until it is cancelled, or until the next change of role.
+   */
+  public List<RecordedResult> resultsOfRunningOperations() {
+    if (!hasRecurringOperation) {
+      return List.of();
+    }
+    List<RecordedResult> results = new ArrayList<>(1);
+    for (int i = 0; i < records.size(); i++) {
+      OperationRecord record = records.get(i);
+      if (record.awaitsResult() || record.attributes().containsKey(OperationRecord.CANCELLED)) {
+        continue;
+      }
+      if (ENDS_RECURRING.contains(record.operation())) {
+        results.clear();
+      } else if (record.intervalMs() > 0) {
+        results.add(facts().get(i));
+      }
+    }
+    return results;
   }
 
   /**

@@ -2,11 +2,13 @@ package dev.drover.scheduler.placement;
 
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.NodeCapacity;
+import dev.drover.model.fact.PlacementStrategy;
 import dev.drover.model.fact.RequiredCapacity;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
+import dev.drover.scheduler.facts.DecisionInput;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
 import java.time.Instant;
 import java.util.HashMap;
@@ -20,7 +22,7 @@ import java.util.TreeMap;
  * Combines the capacities that rules concluded with the configured ones. The configured ones count
  * only if the placement strategy says so.
  */
-final class CapacityAmounts {
+public final class CapacityAmounts {
   private final boolean configuredCounts;
   private final Instant now;
 
@@ -63,8 +65,18 @@ final class CapacityAmounts {
     }
   }
 
+  /** Returns the amounts by which the resources of a decision are placed. */
+  public static CapacityAmounts of(RuleSession session, DecisionInput input) {
+    boolean configuredCounts =
+        session.facts(PlacementStrategy.class).stream()
+            .reduce(PlacementStrategy::combineWith)
+            .filter(PlacementStrategy::capacityCounts)
+            .isPresent();
+    return new CapacityAmounts(session, configuredCounts, input.nodes().entries(), input.now());
+  }
+
   /** Returns the capacities of a node that count, by name. */
-  Map<String, Integer> ofNode(NodeEntry node) {
+  public Map<String, Integer> ofNode(NodeEntry node) {
     Map<String, Integer> amounts = configuredCounts ? parse(node.capacity()) : new TreeMap<>();
     configuredNames.forEach(name -> amounts.putIfAbsent(name, 0));
     limitedNames.forEach(name -> amounts.putIfAbsent(name, Integer.MAX_VALUE));
@@ -79,7 +91,7 @@ final class CapacityAmounts {
    *
    * @param configured the configured amounts
    */
-  Map<String, Integer> requiredBy(String primitive, List<SettingSet> configured) {
+  public Map<String, Integer> requiredBy(String primitive, List<SettingSet> configured) {
     Map<String, Integer> amounts =
         configuredCounts && !configured.isEmpty()
             ? parse(SettingResolver.resolve(configured, ConditionContext.atTime(now)))

@@ -1,0 +1,13 @@
+package dev.drover.model.fact;
+
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
+/**
+ * A node runs a recurring operation of a primitive, whether or not the primitive is active there.
+ *
+ * @param resource the primitive's id
+ * @param result a recorded result of the operation; there is a second fact for its last failure
+ */
+@InputFact(from = Stage.ACT)
+public record RunningOperation(String resource, RecordedResult result) {}
