@@ -75,6 +75,7 @@
     - changed: {Operation: {options: {role: Started}}}
     - changed: {Resource: {anonymous: true}}
     - changed: {Resource: {kind: GROUP}}
+    - with: {InMaintenance: n2}
     - with: {Blocked: web}
     - with: {ManagementSuspended: [web, true]}
     - with: {Placed: [web, n2, STARTED]}

@@ -43,6 +43,37 @@
     - with: {StartNotAllowed: web}
     - changed: {Precedes: {mandatory: false}}
 
+"Without quorum, nothing holds up a demotion, because the other partition may promote an instance":
+  fires:
+    given: [{QuorumPolicy: {policy: stop}}]
+    concludes: [{RoleNeverHeld: PROMOTED}]
+  silent:
+    - changed: {QuorumPolicy: {policy: ignore}}
+
+"An instance that keeps its node and its role goes on serving a pinned resource":
+  fires:
+    given:
+      - Pinned: [web, STARTED, [NOT_MANAGED, "", ""]]
+      - Part: [web, web, false, n1]
+      - Precedes: [web, stop, disks, stop, true, ""]
+      - Part: ["disk:0", disks, true, n2]
+      - Active: ["disk:0", n2, STARTED]
+      - Placed: ["disk:0", n2, STARTED]
+    concludes: [{ServingInstance: [web, disks, STARTED, n2]}]
+  silent:
+    - changed: {Active: {node: n3}}
+    - changed: {Placed: {role: STOPPED}}
+    - changed: {Precedes: {mandatory: false}}
+    - with: {Interrupted: ["disk:0", STARTED, [OWN_STATE, "", ""]]}
+
+"While one instance serves a pinned resource, the others are dispensable, except that on the resource's node":
+  fires:
+    given: [{ServingInstance: [web, disks, STARTED, n2]}, {Node: n3}]
+    concludes: [{DispensableInstance: [web, disks, STARTED, n3]}]
+  silent:
+    - changed: {Node: n2}
+    - with: {Active: [web, n3, STARTED]}
+
 "A resource keeps its role underneath one that must give up its own first and may not":
   fires:
     given:
@@ -55,6 +86,8 @@
   silent:
     - changed: {Precedes: {mandatory: false}}
     - with: {Fence: n1}
+    - with: {DispensableInstance: [web, db, STARTED, n1]}
+    - with: {RoleNeverHeld: STARTED}
 
 "A resource keeps its role underneath an instance on its own node that must give up its role first and may not":
   fires:
@@ -68,6 +101,7 @@
     concludes: [{Pinned: [db, STARTED, [IMPOSSIBLE_TASK, web, stop]]}]
   silent:
     - changed: {Active: [db, n2]}
+    - with: {RoleNeverHeld: STARTED}
 
 "A guest node may not be stopped underneath a blocked resource":
   fires:

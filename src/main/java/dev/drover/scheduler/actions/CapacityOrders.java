@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  *
  * <p>Other orders may require an arrival before such a stop. The arrival then goes first if it
  * fits. Otherwise it still waits, which closes a cycle: an optional order in that cycle is left
- * out, a live migration becomes a stop and a start, or the start is obstructed.
+ * out, a live migration in it becomes a stop and a start, or the start is obstructed.
  */
 final class CapacityOrders {
   /**
@@ -179,7 +179,13 @@ final class CapacityOrders {
         steps.addForNode(
             ExecutorKind.PSEUDO, key, TaskName.of(key), node.id(), Status.EXECUTED, Map.of(), null);
     steps.graph.order(turnover.stops, List.of(freed), true);
-    steps.graph.order(List.of(freed), arrivals, true);
+    Set<Integer> conflicting =
+        conflicts.stream().map(each -> each.arrival.id()).collect(Collectors.toSet());
+    for (Step arrival : arrivals) {
+      // Another sequence of the live migrations may fit, so this edge must not rule one out.
+      boolean mayYield = arrival.task() == Task.MIGRATE_TO && conflicting.contains(arrival.id());
+      steps.graph.order(freed, arrival, !mayYield);
+    }
   }
 
   /**
