@@ -6,6 +6,7 @@
       - Requires: ["web:0", quorum]
     concludes: [{InstanceNumberReleased: [web, n1]}]
   silent:
+    - changed: {Node: {kind: GUEST}}
     - with: {Online: n1}
     - with: {LeftWithRunningServices: n1}
     - with: {InMaintenance: n1}

@@ -77,7 +77,8 @@ final class CapacityOrders {
       if (resource == null || !resource.isPrimitive()) {
         continue;
       }
-      String node = step.task() == Task.MIGRATE_TO ? input.placementOf(resource).node() : step.node();
+      String node =
+          step.task() == Task.MIGRATE_TO ? input.placementOf(resource).node() : step.node();
       Turnover turnover = byNode.get(node);
       if (node == null || turnover == null) {
         continue;
@@ -99,7 +100,8 @@ final class CapacityOrders {
   private boolean isArrival(Step step) {
     return step.isExecuted()
         && (step.task() == Task.MIGRATE_TO
-            || (step.task() == Task.START && steps.of(resourceOf(step), Task.MIGRATE_TO).isEmpty()));
+            || (step.task() == Task.START
+                && steps.of(resourceOf(step), Task.MIGRATE_TO).isEmpty()));
   }
 
   /** Adds the edges, once all other orders between stops and starts exist. */
@@ -203,7 +205,8 @@ final class CapacityOrders {
     for (Turnover turnover : turnovers) {
       if (!turnover.blockedStops.isEmpty()) {
         findArrivalsWithoutRoom(turnover)
-            .forEach(arrival -> obstructions.add(obstruction(arrival, turnover.blockedStops.get(0))));
+            .forEach(
+                arrival -> obstructions.add(obstruction(arrival, turnover.blockedStops.get(0))));
       }
     }
     return obstructions;
@@ -219,7 +222,8 @@ final class CapacityOrders {
     }
     List<Step> rejected = new ArrayList<>();
     for (Step arrival : newcomers) {
-      (fit(turnover, List.of(arrival), turnover.stops, admitted) ? admitted : rejected).add(arrival);
+      (fit(turnover, List.of(arrival), turnover.stops, admitted) ? admitted : rejected)
+          .add(arrival);
     }
     return rejected;
   }

@@ -41,7 +41,8 @@ final class NodeLoad {
     Set<ScheduledResource> present = new HashSet<>(active);
     stopped.forEach(present::remove);
     present.addAll(started);
-    Map<String, Long> added = sum(arriving.stream().filter(each -> !present.contains(each)).toList());
+    Map<String, Long> added =
+        sum(arriving.stream().filter(each -> !present.contains(each)).toList());
     Map<String, Long> used = sum(present);
     return added.keySet().stream()
         .filter(name -> added.getOrDefault(name, 0L) > 0)

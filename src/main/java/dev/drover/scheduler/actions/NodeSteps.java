@@ -28,9 +28,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Adds what concerns a node as a whole: unfencing, its connection, its maintenance.
- */
+/** Adds what concerns a node as a whole: unfencing, its connection, its maintenance. */
 record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
   private static final String UNFENCE = "on";
 
