@@ -46,20 +46,6 @@ public record RecordedMigration(
     return Task.MIGRATE_TO.matches(result.operation());
   }
 
-  /** Whether newer results on both nodes replace this one. */
-  @FormerName("isOvertaken")
-  public boolean isOutdated() {
-    return sourceHasNewerResult
-        && (targetResult != TargetResult.UNRECORDED || targetHasNewerResult);
-  }
 
-  /** Whether no newer result on the target rules out that the resource is active there. */
-  public boolean mayBeOnTarget() {
-    return targetKnown && !targetHasNewerResult;
-  }
 
-  /** Whether no newer result on the source rules out that the resource is active there. */
-  public boolean mayBeOnSource() {
-    return sourceKnown && !sourceHasNewerResult;
-  }
 }
