@@ -16,6 +16,7 @@
     - changed: {Resource: {options: {multiple-active: stop_start}}}
     - changed: {Resource: {id: other}}
     - with: {Unmanaged: web}
+    - with: {UnfinishedMigration: [web, n1, n2]}
 
 "With multiple-active block, the whole group of a multiply active member is blocked":
   fires:
@@ -32,3 +33,4 @@
     - changed: {Resource: {id: site, options: {}}}
     - changed: {Resource: {id: site, kind: CLONE}}
     - with: {Unmanaged: web}
+    - with: {UnfinishedMigration: [web, n1, n2]}

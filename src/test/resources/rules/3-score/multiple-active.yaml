@@ -6,3 +6,4 @@
     - changed: {Resource: {options: {multiple-active: stop_start}}}
     - changed: {Resource: {id: other}}
     - with: {Unmanaged: web}
+    - with: {UnfinishedMigration: [web, n1, n2]}

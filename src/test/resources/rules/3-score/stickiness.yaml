@@ -21,6 +21,7 @@
     - changed: {Stickiness: [web, 0]}
     - with: {Active: [web, n2, STARTED]}
     - with: {Unmanaged: web}
+    - with: {RunningMigration: [web, n1, n2]}
 
 "A resource that the cluster does not manage has a score of INFINITY on its node":
   fires:

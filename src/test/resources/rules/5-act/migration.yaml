@@ -92,3 +92,61 @@
   silent:
     - without: UnfinishedMigration
     - with: {Migrate: [vm, a, b, true]}
+
+"A resource that is placed elsewhere completes its unfinished live migration, and then migrates on":
+  fires:
+    given:
+      - UnfinishedMigration: [vm, a, b]
+      - MigrationPossible: vm
+      - Placed: [vm, c, STARTED]
+    concludes:
+      - CompletesMigrationFirst: [vm, a, b]
+      - UnconditionalStop: [vm, a, true]
+      - Migrate: [vm, b, c, false]
+  silent:
+    - changed: {Placed: {node: b}}
+    - changed: {Placed: {role: STOPPED}}
+    - with: {RemoteConnection: {resource: vm, node: far}}
+    - with: {Unclean: {node: a}}
+    - with: {Unclean: {node: b}}
+    - with: {Unclean: {node: c}}
+    - with: {GuestNodeDown: a}
+    - with: {Standby: [b, true]}
+    - with: {Active: [vm, c, STARTED]}
+
+"A resource that a live migration may have left on its target is stopped everywhere":
+  fires:
+    given:
+      - DanglingMigration: [vm, b]
+    concludes:
+      - MustStop: [vm, a live migration that cannot go on]
+  silent:
+    - with: {Failed: [vm, a, true]}
+
+"A resource is stopped on the unmarked target of an abandoned live migration before it runs on a new node":
+  fires:
+    given:
+      - RecordedMigration: {result: {resource: vm, node: a, historyId: vm@a, operation: migrate_to}, source: a, target: b, targetKnown: true}
+      - Online: b
+      - Placed: [vm, c, STARTED]
+    concludes:
+      - UnconditionalStop: [vm, b, false]
+  silent:
+    - changed: {RecordedMigration: {sourceHasNewerResult: true}}
+    - changed: {RecordedMigration: {targetHasNewerResult: true}}
+    - changed: {RecordedMigration: {targetKnown: false}}
+    - with: {Active: [vm, b, STARTED]}
+    - with: {Active: [vm, c, STARTED]}
+    - with: {Migrate: [vm, a, b, false]}
+    - with: {UnsettledMigration: [vm, a, b]}
+    - with: {RemoteConnection: {resource: vm, node: far}}
+
+"If capacity counts, a live migration needs it on both nodes":
+  fires:
+    given:
+      - UsesCapacity: vm
+      - Migrate: [vm, a, b, false]
+    concludes:
+      - MigratesWithinCapacity: vm
+  silent:
+    - changed: {Migrate: {resource: other}}

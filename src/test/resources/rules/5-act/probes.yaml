@@ -58,3 +58,26 @@
   silent:
     - changed: {UnsettledMigration: [vm, n1, n2]}
     - with: {Unclean: n2}
+
+"The target of a recorded live migration is probed if it has no result, even if probes are turned off":
+  fires:
+    given:
+      - RecordedMigration: {result: {resource: vm, node: a, historyId: vm@a, operation: migrate_to}, source: a, target: b}
+      - Online: b
+    concludes:
+      - MustBeProbed: [vm, b]
+  silent:
+    - changed: {RecordedMigration: {targetKnown: true}}
+    - with: {Unclean: {node: b}}
+
+"The source of a failed migrate_from is probed if it has no result, even if probes are turned off":
+  fires:
+    given:
+      - RecordedMigration: {result: {resource: vm, operation: migrate_from}, source: a, target: b, targetResult: FAILED}
+      - Online: a
+    concludes:
+      - MustBeProbed: [vm, a]
+  silent:
+    - changed: {RecordedMigration: {sourceKnown: true}}
+    - changed: {RecordedMigration: {targetResult: SUCCEEDED}}
+    - with: {Unclean: {node: a}}

@@ -46,6 +46,24 @@ public record RecordedMigration(
     return Task.MIGRATE_TO.matches(result.operation());
   }
 
+  /** Whether the source is known, and has no result that is newer than this migration. */
+  public boolean mayBeOnSource() {
+    return !source.isEmpty() && !sourceHasNewerResult;
+  }
 
+  /** Whether the target is known, and has no result that is newer than this migration. */
+  public boolean mayBeOnTarget() {
+    return !target.isEmpty() && !targetHasNewerResult;
+  }
 
+  /** Whether this record no longer says anything about either node. */
+  public boolean isOutdated() {
+    return !mayBeOnSource() && !mayBeOnTarget();
+  }
+
+  /** The id of the resource's history on the target. */
+  public String targetHistoryId() {
+    String own = result.historyId();
+    return own.substring(0, own.lastIndexOf('@' + result.node()) + 1) + target;
+  }
 }

@@ -6,6 +6,7 @@ import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.MigrationInCycle;
 import dev.drover.model.fact.NeedsPrimary;
 import dev.drover.model.fact.Part;
+import dev.drover.model.fact.RunningMigration;
 import dev.drover.model.fact.RunsInside;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ActionOrder;
@@ -150,6 +151,10 @@ public final class ActionPlanner {
         || report(formerOrders.findEffects(steps, outcomes, reported))) {
       return null;
     }
+    MigrationCapacityEdges capacity = new MigrationCapacityEdges(input, steps, session);
+    if (report(capacity.add(primitives))) {
+      return null;
+    }
     primitives.forEach(primitive -> probes.order(primitive, steps));
     fencing.orderAfterFencings();
     new NodeSteps(input, steps, session).add();
@@ -157,17 +162,9 @@ public final class ActionPlanner {
     new PostponedStops(input, steps, session).orderAfter(fencing.executedFencings());
 
     StepGraph.Resolved resolved = steps.graph.resolve();
-    List<Step> migrations = new ArrayList<>();
-    primitives.forEach(primitive -> migrations.addAll(steps.of(primitive, Task.MIGRATE_TO)));
-    // The resource that was placed last gives way, but a guest's connection follows its machine.
-    Collections.reverse(migrations);
-    Set<String> inner = session.values(RunsInside.class, RunsInside::resource);
-    migrations.sort(
-        Comparator.comparing(step -> inner.contains(Objects.requireNonNull(step.resource()).id())));
-    if (report(
-        resolved.findInCycles(migrations).stream()
-            .map(step -> new MigrationInCycle(Objects.requireNonNull(step.resource()).id()))
-            .toList())) {
+    List<MigrationInCycle> inCycles = findMigrationsInCycles(steps, resolved);
+    // The capacity that one stop frees may be enough for all other migrations.
+    if (report(capacity.isDeadlocked() ? inCycles.stream().limit(1).toList() : inCycles)) {
       return null;
     }
     ActionParameters parameters = new ActionParameters(input.decisionInput(), session);
@@ -182,6 +179,23 @@ public final class ActionPlanner {
               actions, dependencies, resources.stream().map(ScheduledResource::id).toList()),
           () -> resolved.toOrder(dependencies));
     };
+  }
+
+  /** Returns the live migrations to give up so that none waits for itself, the best choice first. */
+  private List<MigrationInCycle> findMigrationsInCycles(Steps steps, StepGraph.Resolved resolved) {
+    List<Step> migrations = new ArrayList<>();
+    primitives.forEach(primitive -> migrations.addAll(steps.of(primitive, Task.MIGRATE_TO)));
+    // The resource that was placed last gives way, but a guest's connection follows its machine,
+    // and a migration that is running goes on.
+    Collections.reverse(migrations);
+    Set<String> spared = new HashSet<>(session.values(RunsInside.class, RunsInside::resource));
+    spared.addAll(session.values(RunningMigration.class, RunningMigration::resource));
+    migrations.sort(
+        Comparator.comparing(
+            step -> spared.contains(Objects.requireNonNull(step.resource()).id())));
+    return resolved.findInCycles(migrations).stream()
+        .map(step -> new MigrationInCycle(Objects.requireNonNull(step.resource()).id()))
+        .toList();
   }
 
   private static void addSteps(

@@ -2,6 +2,7 @@ package dev.drover.scheduler.actions;
 
 import dev.drover.model.Role;
 import dev.drover.model.fact.Cause;
+import dev.drover.model.fact.CompletesMigrationFirst;
 import dev.drover.model.fact.MovesLive;
 import dev.drover.model.fact.RecoveryTask;
 import dev.drover.model.fact.RestartsOnOwnNode;
@@ -32,6 +33,7 @@ final class RoleSteps {
   private final Set<RecoveryTask> recoveries;
   private final Set<String> stoppedOnlyWhereUnexpected;
   private final Map<String, List<UnconditionalStop>> unconditionalStops;
+  private final Map<String, CompletesMigrationFirst> earlierMigrations;
 
   RoleSteps(PlanningInput input, Outcomes outcomes, Steps steps, RuleSession session) {
     this.input = input;
@@ -45,6 +47,9 @@ final class RoleSteps {
     stoppedOnlyWhereUnexpected.removeAll(
         session.values(RestartsOnOwnNode.class, RestartsOnOwnNode::resource));
     unconditionalStops = Steps.group(session, UnconditionalStop.class, UnconditionalStop::resource);
+    earlierMigrations =
+        session.index(
+            CompletesMigrationFirst.class, CompletesMigrationFirst::resource, fact -> fact);
   }
 
   /** Adds the steps of a primitive. Tasks that are not due get idle steps. */
@@ -179,13 +184,11 @@ final class RoleSteps {
    * Adds a live migration. It ends with the stop on the source, and a start that calls no agent.
    */
   private void addMigration(ScheduledResource primitive, MovesLive move) {
-    Map<String, String> nodes =
-        new TreeMap<>(
-            Map.of(
-                "migrate_source",
-                input.nodeName(move.source()),
-                "migrate_target",
-                input.nodeName(move.target())));
+    CompletesMigrationFirst earlier = earlierMigrations.get(primitive.id());
+    if (earlier != null) {
+      addEarlierArrival(primitive, earlier);
+    }
+    Map<String, String> nodes = migrationParameters(move.source(), move.target());
     if (!move.alreadyBegun()) {
       steps.addExecuted(primitive, Task.MIGRATE_TO, move.source(), nodes, null);
     }
@@ -210,6 +213,19 @@ final class RoleSteps {
         steps.graph.order(stop, departure.isEmpty() ? arrival : departure.get(0), true);
       }
     }
+  }
+
+  /** Adds the second half of an earlier migration. The next one follows the stop on its source. */
+  private void addEarlierArrival(ScheduledResource primitive, CompletesMigrationFirst earlier) {
+    Map<String, String> nodes = migrationParameters(earlier.source(), earlier.target());
+    Step arrival = steps.addExecuted(primitive, Task.MIGRATE_FROM, earlier.target(), nodes, null);
+    steps.graph.order(
+        List.of(arrival), steps.executedOn(primitive, earlier.source(), Task.STOP), true);
+  }
+
+  private Map<String, String> migrationParameters(String source, String target) {
+    return new TreeMap<>(
+        Map.of("migrate_source", input.nodeName(source), "migrate_target", input.nodeName(target)));
   }
 
   private void addIdle(ScheduledResource primitive, Task task, @Nullable String node) {

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * Combines the capacities that rules concluded with the configured ones. The configured ones count
  * only if the placement strategy says so.
  */
-final class CapacityAmounts {
+public final class CapacityAmounts {
   private final boolean configuredCounts;
   private final Instant now;
 
@@ -39,7 +39,7 @@ final class CapacityAmounts {
    * @param configuredCounts whether configured capacities count
    * @param nodes all nodes, for the names of configured capacities
    */
-  CapacityAmounts(
+  public CapacityAmounts(
       RuleSession session, boolean configuredCounts, List<NodeEntry> nodes, Instant now) {
     this.configuredCounts = configuredCounts;
     this.now = now;
@@ -64,7 +64,7 @@ final class CapacityAmounts {
   }
 
   /** Returns the capacities of a node that count, by name. */
-  Map<String, Integer> ofNode(NodeEntry node) {
+  public Map<String, Integer> ofNode(NodeEntry node) {
     Map<String, Integer> amounts = configuredCounts ? parse(node.capacity()) : new TreeMap<>();
     configuredNames.forEach(name -> amounts.putIfAbsent(name, 0));
     limitedNames.forEach(name -> amounts.putIfAbsent(name, Integer.MAX_VALUE));
@@ -79,7 +79,7 @@ final class CapacityAmounts {
    *
    * @param configured the configured amounts
    */
-  Map<String, Integer> requiredBy(String primitive, List<SettingSet> configured) {
+  public Map<String, Integer> requiredBy(String primitive, List<SettingSet> configured) {
     Map<String, Integer> amounts =
         configuredCounts && !configured.isEmpty()
             ? parse(SettingResolver.resolve(configured, ConditionContext.atTime(now)))
