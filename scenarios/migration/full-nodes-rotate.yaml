@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: full-nodes-rotate
 about: >
-  Three virtual machines that each fill a node move on by one node. The least important one is stopped and started, so that no node holds
-  two.
+  Three virtual machines that each fill a node move on by one node. The least important one is stopped and
+  started, so that no node holds two.
 cluster:
   options: {fencing-enabled: false, placement-strategy: utilization}
   nodes:

@@ -101,7 +101,6 @@
       - Placed: [vm, c, STARTED]
     concludes:
       - CompletesMigrationFirst: [vm, a, b]
-      - UnconditionalStop: [vm, a, true]
       - Migrate: [vm, b, c, false]
   silent:
     - changed: {Placed: {node: b}}
@@ -113,6 +112,15 @@
     - with: {GuestNodeDown: a}
     - with: {Standby: [b, true]}
     - with: {Active: [vm, c, STARTED]}
+
+"A resource that migrates on is stopped on its first source, even if it returns there":
+  fires:
+    given:
+      - CompletesMigrationFirst: [vm, a, b]
+    concludes:
+      - UnconditionalStop: [vm, a, true]
+  silent:
+    - without: CompletesMigrationFirst
 
 "A resource that a live migration may have left on its target is stopped everywhere":
   fires:

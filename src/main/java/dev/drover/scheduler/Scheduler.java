@@ -45,6 +45,7 @@ import dev.drover.scheduler.facts.MemoryFacts;
 import dev.drover.scheduler.facts.MissingDigests;
 import dev.drover.scheduler.facts.NodeTable;
 import dev.drover.scheduler.facts.OptionDefaults;
+import dev.drover.scheduler.placement.CapacityAmounts;
 import dev.drover.scheduler.placement.PlacementInputBuilder;
 import dev.drover.scheduler.placement.ResourcePlacer.PlacementResult;
 import dev.drover.scheduler.placement.ScoreHistory;
@@ -64,6 +65,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what to do from the cluster state, the rules and the clock.
@@ -229,6 +231,7 @@ public final class Scheduler {
     private List<Colocation> colocations = List.of();
     private final Set<String> orderedClones = new HashSet<>();
     private Set<String> looseGroups = Set.of();
+    private @Nullable CapacityAmounts capacities;
     private Supplier<ActionOrder> actionOrder = () -> ActionOrder.NONE;
 
     /**
@@ -402,6 +405,7 @@ public final class Scheduler {
           new PlacementInputBuilder(decisionInput, session, primitiveStates, scoreHistory, now);
       session.insertAll(inputBuilder.capacityUsers());
       looseGroups = inputBuilder.looseGroups();
+      capacities = inputBuilder.capacities();
       PlacementResult placementResult =
           inputBuilder
               .build(
@@ -444,7 +448,7 @@ public final class Scheduler {
       waitFacts.insertWithheldStarts();
       PlanningInput input =
           new PlanningInput(
-              decisionInput, histories, primitiveStates, placementResult.placements(), colocations);
+              decisionInput, histories, primitiveStates, placementResult.placements(), colocations, Objects.requireNonNull(capacities));
       return new ActionPlanner(input, session, () -> session.fireStage(ORDER)).plan();
     }
 

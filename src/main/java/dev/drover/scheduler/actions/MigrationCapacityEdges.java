@@ -2,7 +2,6 @@ package dev.drover.scheduler.actions;
 
 import dev.drover.model.fact.MigratesWithinCapacity;
 import dev.drover.model.fact.Obstructed;
-import dev.drover.model.fact.PlacementStrategy;
 import dev.drover.model.fact.RunningMigration;
 import dev.drover.model.task.Task;
 import dev.drover.rules.RuleSession;
@@ -63,7 +62,6 @@ final class MigrationCapacityEdges {
     readAmounts(primitives);
     Map<String, String> runningTargets =
         session.index(RunningMigration.class, RunningMigration::resource, RunningMigration::target);
-    Set<Step> stopsOfMoves = new HashSet<>();
     for (ScheduledResource primitive : primitives) {
       String target = runningTargets.get(primitive.id());
       if (target != null && migrating.contains(primitive.id())) {
@@ -72,6 +70,7 @@ final class MigrationCapacityEdges {
       boolean hasBegun = target != null && isPlacedOn(primitive, target);
       addPresentUse(primitive, migrating.contains(primitive.id()) && !hasBegun);
     }
+    Set<Step> stopsOfMoves = new HashSet<>();
     waiting.forEach(move -> stopsOfMoves.addAll(move.stops()));
     orderMigrations();
     // Other cycles cannot be broken by giving up a migration, so only these edges are mandatory.
@@ -93,10 +92,7 @@ final class MigrationCapacityEdges {
 
   private void readAmounts(List<ScheduledResource> primitives) {
     DecisionInput facts = input.decisionInput();
-    boolean configuredCounts =
-        session.facts(PlacementStrategy.class).stream().anyMatch(PlacementStrategy::capacityCounts);
-    CapacityAmounts amounts =
-        new CapacityAmounts(session, configuredCounts, facts.nodes().entries(), facts.now());
+    CapacityAmounts amounts = input.capacities();
     facts
         .nodes()
         .entries()

@@ -5,6 +5,7 @@ import dev.drover.model.fact.BundleReplica;
 import dev.drover.model.fact.Colocation;
 import dev.drover.scheduler.assessment.EvaluatedHistories;
 import dev.drover.scheduler.facts.DecisionInput;
+import dev.drover.scheduler.placement.CapacityAmounts;
 import dev.drover.scheduler.resources.Placement;
 import dev.drover.scheduler.resources.PrimitiveState;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -24,7 +25,8 @@ public record PlanningInput(
     EvaluatedHistories histories,
     ValuesByResource<PrimitiveState> states,
     Map<String, Placement> placements,
-    List<Colocation> colocations) {
+    List<Colocation> colocations,
+    CapacityAmounts capacities) {
 
   /** Returns the outermost resources in the order of their placement. */
   List<ScheduledResource> roots() {

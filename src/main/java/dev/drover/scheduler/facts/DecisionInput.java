@@ -164,11 +164,6 @@ public final class DecisionInput {
     return routineHistories.get(history.number());
   }
 
-  /** Returns the time of the decision. */
-  public Instant now() {
-    return now;
-  }
-
   /**
    * Returns whether an unexpected result, a live migration or a fail count is recorded for a
    * primitive.

@@ -39,7 +39,7 @@ public final class CapacityAmounts {
    * @param configuredCounts whether configured capacities count
    * @param nodes all nodes, for the names of configured capacities
    */
-  public CapacityAmounts(
+  CapacityAmounts(
       RuleSession session, boolean configuredCounts, List<NodeEntry> nodes, Instant now) {
     this.configuredCounts = configuredCounts;
     this.now = now;

@@ -131,6 +131,11 @@ public final class PlacementInputBuilder {
         .toList();
   }
 
+  /** Returns the capacities and requirements that count. */
+  public CapacityAmounts capacities() {
+    return capacities;
+  }
+
   /** Returns the groups whose members need not share a node. */
   public Set<String> looseGroups() {
     Set<String> groups =
