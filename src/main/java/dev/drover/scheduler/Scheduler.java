@@ -448,7 +448,12 @@ public final class Scheduler {
       waitFacts.insertWithheldStarts();
       PlanningInput input =
           new PlanningInput(
-              decisionInput, histories, primitiveStates, placementResult.placements(), colocations, Objects.requireNonNull(capacities));
+              decisionInput,
+              histories,
+              primitiveStates,
+              placementResult.placements(),
+              colocations,
+              Objects.requireNonNull(capacities));
       return new ActionPlanner(input, session, () -> session.fireStage(ORDER)).plan();
     }
 

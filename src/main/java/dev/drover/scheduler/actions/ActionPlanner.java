@@ -181,7 +181,9 @@ public final class ActionPlanner {
     };
   }
 
-  /** Returns the live migrations to give up so that none waits for itself, the best choice first. */
+  /**
+   * Returns the live migrations to give up so that none waits for itself, the best choice first.
+   */
   private List<MigrationInCycle> findMigrationsInCycles(Steps steps, StepGraph.Resolved resolved) {
     List<Step> migrations = new ArrayList<>();
     primitives.forEach(primitive -> migrations.addAll(steps.of(primitive, Task.MIGRATE_TO)));
