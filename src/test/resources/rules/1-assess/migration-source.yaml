@@ -74,7 +74,7 @@
     - changed: {HistorySummary: {role: STARTED}}
     - changed: {HistorySummary: {node: b}}
 
-"A resource that was sent away and can no longer arrive has failed on its source":
+"A resource that was sent away and can no longer arrive must be recovered":
   fires:
     given:
       - RecordedMigration: &m {result: {resource: vm, node: a, historyId: vm@a, operation: migrate_to}, source: a, target: b}
@@ -82,8 +82,18 @@
       - HistorySummary: {resource: vm, node: a, historyId: vm@a, role: STARTED, historyPosition: 3}
     concludes:
       - DanglingMigration: [vm, a]
-      - Failed: [vm, a, true]
   silent:
     - with: {Online: b}
     - with: {CompletedMigration: [*m]}
     - changed: {HistorySummary: {role: STOPPED}}
+
+"A resource that can no longer arrive has failed on its source, unless it is a connection":
+  fires:
+    given:
+      - DanglingMigration: [vm, a]
+      - HistorySummary: {resource: vm, node: a, historyId: vm@a, role: STARTED}
+    concludes:
+      - Failed: [vm, a, true]
+  silent:
+    - changed: {HistorySummary: {role: STOPPED}}
+    - with: {RemoteConnection: {resource: vm, node: far}}

@@ -122,7 +122,7 @@
   silent:
     - without: CompletesMigrationFirst
 
-"A resource that a live migration may have left on its target is stopped everywhere":
+"A resource whose live migration has broken off is stopped everywhere":
   fires:
     given:
       - DanglingMigration: [vm, b]

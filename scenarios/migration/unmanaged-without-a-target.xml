@@ -1,0 +1,54 @@
+<cib validate-with="pacemaker-4.0" have-quorum="1" dc-uuid="1">
+ <configuration>
+  <crm_config/>
+  <nodes>
+   <node id="1" uname="a"/>
+   <node id="2" uname="b"/>
+   <node id="3" uname="c"/>
+  </nodes>
+  <resources>
+   <primitive id="fencer" class="stonith" type="fence_dummy"/>
+   <primitive id="vm" class="ocf" provider="pacemaker" type="Dummy">
+    <meta_attributes id="vm-meta">
+     <nvpair id="vm-allow-migrate" name="allow-migrate" value="true"/>
+     <nvpair id="vm-is-managed" name="is-managed" value="false"/>
+    </meta_attributes>
+   </primitive>
+  </resources>
+  <constraints>
+   <rsc_location id="vm-on-c" rsc="vm" node="c" score="10"/>
+  </constraints>
+ </configuration>
+ <status>
+  <node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member">
+   <lrm id="1">
+    <lrm_resources>
+     <lrm_resource id="fencer" class="stonith" type="fence_dummy">
+      <lrm_rsc_op id="fencer_last_0" operation_key="fencer_start_0" operation="start" transition-magic="0:0;1:0:0:drover" transition-key="1:0:0:drover" call-id="2" rc-code="0" op-status="0" interval="0" last-rc-change="1767225600"/>
+     </lrm_resource>
+     <lrm_resource id="vm" class="ocf" provider="pacemaker" type="Dummy">
+      <lrm_rsc_op id="vm_last_0" operation_key="vm_migrate_to_0" operation="migrate_to" transition-magic="0:0;1:0:0:drover" transition-key="1:0:0:drover" call-id="3" rc-code="0" op-status="0" interval="0" last-rc-change="1767225600" migrate_source="a" migrate_target="b"/>
+     </lrm_resource>
+    </lrm_resources>
+   </lrm>
+  </node_state>
+  <node_state id="2" uname="b" in_ccm="false" crmd="offline" join="down" expected="down">
+   <lrm id="2">
+    <lrm_resources>
+    </lrm_resources>
+   </lrm>
+  </node_state>
+  <node_state id="3" uname="c" in_ccm="true" crmd="online" join="member" expected="member">
+   <lrm id="3">
+    <lrm_resources>
+     <lrm_resource id="fencer" class="stonith" type="fence_dummy">
+      <lrm_rsc_op id="fencer_last_0" operation_key="fencer_monitor_0" operation="monitor" transition-magic="0:7;1:0:7:drover" transition-key="1:0:7:drover" call-id="1" rc-code="7" op-status="0" interval="0" last-rc-change="1767225600"/>
+     </lrm_resource>
+     <lrm_resource id="vm" class="ocf" provider="pacemaker" type="Dummy">
+      <lrm_rsc_op id="vm_last_0" operation_key="vm_monitor_0" operation="monitor" transition-magic="0:7;1:0:7:drover" transition-key="1:0:7:drover" call-id="1" rc-code="7" op-status="0" interval="0" last-rc-change="1767225600"/>
+     </lrm_resource>
+    </lrm_resources>
+   </lrm>
+  </node_state>
+ </status>
+</cib>
