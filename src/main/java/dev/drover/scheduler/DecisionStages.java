@@ -35,6 +35,7 @@ import dev.drover.scheduler.assessment.ResourceStateBuilder;
 import dev.drover.scheduler.facts.DecisionInput;
 import dev.drover.scheduler.facts.MemoryFacts;
 import dev.drover.scheduler.facts.NodeTable;
+import dev.drover.scheduler.placement.CapacityAmounts;
 import dev.drover.scheduler.placement.PlacementInputBuilder;
 import dev.drover.scheduler.placement.Prerequisites;
 import dev.drover.scheduler.placement.ResourcePlacer;
@@ -77,7 +78,7 @@ final class DecisionStages {
       FencingDeviceAccess deviceAccess) {}
 
   /** The result of the stage {@code 4-place}. */
-  private record Places(ResourcePlacer placer, PlacementResult result, Set<String> looseGroups) {}
+  private record Places(ResourcePlacer placer, PlacementResult result, Set<String> looseGroups, CapacityAmounts capacities) {}
 
   /** The result of the stage {@code 6-order}. */
   private record Actions(List<Colocation> colocations, Supplier<ActionPlanner.Plan> plan) {}
@@ -294,7 +295,7 @@ final class DecisionStages {
     PlacementResult result = placer.place(prerequisites, detail != Detail.ACTIONS);
     decisionInput.resources().sortByPlacement(List.copyOf(result.placements().keySet()));
     session.insertAll(placedFacts(result));
-    return new Places(placer, result, looseGroups);
+    return new Places(placer, result, looseGroups, inputBuilder.capacities());
   }
 
   private List<Placed> placedFacts(PlacementResult placementResult) {
@@ -312,6 +313,7 @@ final class DecisionStages {
   private void act(Situation situation, Places places) {
     EvaluatedHistories histories = situation.histories().evaluated();
     session.insertAll(histories.resultsSinceStart(situation.states()));
+    session.insertAll(histories.runningOperations());
     StateUnknownFacts unknownFacts = new StateUnknownFacts(decisionInput, histories.knownNodes());
     session.insertAll(unknownFacts.onUnconnectedNodes(session, places.result().placements()));
     session.fireStage(ACT);
@@ -332,7 +334,7 @@ final class DecisionStages {
             situation.histories().evaluated(),
             situation.states(),
             places.result().placements(),
-            colocations);
+            colocations, places.capacities());
     return new Actions(
         colocations, new ActionPlanner(input, session, () -> session.fireStage(ORDER)).plan());
   }

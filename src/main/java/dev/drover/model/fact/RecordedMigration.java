@@ -46,20 +46,24 @@ public record RecordedMigration(
     return Task.MIGRATE_TO.matches(result.operation());
   }
 
-  /** Whether newer results on both nodes replace this one. */
-  @FormerName("isOvertaken")
-  public boolean isOutdated() {
-    return sourceHasNewerResult
-        && (targetResult != TargetResult.UNRECORDED || targetHasNewerResult);
-  }
-
-  /** Whether no newer result on the target rules out that the resource is active there. */
-  public boolean mayBeOnTarget() {
-    return targetKnown && !targetHasNewerResult;
-  }
-
-  /** Whether no newer result on the source rules out that the resource is active there. */
+  /** Whether the source is known, and has no result that is newer than this migration. */
   public boolean mayBeOnSource() {
-    return sourceKnown && !sourceHasNewerResult;
+    return !source.isEmpty() && !sourceHasNewerResult;
+  }
+
+  /** Whether the target is known, and has no result that is newer than this migration. */
+  public boolean mayBeOnTarget() {
+    return !target.isEmpty() && !targetHasNewerResult;
+  }
+
+  /** Whether this record no longer says anything about either node. */
+  public boolean isOutdated() {
+    return !mayBeOnSource() && !mayBeOnTarget();
+  }
+
+  /** The id of the resource's history on the target. */
+  public String targetHistoryId() {
+    String own = result.historyId();
+    return own.substring(0, own.lastIndexOf('@' + result.node()) + 1) + target;
   }
 }

@@ -55,7 +55,7 @@ final class CapacityOrders {
   CapacityOrders(PlanningInput input, Steps steps, RuleSession session) {
     this.input = input;
     this.steps = steps;
-    amounts = CapacityAmounts.of(session, input.decisionInput());
+    amounts = input.capacities();
     turnovers =
         findTurnovers(
             Set.copyOf(session.facts(FreesCapacity.class)),

@@ -66,16 +66,6 @@ public final class CapacityAmounts {
     }
   }
 
-  /** Returns the amounts by which the resources of a decision are placed. */
-  public static CapacityAmounts of(RuleSession session, DecisionInput input) {
-    boolean configuredCounts =
-        session.facts(PlacementStrategy.class).stream()
-            .reduce(PlacementStrategy::combineWith)
-            .filter(PlacementStrategy::capacityCounts)
-            .isPresent();
-    return new CapacityAmounts(session, configuredCounts, input.nodes().entries(), input.now());
-  }
-
   /** Returns the capacities of a node that count, by name. */
   public Map<String, Integer> ofNode(NodeEntry node) {
     Map<String, Integer> amounts = configuredCounts ? parse(node.capacity()) : new TreeMap<>();
