@@ -98,37 +98,6 @@ final class HistoryEvaluator {
     return null;
   }
 
-  HistoryState evaluate(SortedHistory history) {
-    Role role = Role.UNKNOWN;
-    OnFail response = OnFail.IGNORE;
-    boolean startPending = false;
-    TaskName pendingTask = null;
-    for (int i = 0; i < history.facts().size(); i++) {
-      RecordedResult result = history.facts().get(i);
-      ClassifiedResult.Outcome outcome = outcomes[result.number()];
-      if (outcome == ClassifiedResult.Outcome.PENDING) {
-        startPending |= Task.START.matches(result.operation());
-        if (pendingTask == null && !result.isProbe()) {
-          pendingTask = TaskName.of(result.operation());
-        }
-      }
-      RoleAfterResult effect = findEffect(result, history.outcomes().get(i));
-      if (effect != null) {
-        if (!effect.minimum() || role.compareTo(Role.STARTED) < 0) {
-          role = effect.role();
-        }
-        boolean isReconnectDelayed =
-            response == OnFail.RESET_REMOTE
-                && delayedReconnects.contains(history.primitive().name());
-        response = isReconnectDelayed ? response : responseAfter(response, effect.clears());
-      }
-      OnFail failureResponse = responses[result.number()];
-      if (failureResponse != null && failureResponse.compareTo(response) > 0) {
-        response = failureResponse;
-      }
-    }
-    return new HistoryState(role, response, startPending, pendingTask);
-  }
 
   private @Nullable RoleAfterResult findEffect(
       RecordedResult result, OperationResultCodes outcome) {
@@ -142,11 +111,4 @@ final class HistoryEvaluator {
     return afterResult;
   }
 
-  private static OnFail responseAfter(OnFail response, RoleAfterResult.Clears clears) {
-    return switch (clears) {
-      case NOTHING -> response;
-      case DEMOTION -> response == OnFail.DEMOTE ? OnFail.IGNORE : response;
-      case ALL -> response.isLasting() ? response : OnFail.IGNORE;
-    };
-  }
 }
