@@ -3,6 +3,7 @@ package dev.drover.policy;
 import dev.drover.model.Score;
 import dev.drover.model.fact.CurrentTime;
 import dev.drover.model.fact.ParameterChange;
+import dev.drover.model.fact.OnFail;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -164,6 +165,9 @@ final class FactReader {
   }
 
   private static @Nullable Object emptyValue(Class<?> type) {
+    if (type == OnFail.class) {
+      return OnFail.IGNORE;
+    }
     if (type.isEnum()) {
       Object[] all = type.getEnumConstants();
       return Arrays.stream(all)

@@ -7,69 +7,69 @@ import java.util.Set;
 @FormerName("Bond")
 public enum DependencyType {
   /** Stands for {@code Precedes.ifPossible}. */
-  ORDERED,
-  /** Stands for {@code Precedes.ifPossible}. */
-  UNLESS_FIRST_MIGRATES(Effect.HELD_STOP_PREVENTS),
-  /** Stands for {@code Precedes.always}; the first does not migrate live unless the next does. */
-  THEN_REQUIRES_FIRST(Effect.MANDATORY, Effect.FIRST_NOT_LIVE),
-  /** Stands for {@code Precedes.always} and {@code RestartsWith}. */
-  FIRST_REQUIRES_THEN(Effect.MANDATORY, Effect.RESTARTS_NEXT),
-  /** Stands for {@code Precedes.ifPossible}. */
-  PROMOTED_THEN_REQUIRES_FIRST(Effect.HELD_STOP_PREVENTS),
-  /** Stands for {@code Precedes.ifPossible}; it no longer prevents the first task. */
-  UNMIGRATABLE_THEN_BLOCKS_FIRST,
-  /** Stands for {@code Precedes.always} and {@code DependsOn.toKeep}. */
-  FIRST_MUST_RUN(Effect.MANDATORY, Effect.NEED_TO_KEEP),
+  @FormerName("MIN_RUNNABLE")
+  ANY_N_OF,
   /** Stands for {@code Precedes.ifPossible}; without the first, the next does not migrate live. */
   @FormerName("FIRST_ELSE_THEN")
   BLOCKED_FIRST_STARTS_THEN(Effect.HELD_STOP_PREVENTS, Effect.NEXT_NOT_LIVE),
+  /** Stands for {@code Precedes.ifPossible}; a next stop that is not due becomes a restart. */
+  @FormerName("FIRST_GRAPHS_THEN")
+  FIRST_INCLUDES_THEN(Effect.ADDS_NEXT_STOP),
+  /** Stands for {@code Precedes.always} and {@code DependsOn.toKeep}. */
+  FIRST_MUST_RUN(Effect.MANDATORY, Effect.NEED_TO_KEEP),
+  /** Stands for {@code Precedes.always} and {@code DependsOn.toTake}. */
+  @FormerName("ASYMMETRIC")
+  FIRST_MUST_RUN_UNLESS_DONE(Effect.MANDATORY, Effect.NEED_TO_TAKE),
+  /** Stands for {@code Precedes.always} and {@code RestartsWith}. */
+  FIRST_REQUIRES_THEN(Effect.MANDATORY, Effect.RESTARTS_NEXT),
   /** Stands for {@code Precedes.always} and {@code RestartsWith}. */
   FIRST_REQUIRES_THEN_ON_SAME_NODE(Effect.MANDATORY, Effect.RESTARTS_NEXT),
-  /** Stands for {@code Precedes.ifPossible} and {@code DependsOn.toKeep}. */
-  NESTED_REMOTE_PROBE(Effect.NEED_TO_KEEP),
+  /** Stands for {@code Precedes.ifPossible}. */
+  GUEST_ALLOWED(Effect.HELD_STOP_PREVENTS),
   /**
    * Stands for {@code Precedes.always}, {@code DependsOn.toTake}, and {@code RestartsWith} in
    * reverse.
    */
   INTERMEDIATE_STOP(
       Effect.MANDATORY, Effect.NEED_TO_TAKE, Effect.RESTARTS_FIRST, Effect.FIRST_NOT_LIVE),
-  /** Stands for {@code Precedes.ifPossible}. */
-  SERIALIZE(Effect.HELD_STOP_PREVENTS),
-  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
-  SAME_NODE(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
-  /** Stands for {@code Precedes.ifPossible}; a first stop that is not due becomes a restart. */
-  @FormerName("THEN_GRAPHS_FIRST")
-  THEN_INCLUDES_FIRST(Effect.ADDS_FIRST_STOP),
-  /** Stands for {@code Precedes.ifPossible}; a next stop that is not due becomes a restart. */
-  @FormerName("FIRST_GRAPHS_THEN")
-  FIRST_INCLUDES_THEN(Effect.ADDS_NEXT_STOP),
-  /** Stands for {@code Precedes.always} and {@code DependsOn.toTake}. */
-  @FormerName("ASYMMETRIC")
-  FIRST_MUST_RUN_UNLESS_DONE(Effect.MANDATORY, Effect.NEED_TO_TAKE),
-  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
-  SAME_NODE_OR_TARGET(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
-  /** Stands for {@code Precedes.ifPossible}. */
-  @FormerName("MIN_RUNNABLE")
-  ANY_N_OF,
-  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
-  REQUIRED_ON_SAME_NODE(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
-  /** Stands for {@code Precedes.ifPossible}. */
-  GUEST_ALLOWED(Effect.HELD_STOP_PREVENTS),
-  /** Stands for {@code RoleBlocked} of the first while the next acts. */
-  @FormerName("THEN_CANCELS_FIRST")
-  REQUIRED_THEN_CANCELS_FIRST(Effect.DEFERS_FIRST),
+  /** Stands for {@code Precedes.ifPossible} and {@code DependsOn.toKeep}. */
+  NESTED_REMOTE_PROBE(Effect.NEED_TO_KEEP),
   /** Stands for {@code Precedes.ifPossible}. */
   NOT_FOR_PROBES,
   /** Stands for {@code Precedes.ifPossible}. */
-  @FormerName("UNLESS_FIRST_WAITS_FOR_THEN")
-  UNLESS_CYCLE,
-  /** Stands for {@code Precedes.always}; a blocked first start also prevents the next task. */
-  REQUIRED_FIRST_MUST_RUN(Effect.MANDATORY, Effect.BLOCKED_START_PREVENTS),
-  /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("NOT_LIVE_IN_LOOP")
   NO_MIGRATION_IN_CYCLE,
+  /** Stands for {@code Precedes.ifPossible}. */
+  ORDERED,
+  /** Stands for {@code Precedes.ifPossible}. */
+  PROMOTED_THEN_REQUIRES_FIRST(Effect.HELD_STOP_PREVENTS),
+  /** Stands for {@code Precedes.always}; a blocked first start also prevents the next task. */
+  REQUIRED_FIRST_MUST_RUN(Effect.MANDATORY, Effect.BLOCKED_START_PREVENTS),
+  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
+  REQUIRED_ON_SAME_NODE(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
+  /** Stands for {@code RoleBlocked} of the first while the next acts. */
+  @FormerName("THEN_CANCELS_FIRST")
+  REQUIRED_THEN_CANCELS_FIRST(Effect.DEFERS_FIRST),
+  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
+  SAME_NODE(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
+  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
+  SAME_NODE_OR_TARGET(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
+  /** Stands for {@code Precedes.ifPossible}. */
+  SERIALIZE(Effect.HELD_STOP_PREVENTS),
+  /** Stands for {@code Precedes.ifPossible}; a first stop that is not due becomes a restart. */
+  @FormerName("THEN_GRAPHS_FIRST")
+  THEN_INCLUDES_FIRST(Effect.ADDS_FIRST_STOP),
+  /** Stands for {@code Precedes.always}; the first does not migrate live unless the next does. */
+  THEN_REQUIRES_FIRST(Effect.MANDATORY, Effect.FIRST_NOT_LIVE),
+  /** Stands for {@code Precedes.ifPossible}. */
+  @FormerName("UNLESS_FIRST_WAITS_FOR_THEN")
+  UNLESS_CYCLE,
   /** Stands for {@code Precedes.ifPossible} and {@code RunsWithout}. */
-  UNLESS_FIRST_BLOCKED(Effect.NO_NEED);
+  UNLESS_FIRST_BLOCKED(Effect.NO_NEED),
+  /** Stands for {@code Precedes.ifPossible}. */
+  UNLESS_FIRST_MIGRATES(Effect.HELD_STOP_PREVENTS),
+  /** Stands for {@code Precedes.ifPossible}; it no longer prevents the first task. */
+  UNMIGRATABLE_THEN_BLOCKS_FIRST;
 
   @SuppressWarnings("ImmutableEnumChecker") // the set is unmodifiable
   private final Set<Effect> effects;

@@ -4,6 +4,7 @@ import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import java.util.Set;
 
 /**
  * Summarizes what the history of a resource on a node says about its role and its failures.
@@ -23,6 +24,8 @@ import dev.drover.model.contract.Stage;
  * @param removed whether the resource is no longer configured
  * @param hasIncidents whether the resource has a failure, an unexpected result or a live migration
  *     on any node
+ * @param overruledResponses the responses to its other failures, which {@code failureResponse}
+ *     overrules
  */
 @FormerName("Activity")
 @InputFact(from = Stage.ASSESS)
@@ -36,9 +39,15 @@ public record HistorySummary(
     boolean starting,
     @FormerName("smooth") boolean allAsExpected,
     boolean removed,
-    @FormerName("eventful") boolean hasIncidents) {
+    @FormerName("eventful") boolean hasIncidents,
+    Set<OnFail> overruledResponses) {
   /** Whether the resource is active there. */
   public boolean isActive() {
     return role.isActive();
+  }
+
+  /** Whether any failure that counts has this response, even if another one overrules it. */
+  public boolean callsFor(OnFail response) {
+    return failureResponse == response || overruledResponses.contains(response);
   }
 }

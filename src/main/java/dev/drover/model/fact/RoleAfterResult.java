@@ -39,4 +39,9 @@ public record RoleAfterResult(
   public static RoleAfterResult noLowerThan(RecordedResult result, Role role, Clears clears) {
     return new RoleAfterResult(result, role, true, clears);
   }
+
+  /** Returns the role after this result, given the role that was known before it. */
+  public Role applyTo(Role known) {
+    return minimum && known.compareTo(role) > 0 ? known : role;
+  }
 }

@@ -278,7 +278,8 @@ public final class EvaluatedHistories {
                 state.startPending(),
                 history.isAllAsExpected(),
                 entry.resource().isRemoved(),
-                decisionInput.hasNotableHistory(history.primitive())));
+                decisionInput.hasNotableHistory(history.primitive()),
+                state.overruledResponses()));
       }
       if (!history.primitive().isRemoved()
           && !Objects.equals(history.recordedHistory().agent(), history.primitive().agent())) {

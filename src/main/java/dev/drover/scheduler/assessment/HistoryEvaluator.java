@@ -13,7 +13,11 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.SortedHistory;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,15 +32,19 @@ import org.jspecify.annotations.Nullable;
 final class HistoryEvaluator {
   private static final Map<Role, HistoryState> ROUTINE_STATES = new EnumMap<>(Role.class);
 
+  /** An operation that changes the resource says more about it than a monitor. */
+  private static final Comparator<TaskName> CHANGES_FIRST =
+      Comparator.comparing(task -> task == Task.MONITOR);
+
   static {
     for (Role role : Role.values()) {
-      ROUTINE_STATES.put(role, new HistoryState(role, OnFail.IGNORE, false, null));
+      ROUTINE_STATES.put(role, new HistoryState(role, OnFail.IGNORE, Set.of(), false, null));
     }
   }
 
   // by result number
   private final @Nullable RoleAfterResult[] effects;
-  private final @Nullable OnFail[] responses;
+  private final Map<Integer, Set<OnFail>> responses = new HashMap<>();
   private final ClassifiedResult.@Nullable Outcome[] outcomes;
 
   private final List<RoleAfterOutcome> afterOutcomes;
@@ -46,9 +54,6 @@ final class HistoryEvaluator {
    * Creates an evaluator from the rules' conclusions.
    *
    * @param resultCount the number of all recorded results
-   * @param afterOutcomes the conclusions about each distinct outcome
-   * @param delayedReconnects the connections with a reconnect interval; a lost one stays failed
-   *     until the interval is over
    */
   HistoryEvaluator(int resultCount, RuleSession session) {
     this.afterOutcomes = session.facts(RoleAfterOutcome.class);
@@ -59,7 +64,6 @@ final class HistoryEvaluator {
             .collect(Collectors.toSet());
     this.outcomes = new ClassifiedResult.Outcome[resultCount];
     this.effects = new RoleAfterResult[resultCount];
-    this.responses = new OnFail[resultCount];
     for (ClassifiedResult classifiedResult : session.facts(ClassifiedResult.class)) {
       this.outcomes[classifiedResult.result().number()] = classifiedResult.outcome();
     }
@@ -67,10 +71,9 @@ final class HistoryEvaluator {
       this.effects[effect.result().number()] = effect;
     }
     for (FailureResponse response : session.facts(FailureResponse.class)) {
-      OnFail known = this.responses[response.result().number()];
-      if (known == null || known.compareTo(response.onFail()) < 0) {
-        this.responses[response.result().number()] = response.onFail();
-      }
+      this.responses
+          .computeIfAbsent(response.result().number(), number -> EnumSet.noneOf(OnFail.class))
+          .add(response.onFail());
     }
   }
 
@@ -98,6 +101,40 @@ final class HistoryEvaluator {
     return null;
   }
 
+  /** Evaluates a history whose results the rules have classified one by one. */
+  HistoryState evaluate(SortedHistory history) {
+    Role role = Role.UNKNOWN;
+    OpenResponses open = new OpenResponses(delayedReconnects.contains(history.primitive().name()));
+    for (RecordedResult result : history.facts()) {
+      RoleAfterResult effect = findEffect(result, history.outcomes().get(result.order()));
+      if (effect != null) {
+        role = effect.applyTo(role);
+        open.removeEndedBy(effect);
+      }
+      open.addAll(responses.getOrDefault(result.number(), Set.of()));
+    }
+    List<TaskName> running = findRunningTasks(history);
+    return new HistoryState(
+        role,
+        open.prevailing(),
+        open.overruled(),
+        running.contains(Task.START),
+        running.stream().min(CHANGES_FIRST).orElse(null));
+  }
+
+  /** Returns the tasks in progress, newest first. Probes are left out, as they are in reports. */
+  private List<TaskName> findRunningTasks(SortedHistory history) {
+    List<TaskName> running = new ArrayList<>();
+    for (RecordedResult result : history.facts()) {
+      if (outcomes[result.number()] == ClassifiedResult.Outcome.PENDING && !result.isProbe()) {
+        running.add(0, TaskName.of(result.operation()));
+      } else if (result.changesState() && !result.isMonitor()) {
+        // A node runs one operation of a resource at a time, so all earlier ones have ended.
+        running.clear();
+      }
+    }
+    return running;
+  }
 
   private @Nullable RoleAfterResult findEffect(
       RecordedResult result, OperationResultCodes outcome) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.model.Role;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HistorySummaryTest {
@@ -16,6 +17,6 @@ class HistorySummaryTest {
 
   private static HistorySummary summaryWithRole(Role role) {
     return new HistorySummary(
-        "web", "n1", "web@n1", role, OnFail.IGNORE, 1, false, true, false, false);
+        "web", "n1", "web@n1", role, OnFail.IGNORE, 1, false, true, false, false, Set.of());
   }
 }
