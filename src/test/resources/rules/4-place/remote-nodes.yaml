@@ -15,3 +15,21 @@
   silent:
     - changed: {WorkerSession: [far, READY]}
     - changed: {Node: {kind: GUEST}}
+
+"The connection to a node that shuts down is stopped":
+  fires:
+    given: [{ShutdownRequested: far}, {RemoteConnection: [link, far]}]
+    concludes: [{RoleLimit: [link, STOPPED, its node is shutting down]}]
+  silent:
+    - changed: {ShutdownRequested: {node: n1}}
+
+"A lost connection waits for its reconnect interval before any member tries it again":
+  fires:
+    given:
+      - RemoteConnection: [far, far, 60000]
+      - HistorySummary: {resource: far, node: n1, failureResponse: RESET_REMOTE}
+    concludes: [{RoleLimit: [far, STOPPED, its reconnect_interval has not passed]}]
+  silent:
+    - changed: {RemoteConnection: {reconnectMs: 0}}
+    - changed: {HistorySummary: {failureResponse: RESTART}}
+    - with: {FailuresMaskedByNodeFailure: [n1, -1]}

@@ -2,8 +2,8 @@ package dev.drover.policy;
 
 import dev.drover.model.Score;
 import dev.drover.model.fact.CurrentTime;
-import dev.drover.model.fact.ParameterChange;
 import dev.drover.model.fact.OnFail;
+import dev.drover.model.fact.ParameterChange;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

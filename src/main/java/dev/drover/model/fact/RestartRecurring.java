@@ -9,5 +9,5 @@ import dev.drover.model.contract.Stage;
  * @param resource the primitive's id
  * @param node the node's id
  */
-@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record RestartRecurring(String resource, String node) {}

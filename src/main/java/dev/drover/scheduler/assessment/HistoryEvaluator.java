@@ -147,5 +147,4 @@ final class HistoryEvaluator {
     }
     return afterResult;
   }
-
 }

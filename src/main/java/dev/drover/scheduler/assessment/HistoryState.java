@@ -16,4 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param pendingTask the operation in progress that reports show, or null
  */
 public record HistoryState(
-    Role role, OnFail response, Set<OnFail> overruledResponses, boolean startPending, @Nullable TaskName pendingTask) {}
+    Role role,
+    OnFail response,
+    Set<OnFail> overruledResponses,
+    boolean startPending,
+    @Nullable TaskName pendingTask) {}

@@ -1,0 +1,27 @@
+# yaml-language-server: $schema=../../docs/schema/scenario.schema.json
+scenario: failed-start-waits-for-its-stop
+about: >
+  A start fails, and the resource is unmanaged before it can be stopped. The failure outlasts its failure-timeout, because
+  the resource may be half started. It expires once the resource has been stopped.
+cluster:
+  options: {fencing-enabled: false}
+  nodes: [a]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", options: {failure-timeout: 1min}}
+steps:
+  - when:
+      - fails: {resource: web, operation: start, on: a}
+      - during:
+          action: start web on a
+          event: {resource-options: {resource: web, values: {is-managed: false}}}
+    then:
+      - never: stop web
+  - when:
+      - time-passes: 5min
+    then:
+      - {resource: web, is: failed}
+  - when:
+      - resource-options: {resource: web, values: {is-managed: true}}
+    then:
+      - in-order: [stop web on a, start web on a]
+      - {failures: web, on: a, count: 0}
