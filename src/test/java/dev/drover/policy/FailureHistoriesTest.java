@@ -50,6 +50,15 @@ class FailureHistoriesTest {
   }
 
   @Test
+  void blockedDemotionLeavesInstanceAloneAndPromotesNoOther() throws Exception {
+    Decision decision =
+        new History().promotable().onFail("demote", "block").failed("demote").decide();
+
+    assertThat(web(decision).role()).isEqualTo(Role.PROMOTED);
+    assertThat(calls(decision)).containsExactly("start web on b");
+  }
+
+  @Test
   void demotionEndsOnlyFailureThatCallsForIt() throws Exception {
     History mild = new History().promotable().onFail("promote", "demote");
     History severe = new History().promotable().onFail("promote", "restart");
