@@ -10,7 +10,7 @@ cluster:
     - primitive: web
       agent: ocf:pacemaker:Dummy
       options: {failure-timeout: 1min}
-      operations: {monitor: 10s, stop: {on-fail: ignore}}
+      operations: {stop: {on-fail: ignore}}
 steps:
   - then:
       - {runs: web, on: a}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
-scenario: failed-start-waits-for-its-stop
+scenario: failed-start-outlasts-its-timeout
 about: >
   A start fails, and the resource is unmanaged before it can be stopped. The failure outlasts its failure-timeout, because
-  the resource may be half started. It expires once the resource has been stopped.
+  the resource may be half started. It expires once a later operation has shown the state.
 cluster:
   options: {fencing-enabled: false}
   nodes: [a]
@@ -23,5 +23,5 @@ steps:
   - when:
       - resource-options: {resource: web, values: {is-managed: true}}
     then:
-      - in-order: [stop web on a, start web on a]
+      - {runs: web, on: a}
       - {failures: web, on: a, count: 0}
