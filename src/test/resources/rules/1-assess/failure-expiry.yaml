@@ -1,32 +1,102 @@
-"A failure timeout applies unless the failures would block the resource":
+"An unexpected result that is not a success is a failure, however old it is":
   fires:
     given:
-      - ConfiguredPrimitive: {name: web, options: {failure-timeout: 60s}}
-      - Node: n1
-    concludes:
-      - FailureTimeout: [web, n1, 60]
-  silent:
-    - changed: {ConfiguredPrimitive: {options: {failure-timeout: 0}}}
-    - changed: {ConfiguredPrimitive: {options: {}}}
-    - with: {BlockingFailure: [web, n1]}
-
-"A counted failure of an operation with on-fail block never expires":
-  fires:
-    given:
-      - RecordedResult: {resource: web, node: n1, operation: monitor, intervalMs: 10000, rc: 1}
-      - Operation: {resource: web, name: monitor, intervalMs: 10000, options: {on-fail: block}}
-      - RecordedFailCount: {resource: web, node: n1, count: 1}
-    concludes:
-      - BlockingFailure: [web, n1]
+      - RecordedResult: &h {resource: web, node: n1, operation: start, rc: 1}
+    concludes: [{FailedResult: [*h]}]
   silent:
     - changed: {RecordedResult: {rc: 0}}
-    - changed: {Operation: {options: {on-fail: restart}}}
-    - changed: {Operation: {intervalMs: 20000}}
-    - changed: {Operation: {name: start}}
-    - changed: {Operation: {configured: false}}
-    - changed: {Operation: {resource: other}}
+    - changed: {RecordedResult: {status: -1}}
+    - changed: {RecordedResult: {status: 1}}
+    - changed: {RecordedResult: {operation: notify}}
+    - with: {ClassifiedResult: [*h, SUCCESS]}
+
+"The failure-timeout of a resource that has failed applies on every node":
+  fires:
+    given:
+      - ConfiguredPrimitive: {name: web, options: {failure-timeout: 2min}}
+      - RecordedFailCount: [web, web, n1, 1, 1000]
+      - Node: n1
+    concludes: [{FailureTimeout: [web, n1, 120]}]
+  silent:
+    - changed: {ConfiguredPrimitive: {options: {failure-timeout: 0}}}
+    - changed: {RecordedFailCount: {baseName: db}}
+    - with: {RemoteConnection: [web, far, 60000]}
+
+"The reconnect interval of a connection replaces its failure-timeout":
+  fires:
+    given: [{RemoteConnection: [far, far, 1500]}, {Node: {id: n1, kind: MEMBER}}]
+    concludes: [{FailureTimeout: [far, n1, 2]}]
+  silent:
+    - changed: {RemoteConnection: {reconnectMs: 0}}
+    - changed: {Node: {kind: REMOTE}}
+
+"A fail count expires when the timeout has passed since its last failure":
+  fires:
+    given: [{FailureTimeout: [web, n1, 60]}, {RecordedFailCount: ["web:1", web, n1, 2, 1000]}, {CurrentTime: 1060}]
+    concludes: [{ExpiredFailCount: ["web:1", n1]}]
+  silent:
+    - changed: {CurrentTime: {seconds: 1059}}
+    - changed: {RecordedFailCount: {lastFailure: 0}}
     - changed: {RecordedFailCount: {count: 0}}
     - changed: {RecordedFailCount: {node: n2}}
+    - with: {BlockingFailure: [web, n1]}
+
+"A fail count applies until it expires":
+  fires:
+    given: [{RecordedFailCount: [web, web, n1, 2, 1000]}]
+    concludes: [{CurrentFailCount: [web, n1, 2]}]
+  silent:
+    - changed: {RecordedFailCount: {count: 0}}
+    - with: {ExpiredFailCount: [web, n1]}
+
+"An expired fail count is cleared, together with the record of the last failure":
+  fires:
+    given: [{ExpiredFailCount: [web, n1]}, {RecordedResult: {historyId: web@n1, resource: web, node: n1}}]
+    concludes: [{ClearFailCount: [web@n1, n1, its failures have expired]}]
+  silent:
+    - changed: {RecordedResult: {node: n2}}
+    - changed: {RecordedResult: {failCountName: "web:1"}}
+
+"A failed result is due to expire when the timeout has passed since it was recorded":
+  fires:
+    given:
+      - FailureTimeout: [web, n1, 60]
+      - FailedResult: [&h {resource: web, node: n1, operation: start, rc: 1, changedAt: 1000}]
+      - CurrentTime: 1060
+    concludes: [{PastFailureTimeout: [*h]}]
+  silent:
+    - changed: {CurrentTime: {seconds: 1059}}
+    - changed: {FailedResult: [{resource: web, node: n1, operation: start, rc: 1, changedAt: 0}]}
+    - changed: {FailureTimeout: {node: n2}}
+
+"A failed result that is due expires, unless something still depends on it":
+  fires:
+    given:
+      - PastFailureTimeout: [&h {resource: web, node: n1, operation: monitor, intervalMs: 10000, rc: 1}]
+    concludes: [{ExpiredFailure: [*h]}]
+  silent:
+    - with: {BlockingFailure: [web, n1]}
+    - with: {CurrentFailCount: [web, n1, 2]}
+
+"After a failed stop has expired, the resource still counts as active":
+  fires:
+    given:
+      - ExpiredFailure: [&h {resource: web, node: n1, operation: stop, rc: 1}]
+      - ConfiguredPrimitive: web
+    concludes: [{RoleAfterResult: [*h, STARTED, true, NOTHING]}]
+  silent:
+    - changed: {ExpiredFailure: [{resource: web, node: n1, operation: start, rc: 1}]}
+    - changed: {ExpiredFailure: [{resource: web, node: n1, operation: stop, status: 7}]}
+    - with: {RunsInside: [web, vm]}
+
+"A recurring operation whose newest result has expired must report again":
+  fires:
+    given:
+      - ExpiredFailure: [&h {resource: web, operation: monitor, intervalMs: 10000, order: 1, rc: 1}]
+    concludes: [{RescheduleAfterExpiry: [*h]}]
+  silent:
+    - changed: {ExpiredFailure: [{resource: web, operation: start, order: 1, rc: 1}]}
+    - with: {RecordedResult: {number: 1, resource: web, operation: monitor, intervalMs: 10000, order: 2}}
 
 "A failed stop that requires fencing never expires":
   fires:
@@ -61,113 +131,3 @@
     - changed: {Node: {kind: GUEST}}
     - changed: {Operation: {options: {on-fail: restart}}}
     - with: {RecordedResult: {number: 1, historyId: web@n1, resource: web, node: n1, order: 2, operation: stop, rc: 0}}
-
-"The fail count of a resource counts until its failure timeout has passed":
-  fires:
-    given:
-      - RecordedFailCount: {resource: web, node: n1, count: 2, lastFailure: 100}
-      - CurrentTime: 160
-    concludes:
-      - CurrentFailCount: [web, n1, 2]
-  silent:
-    - changed: {RecordedFailCount: {count: 0}}
-    - with: {FailureTimeout: [web, n1, 59]}
-
-"A result is past its failure timeout, unless newer failures still count":
-  fires:
-    given:
-      - RecordedResult: &h {resource: web, node: n1, operation: monitor, rc: 1, changedAt: 100}
-      - FailureTimeout: [web, n1, 60]
-      - CurrentTime: 160
-    concludes:
-      - PastFailureTimeout: [*h]
-  silent:
-    - changed: {CurrentTime: 159}
-    - changed: {RecordedResult: {changedAt: 0}}
-    - changed: {RecordedResult: {status: 7}}
-    - changed: {FailureTimeout: {node: n2}}
-    - with: {CurrentFailCount: [web, n1, 1]}
-
-"A result past its failure timeout has expired, unless it is a probe that found out the state":
-  fires:
-    given:
-      - RecordedResult: &h {resource: web, node: n1, operation: probe, rc: 1, changedAt: 100}
-      - PastFailureTimeout: [*h]
-    concludes:
-      - ExpiredFailure: [*h]
-  silent:
-    - changed: {RecordedResult: {rc: 7}}
-    - changed: {RecordedResult: {rc: 0}}
-    - changed: {RecordedResult: {rc: 8}}
-
-"A recurring operation is scheduled again when its failure expires":
-  fires:
-    given:
-      - RecordedResult: &h {resource: web, node: n1, operation: monitor, intervalMs: 10000, rc: 1}
-      - ExpiredFailure: [*h]
-      - Online: n1
-    concludes:
-      - RescheduleAfterExpiry: [*h]
-  silent:
-    - changed: {RecordedResult: {intervalMs: 0}}
-    - changed: {RecordedResult: {rc: 0}}
-    - changed: {Online: n2}
-    - with: {Suspected: n1}
-
-"A fail count is reset when all its failures are past their timeout":
-  fires:
-    given:
-      - PastFailureTimeout: [&h {historyId: web@n1, resource: web, failCountName: web, node: n1, operation: monitor, rc: 1}]
-      - RecordedFailCount: {resource: web, node: n1, count: 1}
-    concludes:
-      - ClearFailCount: [web@n1, n1, it expired]
-  silent:
-    - changed: {RecordedFailCount: {count: 0}}
-    - changed: {RecordedFailCount: {node: n2}}
-    - changed: {RecordedFailCount: {resource: other}}
-
-"A fail count is reset when the parameters changed after a failed start or monitor":
-  fires:
-    given:
-      - RecordedResult: &h {historyId: web@n1, resource: web, node: n1, operation: start, rc: 1, lastFailure: true, change: RESTART}
-    concludes:
-      - ClearFailCount: [web@n1, n1, it failed with other parameters]
-  silent:
-    - changed: {RecordedResult: {lastFailure: false}}
-    - changed: {RecordedResult: {change: NONE}}
-    - changed: {RecordedResult: {change: UNKNOWN}}
-    - changed: {RecordedResult: {operation: promote}}
-    - changed: {RecordedResult: {operation: stop}}
-    - with: {PastFailureTimeout: [*h]}
-
-"The failures of a connection expire after its reconnect interval":
-  fires:
-    given: [{RemoteConnection: [far, far, 60000]}, {Node: n1}]
-    concludes: [{FailureTimeout: [far, n1, 60]}]
-  silent:
-    - changed: {RemoteConnection: [far, far, 0]}
-    - with: {BlockingFailure: [far, n1]}
-
-"With fencing, the loss of a connection with a reconnect interval expires only after its node has been fenced":
-  fires:
-    given:
-      - ClusterOption: [fencing-enabled, true]
-      - RecordedResult: &h {resource: far, node: n1, operation: monitor, intervalMs: 10000}
-      - RemoteConnection: [far, far, 60000]
-    concludes:
-      - ExpiresAfterFencing: [*h]
-  silent:
-    - changed: {ClusterOption: [fencing-enabled, false]}
-    - changed: {RemoteConnection: [far, far, 0]}
-    - with: {RemoteNodeReported: [far, true]}
-
-"An old failure of a connection with a reconnect interval is reset even if its fail count is 0":
-  fires:
-    given:
-      - RecordedResult: &h {resource: far, node: n1, operation: monitor, intervalMs: 10000, lastFailure: true}
-      - PastFailureTimeout: [*h]
-      - RemoteConnection: [far, far, 60000]
-    concludes:
-      - ClearFailCount: [far, n1, the connection is due for another attempt]
-  silent:
-    - with: {RecordedFailCount: {resource: far, node: n1, count: 1}}

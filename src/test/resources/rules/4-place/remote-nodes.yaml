@@ -8,22 +8,6 @@
     - with: {InMaintenance: far}
     - with: {Unclean: far}
 
-"The connection to a remote or guest node that asked to leave is stopped":
-  fires:
-    given: [{RemoteConnection: [far, far]}, {ShutdownRequested: far}]
-    concludes: [{RoleLimit: [far, STOPPED, remote shutdown]}]
-  silent:
-    - changed: {ShutdownRequested: n1}
-    - with: [{WorkerSession: [far, READY]}, {Node: {id: far, kind: REMOTE}}, {Active: [web, far]}]
-
-"A lost connection to a remote node stays down until its reconnect interval has passed":
-  fires:
-    given: [{HistorySummary: [far, n1, far, STARTED, RESET_REMOTE]}, {RemoteConnection: [far, far, 60000]}]
-    concludes: [{RoleLimit: [far, STOPPED, remote reset]}]
-  silent:
-    - changed: {RemoteConnection: [far, far, 0]}
-    - changed: {HistorySummary: [far, n1, far, STARTED, RESTART]}
-
 "A connection stays stopped until the daemon of its node is back, unless the node is a guest that may be booting":
   fires:
     given: [{RemoteConnection: [far, far]}, {WorkerSession: [far, ABSENT]}, {Node: {id: far, kind: REMOTE}}]
@@ -31,3 +15,21 @@
   silent:
     - changed: {WorkerSession: [far, READY]}
     - changed: {Node: {kind: GUEST}}
+
+"The connection to a node that shuts down is stopped":
+  fires:
+    given: [{ShutdownRequested: far}, {RemoteConnection: [link, far]}]
+    concludes: [{RoleLimit: [link, STOPPED, its node is shutting down]}]
+  silent:
+    - changed: {ShutdownRequested: {node: n1}}
+
+"A lost connection waits for its reconnect interval before any member tries it again":
+  fires:
+    given:
+      - RemoteConnection: [far, far, 60000]
+      - HistorySummary: {resource: far, node: n1, failureResponse: RESET_REMOTE}
+    concludes: [{RoleLimit: [far, STOPPED, its reconnect_interval has not passed]}]
+  silent:
+    - changed: {RemoteConnection: {reconnectMs: 0}}
+    - changed: {HistorySummary: {failureResponse: RESTART}}
+    - with: {FailuresMaskedByNodeFailure: [n1, -1]}

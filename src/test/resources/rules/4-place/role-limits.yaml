@@ -1,53 +1,3 @@
-"A failure with on-fail stop keeps the resource stopped":
-  fires:
-    given: [{HistorySummary: {resource: web, node: n1, failureResponse: STOP}}]
-    concludes: [{RoleLimit: [web, STOPPED, on-fail=stop]}]
-  silent:
-    - changed: {HistorySummary: {failureResponse: RESTART}}
-    - with: {FailuresMaskedByNodeFailure: [n1, -1]}
-    - with: {Resource: {id: web, anonymous: true}}
-
-"A failure with on-fail stop stops an anonymous instance only if it is active":
-  fires:
-    given: [{HistorySummary: {resource: "web:0", node: n1, role: STARTED, failureResponse: STOP}}, {Resource: {id: "web:0", anonymous: true}}]
-    concludes: [{RoleLimit: ["web:0", STOPPED, on-fail=stop]}]
-  silent:
-    - changed: {HistorySummary: {failureResponse: RESTART}}
-    - changed: {HistorySummary: {role: STOPPED}}
-    - changed: {Resource: {anonymous: false}}
-    - with: {FailuresMaskedByNodeFailure: [n1, -1]}
-
-"A failed demotion with on-fail block keeps the resource stopped":
-  fires:
-    given:
-      - RecordedResult: &h {historyId: db@n1, resource: db, node: n1, operation: demote, rc: 1}
-      - FailureResponse: [*h, BLOCK]
-      - HistorySummary: {resource: db, node: n1, historyId: db@n1, failureResponse: BLOCK}
-    concludes:
-      - RoleLimit: [db, STOPPED, demote with on-fail=block]
-  silent:
-    - changed: {RecordedResult: {operation: promote}}
-    - changed: {FailureResponse: {onFail: RESTART}}
-    - changed: {HistorySummary: {failureResponse: FENCE}}
-    - changed: {HistorySummary: {historyId: db@n2}}
-
-"An instance whose promotion failed is not promoted until it has recovered":
-  fires:
-    given:
-      - RecordedResult: &h {historyId: db@n1, resource: db, node: n1, operation: promote, rc: 1}
-      - FailureResponse: [*h, RESTART]
-      - HistorySummary: {resource: "db:0", node: n1, historyId: db@n1, failureResponse: RESTART}
-      - Resource: {id: "db:0", promotable: true}
-    concludes:
-      - RoleLimit: ["db:0", UNPROMOTED, failure]
-  silent:
-    - changed: {RecordedResult: {operation: start}}
-    - changed: {FailureResponse: {onFail: IGNORE}}
-    - changed: {HistorySummary: {failureResponse: IGNORE}}
-    - changed: {HistorySummary: {allAsExpected: true}}
-    - changed: {Resource: {promotable: false}}
-    - changed: {HistorySummary: {historyId: db@n2}}
-
 "With target-role stopped, a resource stays stopped":
   fires:
     given: [{TargetRole: [web, STOPPED]}, {Resource: {id: web}}]
@@ -65,16 +15,32 @@
     - changed: {Resource: {promotable: false}}
     - changed: {Resource: {kind: GROUP}}
 
-"Without quorum, no-quorum-policy demote leaves nothing promoted":
+"A resource that has failed with on-fail stop starts nowhere until the failure is cleaned up or expires":
   fires:
     given:
-      - QuorumPolicy: demote
-      - Resource: {id: "db:0", promotable: true}
-      - Active: ["db:0", n1, PROMOTED]
-    concludes:
-      - RoleLimit: ["db:0", UNPROMOTED, no-quorum-policy=demote]
+      - HistorySummary: {resource: web, node: n1, role: STOPPED, failureResponse: STOP}
+    concludes: [{RoleLimit: [web, STOPPED, a failure with on-fail stop]}]
   silent:
-    - changed: {QuorumPolicy: stop}
+    - changed: {HistorySummary: {failureResponse: RESTART}}
+    - with: {Resource: {id: web, anonymous: true}}
+    - with: {FailuresMaskedByNodeFailure: [n1, -1]}
+
+"An instance whose promotion has failed leaves the role to others until it has recovered":
+  fires:
+    given:
+      - FailureResponse: [{historyId: db@n1, resource: db, operation: promote, rc: 1}, RESTART]
+      - HistorySummary: {resource: "db:0", node: n1, historyId: db@n1, role: PROMOTED, failureResponse: RESTART}
+    concludes: [{RoleLimit: ["db:0", UNPROMOTED, a failed promotion]}]
+  silent:
+    - changed: {FailureResponse: {onFail: IGNORE}}
+    - changed: {FailureResponse: [{historyId: db@n1, resource: db, operation: monitor, rc: 1}]}
+    - changed: {HistorySummary: {failureResponse: IGNORE}}
+    - changed: {HistorySummary: {role: STOPPED}}
+
+"Without quorum, no-quorum-policy demote leaves no instance promoted":
+  fires:
+    given: [{QuorumPolicy: demote}, {Resource: {id: "db:0", promotable: true}}]
+    concludes: [{RoleLimit: ["db:0", UNPROMOTED, no quorum]}]
+  silent:
+    - changed: {QuorumPolicy: {policy: freeze}}
     - changed: {Resource: {promotable: false}}
-    - changed: {Resource: {kind: GROUP}}
-    - changed: {Active: {role: STARTED}}
