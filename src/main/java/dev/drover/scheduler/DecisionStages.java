@@ -78,7 +78,11 @@ final class DecisionStages {
       FencingDeviceAccess deviceAccess) {}
 
   /** The result of the stage {@code 4-place}. */
-  private record Places(ResourcePlacer placer, PlacementResult result, Set<String> looseGroups, CapacityAmounts capacities) {}
+  private record Places(
+      ResourcePlacer placer,
+      PlacementResult result,
+      Set<String> looseGroups,
+      CapacityAmounts capacities) {}
 
   /** The result of the stage {@code 6-order}. */
   private record Actions(List<Colocation> colocations, Supplier<ActionPlanner.Plan> plan) {}
@@ -334,7 +338,8 @@ final class DecisionStages {
             situation.histories().evaluated(),
             situation.states(),
             places.result().placements(),
-            colocations, places.capacities());
+            colocations,
+            places.capacities());
     return new Actions(
         colocations, new ActionPlanner(input, session, () -> session.fireStage(ORDER)).plan());
   }

@@ -1,6 +1,5 @@
 package dev.drover.scheduler;
 
-
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.rules.Conclusion;

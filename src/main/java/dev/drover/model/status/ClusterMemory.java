@@ -205,7 +205,15 @@ public record ClusterMemory(
     Map<String, TrackedCondition> kept = all.isEmpty() ? null : byKey;
     return thisIfEqual(
         new ClusterMemory(
-            fencings, locations, attributes, skippedWaits, reboots, clockLag, kept, destinations, guarded));
+            fencings,
+            locations,
+            attributes,
+            skippedWaits,
+            reboots,
+            clockLag,
+            kept,
+            destinations,
+            guarded));
   }
 
   public Collection<Destination> plannedDestinations() {
@@ -220,27 +228,59 @@ public record ClusterMemory(
     return Objects.equals(kept, destinations)
         ? this
         : new ClusterMemory(
-            fencings, locations, attributes, skippedWaits, reboots, clockLag, conditions, kept, guarded);
+            fencings,
+            locations,
+            attributes,
+            skippedWaits,
+            reboots,
+            clockLag,
+            conditions,
+            kept,
+            guarded);
   }
 
   /** Returns the memory for a decision in place of a policy that has failed closed. */
   public ClusterMemory withGuarded(GuardedResources resources) {
     return new ClusterMemory(
-        fencings, locations, attributes, skippedWaits, reboots, clockLag, conditions, destinations, resources);
+        fencings,
+        locations,
+        attributes,
+        skippedWaits,
+        reboots,
+        clockLag,
+        conditions,
+        destinations,
+        resources);
   }
 
   /** Returns the memory after a node was fenced. */
   public ClusterMemory withFencing(String node, Fencing fencing) {
     Map<String, Fencing> all = put(fencings, node, fencing);
     return new ClusterMemory(
-        all, locations, attributes, skippedWaits, reboots, clockLag, conditions, destinations, guarded);
+        all,
+        locations,
+        attributes,
+        skippedWaits,
+        reboots,
+        clockLag,
+        conditions,
+        destinations,
+        guarded);
   }
 
   /** Returns the memory after a node came back from an unexpected reboot. */
   public ClusterMemory withReboot(String node, long time) {
     Map<String, Long> all = put(reboots, node, time);
     return new ClusterMemory(
-        fencings, locations, attributes, skippedWaits, all, clockLag, conditions, destinations, guarded);
+        fencings,
+        locations,
+        attributes,
+        skippedWaits,
+        all,
+        clockLag,
+        conditions,
+        destinations,
+        guarded);
   }
 
   /** Records that a fenced node is in the cluster again; returns this object if that is no news. */
@@ -260,7 +300,15 @@ public record ClusterMemory(
   /** Returns the memory with other locations of all primitives. */
   public ClusterMemory withLocations(Map<String, Location> all) {
     return new ClusterMemory(
-        fencings, all, attributes, skippedWaits, reboots, clockLag, conditions, destinations, guarded);
+        fencings,
+        all,
+        attributes,
+        skippedWaits,
+        reboots,
+        clockLag,
+        conditions,
+        destinations,
+        guarded);
   }
 
   /** Returns the memory after an operator has ended a wait of a resource. */
@@ -286,7 +334,15 @@ public record ClusterMemory(
     }
     Map<String, RememberedAttributes> all = put(attributes, node.name(), updated);
     return new ClusterMemory(
-        fencings, locations, all, skippedWaits, reboots, clockLag, conditions, destinations, guarded);
+        fencings,
+        locations,
+        all,
+        skippedWaits,
+        reboots,
+        clockLag,
+        conditions,
+        destinations,
+        guarded);
   }
 
   /** Forgets all other nodes and resources; returns this object if there are none. */
@@ -301,7 +357,9 @@ public record ClusterMemory(
                 skippedWaits, (resource, skipped) -> isResource.test(resource) ? skipped : null),
             replace(reboots, (node, time) -> nodes.contains(node) ? time : null),
             clockLag,
-            conditions, destinations, guarded));
+            conditions,
+            destinations,
+            guarded));
   }
 
   /**
@@ -323,7 +381,15 @@ public record ClusterMemory(
     ClockLag lag = clockLag.update(LongStream.concat(times(), otherTimes), now);
     return thisIfEqual(
         new ClusterMemory(
-            fencings, locations, attributes, waits, reboots, lag, conditions, destinations, guarded));
+            fencings,
+            locations,
+            attributes,
+            waits,
+            reboots,
+            lag,
+            conditions,
+            destinations,
+            guarded));
   }
 
   private LongStream times() {

@@ -1,6 +1,5 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.status.InstanceName;
 import dev.drover.model.Score;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.NodeScoreForAllResources;
@@ -8,6 +7,7 @@ import dev.drover.model.fact.StickinessOnNode;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
+import dev.drover.model.status.InstanceName;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.reason.NodeScore;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;

@@ -2,13 +2,11 @@ package dev.drover.scheduler.placement;
 
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.NodeCapacity;
-import dev.drover.model.fact.PlacementStrategy;
 import dev.drover.model.fact.RequiredCapacity;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
-import dev.drover.scheduler.facts.DecisionInput;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
 import java.time.Instant;
 import java.util.HashMap;

@@ -83,9 +83,13 @@ record ColocationLink(
   boolean hasPresentPrimaryAt(TargetNode node) {
     Object location = locationOf(node, dependent);
     return primaries.stream()
-        .filter(each -> primaryRole == null || each.presentPlace().isPromoted() == (primaryRole == Role.PROMOTED))
+        .filter(
+            each ->
+                primaryRole == null
+                    || each.presentPlace().isPromoted() == (primaryRole == Role.PROMOTED))
         .anyMatch(
-            each -> each.currentNode != null && locationOf(each.currentNode, each).equals(location));
+            each ->
+                each.currentNode != null && locationOf(each.currentNode, each).equals(location));
   }
 
   boolean hasPrimaryAt(TargetNode node) {

@@ -123,7 +123,9 @@ final class DestinationReader {
     }
   }
 
-  /** The stickiness of a dependent must not draw a primary to a node that it has not set out for. */
+  /**
+   * The stickiness of a dependent must not draw a primary to a node that it has not set out for.
+   */
   private void releaseThoseWhosePrimaryStays() {
     Deque<ScoredResource> toCheck = new ArrayDeque<>(onTheirWay);
     while (!toCheck.isEmpty()) {

@@ -49,7 +49,9 @@ final class Influence {
    * resource on its node, but draws it to no other.
    */
   int limitFor(ColocationLink link, NodeScores scores) {
-    return presentNode != null && link.dependent().isLeftOut() ? scores.on(presentNode) : Score.LIMIT;
+    return presentNode != null && link.dependent().isLeftOut()
+        ? scores.on(presentNode)
+        : Score.LIMIT;
   }
 
   /** A dependent without influence counts only if that moves no healthy resource. */

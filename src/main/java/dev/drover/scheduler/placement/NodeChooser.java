@@ -57,7 +57,8 @@ final class NodeChooser {
     ScoredResource primitive = ranking.resource;
     boolean isPlanned = node == primitive.destination || other == primitive.destination;
     boolean couldStay =
-        primitive.state.isActive() && (node == primitive.currentNode || other == primitive.currentNode);
+        primitive.state.isActive()
+            && (node == primitive.currentNode || other == primitive.currentNode);
     if (isPlanned && !couldStay) {
       return node == primitive.destination;
     }

@@ -165,7 +165,8 @@ final class NodeRanking {
     if (limit == NodeScores.BAN) {
       return;
     }
-    if (addIfNodeRemains(companion.passOn(scores, score -> link.pull(Math.min(score, limit)), this, input))
+    if (addIfNodeRemains(
+            companion.passOn(scores, score -> link.pull(Math.min(score, limit)), this, input))
         || addIfNodeRemains(companion.passOn(scores, link::pullOfBan, this, input))) {
       companions.add(companion);
     }

@@ -24,11 +24,13 @@ import dev.drover.model.fact.RequiredMember;
 import dev.drover.model.fact.ReservedNode;
 import dev.drover.model.fact.RoleLimit;
 import dev.drover.model.fact.Stays;
+import dev.drover.model.fact.Stickiness;
 import dev.drover.model.fact.TakesOnlyFreeCapacity;
 import dev.drover.model.fact.Usable;
 import dev.drover.model.fact.UsableWhenConnected;
 import dev.drover.model.fact.UsesCapacity;
 import dev.drover.model.fact.UsesHostAttributes;
+import dev.drover.model.status.Destination;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.assessment.EvaluatedHistories;
 import dev.drover.scheduler.facts.ColocationDomains;
@@ -42,8 +44,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import dev.drover.model.fact.Stickiness;
-import dev.drover.model.status.Destination;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -158,7 +158,10 @@ public final class PlacementInputBuilder {
    * @param destinations where the transition that this decision interrupts was to start resources
    */
   public ResourcePlacer build(
-      List<Colocation> configured, List<Colocation> implied, EvaluatedHistories histories, Collection<Destination> destinations) {
+      List<Colocation> configured,
+      List<Colocation> implied,
+      EvaluatedHistories histories,
+      Collection<Destination> destinations) {
     readNodes();
     readStructure();
     readRestrictions();

@@ -212,7 +212,8 @@ final class ScoredResource {
   }
 
   Place presentPlace() {
-    boolean isPromoted = countsAsPromoted || (state.role() == Role.PROMOTED && promotableClone() != null);
+    boolean isPromoted =
+        countsAsPromoted || (state.role() == Role.PROMOTED && promotableClone() != null);
     return currentNode == null ? Place.NONE : new Place(currentNode.index, isPromoted);
   }
 

@@ -28,7 +28,9 @@ final class Dependents {
    */
   boolean dependsOn(Goal dependent, Goal primary) {
     Set<Primitive> found =
-        primary.count() == 1 ? allOf(primary.set()) : apart.computeIfAbsent(primary.set(), set -> find(set, false));
+        primary.count() == 1
+            ? allOf(primary.set())
+            : apart.computeIfAbsent(primary.set(), set -> find(set, false));
     return dependent.set().members.stream().anyMatch(found::contains)
         && !leadsTo(dependent.set(), primary.set());
   }

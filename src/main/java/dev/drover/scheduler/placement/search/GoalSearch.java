@@ -210,8 +210,7 @@ final class GoalSearch {
   }
 
   private boolean givesWay(Goal other, Goal goal) {
-    if (other.set().first() == goal.set().first()
-        || dependents.dependsOn(goal, other)) {
+    if (other.set().first() == goal.set().first() || dependents.dependsOn(goal, other)) {
       return false;
     }
     return goal.outranks(other) || dependents.dependsOn(other, goal);

@@ -74,8 +74,8 @@ final class Layout {
 
   /**
    * Demotes and stops primitives until the limits, the capacities and some relations hold.
-   * Dependents go before their primaries, what does not run yet before what does, and low priorities
-   * before high ones.
+   * Dependents go before their primaries, what does not run yet before what does, and low
+   * priorities before high ones.
    */
   void dropViolators(Predicate<Relation> isEnforced) {
     dropDependents(primitives, isEnforced);
