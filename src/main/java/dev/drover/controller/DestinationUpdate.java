@@ -1,12 +1,12 @@
 package dev.drover.controller;
 
 import dev.drover.model.Role;
-import dev.drover.model.Task;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.Destination;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +18,7 @@ final class DestinationUpdate {
   static ClusterMemory afterDecision(ClusterMemory memory, Decision decision) {
     List<Destination> destinations = new ArrayList<>();
     for (Action action : decision.transition().executedActions()) {
-      Task task = action.task();
+      Task task = action.task().known();
       boolean isArrival = task == Task.START || task == Task.MIGRATE_FROM || task == Task.PROMOTE;
       if (isArrival && action.resource() != null && action.node() != null) {
         destinations.add(new Destination(action.resource(), action.node(), task == Task.PROMOTE));
