@@ -10,8 +10,8 @@ cluster:
     - {primitive: locks, agent: "ocf:pacemaker:Dummy", utilization: {cpu: 2}, options: {priority: 5}}
     - {primitive: replica, agent: "ocf:pacemaker:Dummy", utilization: {cpu: 2}}
   constraints:
-    - {locate: locks, on: a, score: 100}
-    - {locate: locks, on: b, score: 50}
+    - {locate: locks, on: a, score: 1000}
+    - {locate: locks, on: b, score: 500}
     - {locate: replica, on: b, score: 100}
     - {colocate: replica, with: locks, score: -1000}
     - {order: [start locks, stop replica], kind: Optional, symmetrical: false}
