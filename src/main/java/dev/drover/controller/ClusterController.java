@@ -820,7 +820,6 @@ public final class ClusterController {
     waitTimer.set(decision.decision().executionPolicy().timedWaits().nextDecision(), now);
     transitionPlanner.adoptLastDecision(token);
     listener.transitionPlanned(decision, state());
-    memoryRecorder.recordDestinations(decision);
     StatusDraft status = new StatusDraft(state());
     ActiveTransition transition =
         new ActiveTransition(
@@ -834,6 +833,7 @@ public final class ClusterController {
       current.set(status.toState());
     }
     current.set(operationTracker.forgetFailures(state(), transition::includesFencing));
+    memoryRecorder.recordDestinations(decision);
     activeTransition = transition;
     latestTransition = transition;
     hasDecisionFailed = false;

@@ -10,9 +10,11 @@ import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.Destination;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +31,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlanBasis {
   private final ExecutableDecision planned;
+
+  /** The destinations that the decision has read, and not those that it has led to. */
+  private final Collection<Destination> destinations;
+
   private ClusterState state;
 
   PlanBasis(ClusterState state, ExecutableDecision planned) {
     this.state = state;
     this.planned = planned;
+    this.destinations = state.status().memory().plannedDestinations();
   }
 
   /**
@@ -80,7 +87,7 @@ final class PlanBasis {
    * @param memory the current memory, which has the latest attribute values
    */
   ExecutableDecision planAgain(TransitionPlanner planner, ClusterMemory memory, Instant now) {
-    return planner.plan(state.withMemory(memory), now);
+    return planner.plan(state.withMemory(memory.withDestinations(destinations)), now);
   }
 
   /** Whether another decision has the same actions, agent calls and order as the transition. */

@@ -14,6 +14,7 @@ import dev.drover.model.fact.HeldWithoutFencing;
 import dev.drover.model.fact.Placed;
 import dev.drover.model.fact.Priority;
 import dev.drover.model.fact.RoleAfterOutcome;
+import dev.drover.model.fact.StartNotBefore;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
@@ -130,7 +131,9 @@ final class DecisionStages {
   Optional<Prerequisites> findOverlooked(Conclusions conclusions) {
     ResourcePlacer placer = conclusions.places().placer();
     Supplier<Prerequisites> concluded =
-        () -> Prerequisites.read(session, conclusions.situation().constraints().orders());
+        () ->
+            Prerequisites.read(
+                session, conclusions.situation().constraints().orders(), waitFacts.insertedFacts());
     if (!placer.mayHaveWastedPlace(concluded)) {
       return Optional.empty();
     }
@@ -289,6 +292,8 @@ final class DecisionStages {
     PlacementInputBuilder inputBuilder =
         new PlacementInputBuilder(decisionInput, session, situation.states(), scoreHistory, now);
     session.insertAll(inputBuilder.capacityUsers());
+    inputBuilder.addWaiting(
+        waitFacts.findPendingStarts().stream().map(StartNotBefore::resource).toList());
     Set<String> looseGroups = inputBuilder.looseGroups();
     ResourcePlacer placer =
         inputBuilder.build(

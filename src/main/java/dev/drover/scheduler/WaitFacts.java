@@ -85,11 +85,22 @@ final class WaitFacts {
     }
   }
 
+  /** Returns each {@link StartNotBefore} that has not ended. */
+  List<StartNotBefore> findPendingStarts() {
+    return sorted(StartNotBefore.class)
+        .filter(wait -> applies(wait.resource(), wait.time()))
+        .toList();
+  }
+
+  /** Returns the facts that the waits have led to. */
+  Set<Object> insertedFacts() {
+    return implied.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+  }
+
   /** Withholds the starts and promotions for each {@link StartNotBefore} that has not ended. */
   void insertWithheldStarts() {
     checkResources(session.values(StartNotBefore.class, StartNotBefore::resource));
-    List<StartNotBefore> pending =
-        sorted(StartNotBefore.class).filter(wait -> applies(wait.resource(), wait.time())).toList();
+    List<StartNotBefore> pending = findPendingStarts();
     GuardedResources guarded = memory.guarded();
     if (pending.isEmpty() && guarded == null) {
       return;

@@ -4,6 +4,7 @@ import dev.drover.model.Score;
 import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
 import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,10 @@ final class NodeScores {
 
   int on(TargetNode node) {
     return sums[node.index];
+  }
+
+  int highest() {
+    return Arrays.stream(sums).max().orElse(0);
   }
 
   int at(int nodeIndex) {

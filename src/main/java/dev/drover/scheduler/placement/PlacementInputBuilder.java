@@ -140,6 +140,11 @@ public final class PlacementInputBuilder {
     return capacities;
   }
 
+  /** Notes the resources, by their names, that could not start at once. */
+  public void addWaiting(List<String> names) {
+    forPrimitives(names, name -> name, (name, primitive) -> primitive.hasToWait = true);
+  }
+
   /** Returns the groups whose members need not share a node. */
   public Set<String> looseGroups() {
     Set<String> groups =

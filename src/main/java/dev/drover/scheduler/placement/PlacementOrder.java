@@ -1,5 +1,6 @@
 package dev.drover.scheduler.placement;
 
+import dev.drover.model.Role;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.ResourceCriterion;
 import java.util.ArrayDeque;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Sorts the steps of placement: by priority, but each after those whose results it reads.
@@ -162,6 +164,30 @@ final class PlacementOrder {
                                 || (each.parent != null && each.parent == follower.parent)));
   }
 
+  /**
+   * Returns the clones that a dependent needs promoted beside a given one, and whose constraints
+   * prefer a node more strongly. They choose the node for both.
+   */
+  private static List<ScoredResource> findStrongerPartners(ScoredResource clone) {
+    int own = strongestPreference(clone);
+    return clone.dependents.stream()
+        .filter(PlacementOrder::needsPromotion)
+        .flatMap(link -> link.dependent().primaries.stream())
+        .filter(PlacementOrder::needsPromotion)
+        .flatMap(link -> link.primaries().stream().limit(1))
+        .flatMap(instance -> Stream.ofNullable(instance.promotableClone()))
+        .filter(partner -> strongestPreference(partner) > own)
+        .toList();
+  }
+
+  private static boolean needsPromotion(ColocationLink link) {
+    return link.primaryRole() == Role.PROMOTED && link.colocation().score().isInfinity();
+  }
+
+  private static int strongestPreference(ScoredResource clone) {
+    return clone.promotionPreferences == null ? 0 : clone.promotionPreferences.highest();
+  }
+
   private List<Step> prerequisites(Step step, boolean onlyMandatory) {
     ScoredResource resource = step.resource();
     List<Step> steps = new ArrayList<>();
@@ -170,6 +196,9 @@ final class PlacementOrder {
       resource.primitives().forEach(primitive -> steps.add(placementOf(primitive)));
       links.addAll(resource.parent == null ? List.of() : resource.parent.primaries);
       links.removeIf(link -> followsRoleOf(link, resource));
+      if (!onlyMandatory) {
+        findStrongerPartners(resource).forEach(partner -> steps.add(new Step(partner, true)));
+      }
     } else if (resource.hasInstances()) {
       resource.primitives(ScoredResource::leading).forEach(each -> links.addAll(each.primaries));
     } else if (resource.parent != null && resource.parent.leadingMembers.contains(resource)) {

@@ -53,6 +53,7 @@ final class PlacementReview {
     CloneOptions options = root.resource.cloneOptions();
     return options != null
         && options.promotable()
+        && !root.primitives().isEmpty()
         && root.members.stream().filter(PlacementReview::isPromoted).count()
             < options.promotedMax();
   }

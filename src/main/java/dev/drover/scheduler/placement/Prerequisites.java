@@ -7,6 +7,8 @@ import dev.drover.rules.RuleSession;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * What a resource needs besides a place. The rules conclude this only after placement.
@@ -19,12 +21,21 @@ public record Prerequisites(
   /** The prerequisites before the rules have concluded any. */
   public static final Prerequisites UNKNOWN = new Prerequisites(List.of(), List.of(), Set.of());
 
-  /** Reads the conclusions of the stages after placement. */
-  public static Prerequisites read(RuleSession session, List<OrderPair> orders) {
+  /**
+   * Reads the conclusions of the stages after placement.
+   *
+   * @param temporary the facts that end with a wait; a resource keeps its place while it waits
+   */
+  public static Prerequisites read(
+      RuleSession session, List<OrderPair> orders, Set<Object> temporary) {
     List<DependsOn> dependencies = session.facts(DependsOn.class);
     dependencies.sort(
         Comparator.comparing(DependsOn::dependent).thenComparing(DependsOn::provider));
-    return new Prerequisites(
-        dependencies, orders, session.values(StartNotAllowed.class, StartNotAllowed::resource));
+    Set<String> withheld =
+        session.facts(StartNotAllowed.class).stream()
+            .filter(fact -> !temporary.contains(fact))
+            .map(StartNotAllowed::resource)
+            .collect(Collectors.toCollection(TreeSet::new));
+    return new Prerequisites(dependencies, orders, withheld);
   }
 }

@@ -4,6 +4,7 @@ import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.scheduler.placement.search.Place;
 import dev.drover.scheduler.placement.search.Primitive;
 import dev.drover.scheduler.placement.search.Relation.Roles;
 import dev.drover.scheduler.placement.search.SearchProblem;
@@ -109,6 +110,9 @@ final class ProblemBuilder {
             isFixed ? Map.of() : allowedPlaces.of(primitive),
             primitive.presentPlace(),
             !primitive.isOnItsWay(),
+            primitive.destination == null
+                ? Place.NONE
+                : new Place(primitive.destination.index, false),
             isAnchored(primitive),
             mayClaimRoom(primitive));
     primitives.put(primitive, problem.add(description, primitive.chosenPlace(), isFixed));
@@ -125,7 +129,7 @@ final class ProblemBuilder {
         return true;
       }
     }
-    return primitive.preferences.on(node) == Score.LIMIT;
+    return primitive.hasToWait || primitive.preferences.on(node) == Score.LIMIT;
   }
 
   private static boolean mayClaimRoom(ScoredResource primitive) {

@@ -64,13 +64,17 @@ final class RelationBuilder {
   private void addColocation(ColocationLink link) {
     Colocation colocation = link.colocation();
     Kind kind = kindOf(link);
-    if (kind == null || link.primaries().isEmpty()) {
+    if (kind == null) {
       return;
     }
     List<ScoredResource> counting =
         link.primaries().stream().filter(ColocationLink::counts).toList();
     Side primaries =
-        side(counting, rolesOf(link.primaryRole()), locations(link, link.primaries().get(0)));
+        side(
+            counting,
+            rolesOf(link.primaryRole()),
+            locations(
+                link, link.primaries().isEmpty() ? link.dependent() : link.primaries().get(0)));
     Roles roles = link.affectsPlacement() ? Roles.ANY : Roles.PROMOTED;
     for (ScoredResource dependent : link.dependentPrimitives()) {
       problem

@@ -78,6 +78,10 @@ final class ScoredResource {
   int priority;
   boolean isPromotionAllowed = true;
   boolean isFrozen;
+
+  /** Whether a start of the primitive would have to wait, so that a move would keep it down. */
+  boolean hasToWait;
+
   boolean takesOnlyFreeCapacity;
   boolean usesHostAttributes;
 

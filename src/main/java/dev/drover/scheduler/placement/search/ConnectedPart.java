@@ -36,9 +36,11 @@ public final class ConnectedPart {
     for (InstanceSet set : layout.sets) {
       int maximum = set.findMaximum();
       int healthy = set.count(each -> each.isFixed ? each.proposed : each.home);
+      int planned =
+          set.count(each -> each.isHealthy() ? each.home : each.description.destination());
       int proposed = set.count(each -> each.proposed);
       for (int count = 1; count <= maximum; count++) {
-        goals.add(new Goal(set, count, count <= healthy, count <= proposed));
+        goals.add(new Goal(set, count, count <= healthy, count <= planned, count <= proposed));
       }
     }
     goals.sort(Goal.BY_RANK);

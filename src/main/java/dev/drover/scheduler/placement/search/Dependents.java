@@ -2,23 +2,28 @@ package dev.drover.scheduler.placement.search;
 
 import dev.drover.scheduler.placement.search.Relation.Kind;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Finds the dependents of a primary, which must never keep it down. */
 final class Dependents {
-  private final Map<String, List<Primitive>> byService;
+  private final Map<String, List<Relation>> apartByService = new HashMap<>();
+  private final Map<InstanceSet, Set<InstanceSet>> reachable = new HashMap<>();
   private final Map<InstanceSet, Set<Primitive>> all = new HashMap<>();
   private final Map<InstanceSet, Set<Primitive>> apart = new HashMap<>();
 
   Dependents(List<Primitive> primitives) {
-    this.byService =
-        primitives.stream().collect(Collectors.groupingBy(each -> each.description.service()));
+    for (Primitive primitive : primitives) {
+      List<Relation> ofService =
+          apartByService.computeIfAbsent(
+              primitive.description.service(), first -> new ArrayList<>());
+      primitive.neededBy.stream().filter(each -> each.kind == Kind.APART).forEach(ofService::add);
+    }
   }
 
   /**
@@ -36,14 +41,18 @@ final class Dependents {
   }
 
   private boolean leadsTo(InstanceSet start, InstanceSet end) {
+    return reachable.computeIfAbsent(start, this::findReachable).contains(end);
+  }
+
+  private Set<InstanceSet> findReachable(InstanceSet start) {
     Set<InstanceSet> visited = new HashSet<>();
     Deque<InstanceSet> toVisit = new ArrayDeque<>(List.of(start));
-    while (!toVisit.isEmpty() && !visited.contains(end)) {
-      for (Primitive dependent : allOf(toVisit.remove())) {
-        dependent.sets.stream().filter(visited::add).forEach(toVisit::add);
+    while (!toVisit.isEmpty()) {
+      for (Relation relation : findDirect(toVisit.remove(), true)) {
+        relation.dependent.sets.stream().filter(visited::add).forEach(toVisit::add);
       }
     }
-    return visited.contains(end);
+    return visited;
   }
 
   private Set<Primitive> allOf(InstanceSet primary) {
@@ -51,17 +60,19 @@ final class Dependents {
   }
 
   /** What must stay apart from a group depends on all its members. */
-  private Set<Primitive> find(InstanceSet primary, boolean includesNeeds) {
+  private List<Relation> findDirect(InstanceSet primary, boolean includesNeeds) {
     String service = primary.first().description.service();
-    Deque<Relation> toFollow = new ArrayDeque<>();
-    for (Primitive member : byService.getOrDefault(service, List.of())) {
-      boolean areNeedsIncluded = includesNeeds && member.sets.contains(primary);
-      for (Relation relation : member.neededBy) {
-        if (relation.kind == Kind.APART || (areNeedsIncluded && relation.needsPrimary())) {
-          toFollow.add(relation);
-        }
+    List<Relation> direct = new ArrayList<>(apartByService.getOrDefault(service, List.of()));
+    if (includesNeeds) {
+      for (Primitive member : primary.members) {
+        member.neededBy.stream().filter(Relation::needsPrimary).forEach(direct::add);
       }
     }
+    return direct;
+  }
+
+  private Set<Primitive> find(InstanceSet primary, boolean includesNeeds) {
+    Deque<Relation> toFollow = new ArrayDeque<>(findDirect(primary, includesNeeds));
     Set<Primitive> dependents = new HashSet<>();
     while (!toFollow.isEmpty()) {
       Primitive dependent = toFollow.remove().dependent;

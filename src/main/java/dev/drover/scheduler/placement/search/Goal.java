@@ -8,14 +8,16 @@ import java.util.Comparator;
  *
  * @param count how many members of the set have the role; each number is a goal of its own
  * @param isHealthy whether that many have the role now, and may keep it
+ * @param isPlanned whether that many were to have the role after the interrupted transition
  * @param isProposed whether that many have the role in the proposed placement
  */
-record Goal(InstanceSet set, int count, boolean isHealthy, boolean isProposed) {
+record Goal(InstanceSet set, int count, boolean isHealthy, boolean isPlanned, boolean isProposed) {
   /** The order in which goals get scarce places. Equal ones keep the order of the proposal. */
   static final Comparator<Goal> BY_RANK =
       Comparator.comparing(Goal::priority, Comparator.reverseOrder())
           .thenComparing(Goal::isHealthy, Comparator.reverseOrder())
           .thenComparing(Goal::isFurtherInstance)
+          .thenComparing(Goal::isPlanned, Comparator.reverseOrder())
           .thenComparing(Goal::isProposed, Comparator.reverseOrder());
 
   int priority() {

@@ -42,6 +42,10 @@ final class GoalSearch {
   private final Set<Goal> lostToPrimary = new HashSet<>();
 
   private final Set<Goal> undecided = new LinkedHashSet<>();
+
+  /** The sets whose next goal this round has not reached. */
+  private final Set<InstanceSet> missed = new HashSet<>();
+
   private boolean needsAnotherRound;
   private boolean hasLostGoals;
 
@@ -61,16 +65,10 @@ final class GoalSearch {
     needsAnotherRound = true;
     for (int round = 0; round < MAX_ROUNDS && needsAnotherRound; round++) {
       needsAnotherRound = false;
-      boolean hasMissed = false;
+      missed.clear();
       for (Goal goal : goals) {
-        if (goal.isNext()) {
-          undecided.remove(goal);
-          boolean isReached = reachWithoutMoves(goal);
-          if (!isReached && reachAtCost(goal)) {
-            isReached = true;
-            needsAnotherRound |= hasMissed;
-          }
-          hasMissed |= !isReached;
+        if (goal.isNext() && !reach(goal)) {
+          missed.add(goal.set());
         }
       }
     }
@@ -78,6 +76,36 @@ final class GoalSearch {
     if (hasLostGoals) {
       undoNeedlessMoves();
     }
+  }
+
+  private boolean reach(Goal goal) {
+    undecided.remove(goal);
+    if (needsMissedPrimary(goal)) {
+      return false;
+    }
+    if (reachWithoutMoves(goal)) {
+      return true;
+    }
+    boolean isReached = reachAtCost(goal);
+    needsAnotherRound |= isReached && !missed.isEmpty();
+    return isReached;
+  }
+
+  /** A search for such a goal would repeat that for its primary, as for each member of a group. */
+  private boolean needsMissedPrimary(Goal goal) {
+    Primitive primitive = goal.set().first();
+    if (goal.set().members.size() > 1 || primitive.sets.size() > 1) {
+      return false;
+    }
+    return primitive.needs.stream()
+        .filter(relation -> relation.kind == Relation.Kind.WITH && relation.primaries.size() == 1)
+        .map(relation -> relation.primaries.get(0))
+        .anyMatch(
+            primary ->
+                !primary.place.isActive()
+                    && missed.containsAll(primary.sets)
+                    && (primary.description.mayClaimRoom()
+                        || !primitive.description.mayClaimRoom()));
   }
 
   /** Reaches the goals for which a place is free, and returns whether there were any. */
@@ -239,7 +267,8 @@ final class GoalSearch {
    */
   private Freedom withMoves(MoveRights rights, Set<Primitive> yielding) {
     Set<Primitive> movable = rights.findMovable();
-    Predicate<Primitive> mayDisplace = each -> movable.contains(each) || yielding.contains(each);
+    Predicate<Primitive> mayDisplace =
+        each -> movable.contains(each) || yielding.contains(each) || each.isAboutToMove();
     return new Freedom(
         findOpen(mayDisplace), mayDisplace, before -> areMovesAllowed(before, rights, yielding));
   }
@@ -252,7 +281,7 @@ final class GoalSearch {
         .filter(entry -> entry.getKey().isDisplaced())
         .filter(entry -> entry.getValue().continues(entry.getKey().home))
         .map(Map.Entry::getKey)
-        .allMatch(each -> movable.contains(each) || yielding.contains(each));
+        .allMatch(each -> movable.contains(each) || yielding.contains(each) || each.followsPlan());
   }
 
   /** Returns the primitives whose place may change, and is of interest to another one. */

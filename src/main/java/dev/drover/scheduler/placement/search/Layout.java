@@ -49,9 +49,14 @@ final class Layout {
 
   /** Returns whether all constraints hold, and all goals that are kept. */
   boolean isValid() {
-    return primitives.stream()
-        .filter(each -> !each.isFixed)
-        .allMatch(each -> each.isConsistent() && !room.isExceeded(each.place, each.demand()));
+    return primitives.stream().allMatch(this::isValid);
+  }
+
+  private boolean isValid(Primitive primitive) {
+    if (primitive.isFixed) {
+      return primitive.place.equals(primitive.proposed);
+    }
+    return primitive.isConsistent() && !room.isExceeded(primitive.place, primitive.demand());
   }
 
   int countDisplaced() {

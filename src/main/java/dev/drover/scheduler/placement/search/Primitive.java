@@ -15,7 +15,8 @@ public final class Primitive {
    * @param scores the score of each allowed place, in the order of the nodes
    * @param present where it is active, or about to be
    * @param isRunning whether it is active there already
-   * @param isAnchored whether a score of {@code INFINITY} holds it there
+   * @param destination where the interrupted transition was to start it
+   * @param isAnchored whether a score of {@code INFINITY}, or a wait, holds it in its present place
    * @param mayClaimRoom whether healthy resources may move to free capacity for it
    */
   public record Description(
@@ -26,6 +27,7 @@ public final class Primitive {
       Map<Place, Long> scores,
       Place present,
       boolean isRunning,
+      Place destination,
       boolean isAnchored,
       boolean mayClaimRoom) {}
 
@@ -112,6 +114,15 @@ public final class Primitive {
   /** Returns whether the primitive is healthy, and would be moved, stopped or demoted. */
   boolean isDisplaced() {
     return !place.continues(home);
+  }
+
+  /** Returns whether the interrupted transition was to move it, which then needs no new right. */
+  boolean isAboutToMove() {
+    return description.destination().isActive() && description.destination().node() != home.node();
+  }
+
+  boolean followsPlan() {
+    return isAboutToMove() && place.node() == description.destination().node();
   }
 
   boolean isAtHome() {
