@@ -369,7 +369,7 @@ record StoppedResourceExplainer(ExplanationContext context) {
     Reason obstacles = context.obstacles.combine(primitive, reasons, keepsEvents);
     Reason all =
         context.trace.scores().isUndecided(primitive.id())
-            ? new Pair(obstacles, Joint.ASIDE, Condition.SEARCH_INCOMPLETE)
+            ? new Pair(Condition.SEARCH_INCOMPLETE, Joint.ASIDE, obstacles)
             : obstacles;
     return all.find(Shortage.class)
         .map(shortage -> all.advising(Remedy.Kind.FREE_CAPACITY, primitive.baseName(), ""))

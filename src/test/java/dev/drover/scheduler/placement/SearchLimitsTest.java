@@ -24,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SearchLimitsTest {
   private static final Scheduler SCHEDULER = SchedulerLoader.create(Path.of("rules"));
 
+  private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
   @TempDir private Path folder;
 
   /**
@@ -42,10 +44,11 @@ class SearchLimitsTest {
 
     assertThat(findPlaced(decision)).hasSize(17);
     assertThat(decision.explanation().stoppedResources())
+        .filteredOn(stopped -> !stopped.isStarting())
         .singleElement()
         .extracting(StoppedResource::reason)
         .asString()
-        .contains("the search for another arrangement reached its limit");
+        .contains("the search for a place reached its limit");
   }
 
   @Test
@@ -59,6 +62,7 @@ class SearchLimitsTest {
 
     assertThat(findPlaced(decision)).hasSize(64);
     assertThat(decision.explanation().stoppedResources())
+        .filteredOn(stopped -> !stopped.isStarting())
         .hasSize(6)
         .noneMatch(stopped -> stopped.reason().contains("limit"));
   }
@@ -131,7 +135,7 @@ class SearchLimitsTest {
         CibReader.read(
             new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "cib", warning -> {});
 
-    assertThat(findPlaced(SCHEDULER.decide(InitialStatus.allOnline(state), Instant.EPOCH)))
+    assertThat(findPlaced(SCHEDULER.decide(InitialStatus.allOnline(state), NOW)))
         .containsExactly("minor");
   }
 
@@ -152,7 +156,7 @@ class SearchLimitsTest {
 
   private Decision decide(CharSequence cluster) throws Exception {
     Path file = Files.writeString(folder.resolve("cluster.yaml"), cluster);
-    return SCHEDULER.decide(InitialStatus.allOnline(ClusterFiles.read(file)), Instant.EPOCH);
+    return SCHEDULER.decide(InitialStatus.allOnline(ClusterFiles.read(file)), NOW);
   }
 
   private static List<String> findPlaced(Decision decision) {

@@ -58,8 +58,7 @@ final class Phrases {
       case GIVEN -> "it is known from the state of the cluster";
       case CYCLE -> "its dependencies form a cycle";
       case LONG_CHAIN -> "it depends on further resources that do not run";
-      case SEARCH_INCOMPLETE ->
-          "the search for another arrangement reached its limit, so one may exist";
+      case SEARCH_INCOMPLETE -> "the search for a place reached its limit, so there may be one";
       case PROBED_FIRST -> "it is probed first, and the next transition decides about its start";
       case IMPOSSIBLE_ACTION -> "an action that must come first cannot run";
       case DEMOTED -> "it is demoted";
