@@ -20,7 +20,7 @@ public final class DiskMonitor {
   /** A write that takes less time is slow, but does not hang. */
   private static final int FAILURE_SECONDS = 10;
 
-  /** A disk that has failed is used again after this many probes in a row of less than a second. */
+  /** A disk that has hung is used again after this many probes in a row of less than a second. */
   private static final int FAST_PROBES = 4;
 
   /** A disk that stays slow is used again after this time without a problem. */
@@ -56,7 +56,9 @@ public final class DiskMonitor {
     }
     DiskProblem problem = problem();
     secondsWithoutProblem = problem == null ? secondsWithoutProblem + 1 : 0;
-    if (problem != null && problem.hasLasted()) {
+    // A disk that only rejects writes, as a full one does, need not prove its speed afterwards.
+    boolean hangs = error == null || secondsWithoutLogSync >= REPORT_SECONDS;
+    if (problem != null && problem.hasLasted() && hangs) {
       isRecovering = true;
       fastProbes = 0;
     }
@@ -102,7 +104,7 @@ public final class DiskMonitor {
 
   /**
    * Returns whether the event loop may write to the disk. False until the first probe has ended,
-   * and after a failure until the disk is fast again.
+   * and after a hang until the disk is fast again.
    */
   public synchronized boolean isWritable() {
     return hasSucceeded && !isRecovering && problem() == null;
