@@ -581,6 +581,10 @@ public final class ClusterController {
           if (result.status() != OperationResult.CANCELLED) {
             MigrationTargets.recordResult(status, operation, result, now);
             claims.operationEnded(status, operation, result, now);
+          } else if (result.equals(OperationReport.INTERRUPTED)) {
+            NodeStateUpdates.recordInterruption(
+                status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
+            needsPlan = true;
           }
           NotificationRecorder.recordResult(status, operation, assignment.call(), result);
         });

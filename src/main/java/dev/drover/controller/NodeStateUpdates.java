@@ -7,6 +7,7 @@ import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.model.SessionState;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.Interruption;
@@ -22,7 +23,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and updates what nodes have reported about themselves. */
@@ -49,15 +52,15 @@ final class NodeStateUpdates {
       Predicate<String> isRemoved,
       Instant now) {
     NodeDraft node = status.node(report.node());
-    if (isNewStart && hasOnlyRestartedDaemon(recorded, report)) {
-      node.daemonRestarted();
+    if (isNewStart && recorded != null && hasOnlyRestartedDaemon(recorded, report)) {
+      node.daemonRestarted(findResumedHistories(recorded, report));
     } else if (isNewStart || recorded != null && recorded.hasLeftWithRunningResources()) {
       // No probe would find the service of a removed resource again.
       boolean keptRunning = recorded != null && isSameMachineStart(recorded, report);
       node.clearExceptLockedAnd(name -> keptRunning && isRemoved.test(name));
     }
     if (isNewStart && recorded != null && isSameMachineStart(recorded, report)) {
-      recordInterruptions(node, recorded, now);
+      recordInterruptions(node, recorded, report, now);
     }
     if (isNewStart && recorded != null && !isSameMachineStart(recorded, report)) {
       boolean hasRebooted =
@@ -80,11 +83,41 @@ final class NodeStateUpdates {
     node.markOnline();
   }
 
+  private static Set<String> findResumedHistories(NodeState recorded, NodeReport report) {
+    return recorded.history().stream()
+        .filter(
+            history ->
+                history.operations().stream()
+                    .anyMatch(operation -> isResumed(history, operation, report)))
+        .map(ResourceHistory::resource)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether a new daemon reports on a start or promotion that its predecessor has begun. */
+  private static boolean isResumed(
+      ResourceHistory history, OperationRecord operation, NodeReport report) {
+    TaskName task = operation.runningTask();
+    return task != null
+        && task.isStartOrPromote()
+        && (report.isRunning(history.resource(), task)
+            || report.hasResultOf(history.resource(), task));
+  }
+
+  /** Records that a resumed operation was interrupted, if its history still awaits the result. */
+  static void recordInterruption(NodeDraft node, HistoryEntry entry, Instant now) {
+    if (node.operations(entry.historyName()).stream()
+        .anyMatch(operation -> operation.runningTask() == entry.task())) {
+      node.clearProbeRequest(entry.historyName());
+      OperationHistoryWriter.recordResult(node, entry, Interruption.OPERATION.result(), now);
+    }
+  }
+
   /**
    * Records the changes without a result as failed, so that a stop follows. A probe cannot tell how
    * far they got. They do not count as failures of the resource.
    */
-  private static void recordInterruptions(NodeDraft node, NodeState recorded, Instant now) {
+  private static void recordInterruptions(
+      NodeDraft node, NodeState recorded, NodeReport report, Instant now) {
     for (ResourceHistory history : recorded.history()) {
       if (endsWithInterruption(history)) {
         // The stop is still to come. A probe could only add a failure that did not happen.
@@ -105,6 +138,12 @@ final class NodeStateUpdates {
         }
         String resource = operation.resource();
         TaskName task = Objects.requireNonNullElse(operation.runningTask(), Task.OTHER);
+        if (isResumed(history, operation, report)) {
+          node.recordOperation(history.resource(), history.agent(), operation);
+          // The result comes from a monitor of the new daemon.
+          node.clearProbeRequest(history.resource());
+          continue;
+        }
         switch (task.known()) {
           case START, PROMOTE ->
               recordFailure(node, history, resource, task, Interruption.OPERATION, now);
@@ -159,8 +198,7 @@ final class NodeStateUpdates {
       Instant now) {
     OperationHistoryWriter.recordResult(
         node,
-        OperationHistoryWriter.HistoryEntry.simple(
-            resource, history.resource(), history.agent(), task, 0, OcfExitCode.OK),
+        HistoryEntry.simple(resource, history.resource(), history.agent(), task, 0, OcfExitCode.OK),
         reason.result(),
         now);
   }
@@ -170,10 +208,9 @@ final class NodeStateUpdates {
    * the node was lost. Without the recorded state, the leader would decide after the first probe
    * result, and stop a service because it does not know yet that another one runs.
    */
-  private static boolean hasOnlyRestartedDaemon(@Nullable NodeState recorded, NodeReport report) {
-    return recorded != null
-        // A guest node is not probed in every case.
-        && (recorded.belongsToCluster() || recorded.session() == SessionState.LOST)
+  private static boolean hasOnlyRestartedDaemon(NodeState recorded, NodeReport report) {
+    // A guest node is not probed in every case.
+    return (recorded.belongsToCluster() || recorded.session() == SessionState.LOST)
         && isSameMachineStart(recorded, report);
   }
 

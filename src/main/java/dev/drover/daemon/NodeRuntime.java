@@ -13,6 +13,7 @@ import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.execution.OperationLog;
 import dev.drover.daemon.execution.StartRecords;
 import dev.drover.daemon.execution.StopRequestHandler;
+import dev.drover.daemon.execution.UnconfirmedActivationFiles;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.daemon.watchdog.WatchdogFeeder;
@@ -99,6 +100,7 @@ final class NodeRuntime implements AutoCloseable {
             resourceAgent,
             environment.unitWatch(),
             startRecords,
+            new UnconfirmedActivationFiles(environment.runtimeFolder(), context),
             messageSender,
             operationListener);
     worker = created;

@@ -50,6 +50,12 @@ public record AgentResult(
     return new AgentResult(result, output, errorOutput, duration.plus(time), null, null);
   }
 
+  /** Returns this output and duration with another result. */
+  public AgentResult withResult(OperationResult result) {
+    return new AgentResult(
+        result, output, errorOutput, duration, nonReloadableParameters, startRecord);
+  }
+
   /** Returns this result with the parameters that take effect only after a restart. */
   AgentResult withNonReloadable(NonReloadableParameters parameters) {
     return new AgentResult(operationResult, output, errorOutput, duration, parameters, startRecord);

@@ -1,8 +1,10 @@
 package dev.drover.controller.protocol;
 
+import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.StoredName;
 import dev.drover.model.status.Claim;
+import dev.drover.model.task.TaskName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * A node's running operations, and the results that the leader has not confirmed.
  *
  * @param node the name of the node
- * @param daemonStartId a new id for each start of the node's daemon, which knows nothing of
- *     operations before its start
+ * @param daemonStartId a new id for each start of the node's daemon, which knows only those earlier
+ *     operations that it has resumed
  * @param unconfirmedResults in the order of their serial numbers
  * @param machineStartId a new id for each start of the node's machine; null if unknown, or from an
  *     older node
@@ -39,6 +41,23 @@ public record NodeReport(
       List<OperationAssignment> runningOperations,
       List<OperationReport> unconfirmedResults) {
     this(node, daemonStartId, runningOperations, unconfirmedResults, null, null, null, null, null);
+  }
+
+  /** Whether an operation of a resource is running, by the resource's name in the history. */
+  public boolean isRunning(String historyName, TaskName task) {
+    return runningOperations.stream().anyMatch(each -> matches(each, historyName, task));
+  }
+
+  /** Whether such an operation has an unconfirmed result. */
+  public boolean hasResultOf(String historyName, TaskName task) {
+    return unconfirmedResults.stream()
+        .anyMatch(each -> matches(each.assignment(), historyName, task));
+  }
+
+  private static boolean matches(
+      OperationAssignment assignment, String historyName, TaskName task) {
+    HistoryEntry entry = assignment.operation().entry();
+    return entry.task() == task && entry.historyName().equals(historyName);
   }
 
   /** Returns the report with the start of the node's machine, and with other results. */

@@ -34,6 +34,14 @@ public record OperationReport(
   /** The serial number of a result that was determined without the node. */
   public static final long NO_SERIAL = 0;
 
+  /**
+   * The result of a start or promotion of an earlier daemon, if a monitor does not find its role. A
+   * leader of an older release ignores it, and has recorded the interruption by itself.
+   */
+  public static final OperationResult INTERRUPTED =
+      new OperationResult(
+          OperationResult.CANCELLED, OcfExitCode.GENERIC_ERROR, "its daemon has ended");
+
   /** Creates a report without information on reloads and starts. */
   public OperationReport(
       long serial,

@@ -313,8 +313,10 @@ public final class NodeDraft implements NodeFlags {
    * Keeps what is known about the node after only its daemon was restarted. Its recurring monitors
    * have ended, and its resources must be checked again. The history of a resource whose change was
    * interrupted is removed.
+   *
+   * @param resumed the names of the histories whose change the new daemon reports on
    */
-  public void daemonRestarted() {
+  public void daemonRestarted(Set<String> resumed) {
     // The history is all that shows an arrival if the node is never probed.
     histories.values().stream()
         .filter(history -> history.attributes.containsKey(ResourceHistory.MIGRATION_SOURCE))
@@ -329,6 +331,7 @@ public final class NodeDraft implements NodeFlags {
         .removeIf(
             each ->
                 !isLocked(each.getValue())
+                    && !resumed.contains(each.getKey())
                     && each.getValue().operations.values().stream()
                         .anyMatch(operation -> operation.runningTask() != null));
     for (History history : histories.values()) {

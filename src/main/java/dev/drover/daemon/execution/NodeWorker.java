@@ -50,6 +50,7 @@ public final class NodeWorker implements AutoCloseable {
   private final ProcessWatch processWatch;
   private final UnitWatch unitWatch;
   private final StartRecords startRecords;
+  private final UnconfirmedActivations activations;
   private OperationExecutor executor;
   private @Nullable String leader;
   private volatile @Nullable PacemakerState pacemaker;
@@ -74,6 +75,7 @@ public final class NodeWorker implements AutoCloseable {
       ResourceAgent resourceAgent,
       UnitWatch unitWatch,
       StartRecords startRecords,
+      UnconfirmedActivations activations,
       MessageSender messageSender,
       OperationLog operationListener) {
     Machine machine = context.machine();
@@ -100,9 +102,13 @@ public final class NodeWorker implements AutoCloseable {
             context.site().resourceAgents().processCheckInterval());
     this.unitWatch = unitWatch;
     this.startRecords = startRecords;
+    this.activations = activations;
     SystemTimer checkTimer = new SystemTimer(monitorTimer, machine.monotonicClock());
     this.checks = new CheckService(context, resourceAgent, startRecords, checkTimer);
     this.executor = newExecutor();
+    if (!activations.all().isEmpty()) {
+      loop.execute(executor::resumeActivations);
+    }
   }
 
   /** Lets health checks use the handler of the agents' tools, and returns it. */
@@ -118,6 +124,7 @@ public final class NodeWorker implements AutoCloseable {
         startId,
         new DelayedResourceAgent(checks, monitorTimer),
         startRecords,
+        activations,
         new RecurringMonitors(monitorTimer, checks),
         processWatch,
         unitWatch,

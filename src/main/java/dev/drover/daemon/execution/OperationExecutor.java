@@ -13,6 +13,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.UnitWatch;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.Role;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.Interruption;
 import dev.drover.model.status.OcfExitCode;
@@ -73,6 +74,7 @@ public final class OperationExecutor {
   private final String node;
   private final String daemonStartId;
   private final StartRecords startRecords;
+  private final UnconfirmedActivations activations;
   private final OperationRunner runner;
   private final AssignedMonitors monitors;
   private final Executor eventLoop;
@@ -94,6 +96,7 @@ public final class OperationExecutor {
    *
    * @param daemonStartId a new id for each executor
    * @param records the parameters with which services on this node were started
+   * @param activations what the next daemon needs if this one ends before a result is recorded
    * @param processes reports when a process of a resource has exited
    * @param units reports when a stopped unit has started
    * @param eventLoop the thread on which all methods are called
@@ -104,6 +107,7 @@ public final class OperationExecutor {
       String daemonStartId,
       ResourceAgent agents,
       StartRecords records,
+      UnconfirmedActivations activations,
       RecurringMonitors monitors,
       ProcessWatch processes,
       UnitWatch units,
@@ -113,6 +117,7 @@ public final class OperationExecutor {
     this.node = node;
     this.daemonStartId = daemonStartId;
     this.startRecords = records;
+    this.activations = activations;
     this.runner = new OperationRunner(agents, records);
     this.eventLoop = eventLoop;
     this.resultListener = resultListener;
@@ -210,6 +215,9 @@ public final class OperationExecutor {
 
   /** Removes all results up to a serial number, because the leader has recorded them. */
   void confirmResults(long serial) {
+    unconfirmedResults.values().stream()
+        .filter(report -> report.serial() <= serial)
+        .forEach(report -> activations.confirm(report.assignment()));
     unconfirmedResults.keySet().removeIf(recorded -> recorded <= serial);
   }
 
@@ -266,14 +274,56 @@ public final class OperationExecutor {
     } else if (entry.intervalMs() > 0) {
       monitors.add(assignment);
     } else {
-      prepareMonitors(assignment);
-      foreignStarts.operationAssigned(assignment);
-      queues
-          .computeIfAbsent(
-              resource, name -> new ResourceOperationQueue(runner, eventLoop, this::operationEnded))
-          .add(assignment);
+      if (isUnitStart(assignment) && hasNoOtherChange(assignment)) {
+        activations.keep(assignment);
+      } else if (changesState(assignment)) {
+        activations.forget(resource);
+      }
+      enqueue(assignment);
     }
     return true;
+  }
+
+  /**
+   * Takes over the starts and promotions whose results an earlier daemon could not deliver. No
+   * agent repeats them: each succeeds if a monitor finds its role, and is interrupted otherwise.
+   */
+  void resumeActivations() {
+    for (OperationAssignment activation : activations.all()) {
+      if (!queues.containsKey(activation.operation().entry().resource())) {
+        runner.markResumed(activation);
+        enqueue(activation);
+      }
+    }
+  }
+
+  /** Systemd completes such a start without the daemon. Other agents are terminated halfway. */
+  private static boolean isUnitStart(OperationAssignment assignment) {
+    return assignment.operation().entry().task() == Task.START
+        && assignment.call().agent().standard().equals("systemd");
+  }
+
+  private static boolean isActivation(OperationAssignment assignment) {
+    return assignment.operation().entry().task().isStartOrPromote()
+        && Claim.appliesTo(assignment.call().agent());
+  }
+
+  private boolean hasNoOtherChange(OperationAssignment assignment) {
+    ResourceOperationQueue queue = queues.get(assignment.operation().entry().resource());
+    return queue == null
+        || queue.assignments().stream()
+            .filter(OperationExecutor::changesState)
+            .allMatch(assignment::isSameOperation);
+  }
+
+  private void enqueue(OperationAssignment assignment) {
+    prepareMonitors(assignment);
+    foreignStarts.operationAssigned(assignment);
+    queues
+        .computeIfAbsent(
+            assignment.operation().entry().resource(),
+            name -> new ResourceOperationQueue(runner, eventLoop, this::operationEnded))
+        .add(assignment);
   }
 
   private void prepareMonitors(OperationAssignment assignment) {
@@ -298,6 +348,13 @@ public final class OperationExecutor {
         queue != null && queue.assignments().stream().anyMatch(OperationExecutor::changesState);
     if (queue != null && queue.isEmpty()) {
       queues.remove(resource);
+    }
+    if (isActivation(assignment)) {
+      if (!isStillChanging && assignment.operation().isExpectedResult(result)) {
+        activations.keep(assignment);
+      } else {
+        activations.forget(resource);
+      }
     }
     boolean wasStopped =
         (runner.takeFoundStopped(resource) || isDemotionOfStoppedService(assignment, result))

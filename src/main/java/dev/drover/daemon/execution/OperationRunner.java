@@ -1,6 +1,7 @@
 package dev.drover.daemon.execution;
 
 import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.controller.protocol.OperationReport;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.ResourceAgent.RunningCall;
@@ -9,6 +10,8 @@ import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -29,6 +32,9 @@ final class OperationRunner {
   /** The resources whose latest probe found them stopped, as the records say. */
   private final Set<String> foundStopped = ConcurrentHashMap.newKeySet();
 
+  /** The operations of an earlier daemon, until their monitors begin. */
+  private final Set<OperationAssignment> resumed = new HashSet<>();
+
   OperationRunner(ResourceAgent agents, StartRecords startRecords) {
     this.agents = agents;
     this.startRecords = startRecords;
@@ -41,6 +47,9 @@ final class OperationRunner {
       probe.startMonitor(assignment.call(), probe::monitorEnded);
       return probe;
     }
+    if (resumed.remove(assignment)) {
+      return verifyRole(assignment, whenEnded);
+    }
     PlannedAgentCall call = startRecords.callFor(assignment);
     startRecords.operationStarting(assignment);
     return agents.start(
@@ -48,6 +57,25 @@ final class OperationRunner {
         result -> {
           startRecords.operationEnded(assignment, result.operationResult());
           whenEnded.accept(result);
+        });
+  }
+
+  /** Lets a monitor take the place of a start or promotion that an earlier daemon has run. */
+  void markResumed(OperationAssignment activation) {
+    resumed.add(activation);
+  }
+
+  /** The monitor of a unit waits until systemd has finished starting it. */
+  private RunningCall verifyRole(OperationAssignment activation, Consumer<AgentResult> whenEnded) {
+    boolean isPromotion = activation.operation().entry().task() == Task.PROMOTE;
+    int expected = isPromotion ? OcfExitCode.PROMOTED : OcfExitCode.OK;
+    return agents.start(
+        ResourceOperationQueue.toAgentCall(activation).followUp(Task.MONITOR, Duration.ZERO),
+        found -> {
+          boolean hasRole = found.operationResult().isAsExpected(Task.MONITOR, expected);
+          whenEnded.accept(
+              found.withResult(
+                  hasRole ? OperationResult.exited(OcfExitCode.OK) : OperationReport.INTERRUPTED));
         });
   }
 

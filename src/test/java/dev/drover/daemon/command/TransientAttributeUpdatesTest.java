@@ -242,7 +242,7 @@ class TransientAttributeUpdatesTest {
                 null));
     StatusPatch patch = ((LogEntry.StatusChange) MessageCodec.decodeEntry(entry)).patch();
     assertEquals(Map.of("pingd", "1"), patch.applyTo(before).nodes().get(0).privateAttributes());
-    leader.change(status -> status.node("a").daemonRestarted(), "restarted");
+    leader.change(status -> status.node("a").daemonRestarted(Set.of()), "restarted");
     assertEquals("pingd=1 (private)", showAttributes());
     leader.change(status -> status.node("a").clear(), "fenced");
     assertEquals("", showAttributes());

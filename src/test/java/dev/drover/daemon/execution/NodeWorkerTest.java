@@ -120,6 +120,7 @@ class NodeWorkerTest {
         this::startAgent,
         UnitWatch.NONE,
         StartRecords.of(context),
+        UnconfirmedActivations.NONE,
         messageSender,
         OperationLog.NONE);
   }

@@ -47,6 +47,7 @@ public final class TestExecutors {
         daemonStartId,
         agents,
         new StartRecords(NO_STORE),
+        UnconfirmedActivations.NONE,
         monitors,
         processes,
         UnitWatch.NONE,

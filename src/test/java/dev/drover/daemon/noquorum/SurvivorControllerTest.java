@@ -24,6 +24,7 @@ import dev.drover.daemon.core.TestContexts;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.execution.OperationLog;
 import dev.drover.daemon.execution.StartRecords;
+import dev.drover.daemon.execution.UnconfirmedActivations;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.executor.UnitWatch;
 import dev.drover.format.DaemonThreads;
@@ -163,6 +164,7 @@ class SurvivorControllerTest {
                         loop,
                         new LocalMachine(),
                         daemonLogger)),
+                UnconfirmedActivations.NONE,
                 new MessageSender(cluster.site("b", PeerRole.MEMBER).identity(), loop, null, null),
                 OperationLog.NONE)) {
       ClusterState state =

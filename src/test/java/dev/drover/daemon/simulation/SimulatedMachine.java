@@ -63,8 +63,7 @@ public final class SimulatedMachine implements Closeable {
   final List<Supplier<Duration>> daemonLifetimes = new ArrayList<>();
 
   /** Holds {@code /run}. */
-  public final FileSystem memory =
-      Jimfs.newFileSystem(com.google.common.jimfs.Configuration.unix());
+  public final FileSystem memory = Jimfs.newFileSystem(DISK);
 
   public final String name;
   public SiteConfiguration site;

@@ -59,6 +59,9 @@ public final class SimulatedServices {
   /** The services whose start has failed or timed out here at any time. */
   public final Set<String> failedStarts = new HashSet<>();
 
+  /** The services that an agent was starting or promoting when its daemon ended, until a start. */
+  public final Set<String> activatedWithoutDaemon = new HashSet<>();
+
   /** Only the sites of a {@link GivenFile} watch them. In others, monitors find a dead service. */
   final SimulatedProcesses processes = new SimulatedProcesses();
 
@@ -175,13 +178,21 @@ public final class SimulatedServices {
     states.clear();
     processes.clear();
     promotedServices.clear();
+    activatedWithoutDaemon.clear();
     cluster.hypervisor.update(machine);
     hasFailedToStop = false;
     hasWebFailed = false;
   }
 
+  /** Terminates the agents of a daemon that has ended. Systemd goes on starting its units. */
   void killAgents() {
-    List.copyOf(agents).forEach(Agent::cancel);
+    for (Agent agent : List.copyOf(agents)) {
+      if (agent.isUnitStart()) {
+        agent.isOrphan = true;
+      } else {
+        agent.cancel();
+      }
+    }
   }
 
   public ResourceAgent.RunningCall run(
@@ -191,6 +202,11 @@ public final class SimulatedServices {
           AgentResult.notSupported("no metadata"), whenEnded);
     }
     Agent agent = new Agent(daemon, call, whenEnded);
+    if (call.task() == Task.STOP) {
+      List.copyOf(agents).stream()
+          .filter(other -> other.isOrphan && other.service.equals(agent.service))
+          .forEach(Agent::cancel);
+    }
     agents.add(agent);
     agent.begin();
     return () -> time.after(time.between(0, 300), agent::cancel);
@@ -208,6 +224,9 @@ public final class SimulatedServices {
 
     /** Whether the target of this migration has a paused copy of the service. */
     private boolean isSending;
+
+    /** Whether this is a job of systemd that has outlived its daemon. A stop replaces it. */
+    private boolean isOrphan;
 
     private Agent(DaemonProcess daemon, AgentCall call, Consumer<AgentResult> whenEnded) {
       this.daemon = daemon;
@@ -272,7 +291,19 @@ public final class SimulatedServices {
           });
     }
 
+    private boolean isUnit() {
+      return call.agent().standard().equals("systemd");
+    }
+
+    private boolean isUnitStart() {
+      return isUnit() && call.task() == Task.START;
+    }
+
     private void act() {
+      if (isUnit() && call.task() == Task.MONITOR && state(service) == State.STARTING) {
+        step(Duration.ofMillis(100), this::act);
+        return;
+      }
       String task = call.task().text();
       boolean fails = failingTasks.contains(task) || failingTasks.contains(task + ":" + service);
       int exitCode = fails ? fail() : succeed();
@@ -408,6 +439,11 @@ public final class SimulatedServices {
 
     private void end(AgentResult result) {
       agents.remove(this);
+      if (call.task().isStartOrPromote() && !isUnitStart() && !daemon.threads.isAlive()) {
+        activatedWithoutDaemon.add(service);
+      } else if (call.task() == Task.START) {
+        activatedWithoutDaemon.remove(service);
+      }
       whenEnded.accept(result);
     }
   }
