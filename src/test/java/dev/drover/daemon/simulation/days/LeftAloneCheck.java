@@ -17,17 +17,23 @@ final class LeftAloneCheck {
   private final TrueState state;
   private @Nullable SimulatedMachine host;
 
+  /** Whether the host was shutting down for a reboot when it was last seen. */
+  private boolean wasRebooting;
+
   LeftAloneCheck(TrueState state) {
     this.state = state;
   }
 
   void observe() {
     SimulatedMachine former = host;
+    boolean hasRebooted = wasRebooting;
     host = state.runsService(state.lastHost()) ? state.lastHost() : null;
+    wasRebooting = host != null && host.isRebooting();
     if (former == null
         || former == host
+        || hasRebooted
         || isHarmed(former)
-        || isAskedToLeave(former)
+        || state.isAskedToLeave(former)
         || Stream.of(Wait.values()).anyMatch(wait -> wait.allowsStop(state, former))) {
       return;
     }
@@ -42,7 +48,7 @@ final class LeftAloneCheck {
     StepHistory steps = state.steps;
     int aftermath =
         AFTERMATH_SECONDS + (steps.lasts(Kind.DEVICE_IS_SLOW) ? SLOW_DEVICE_SECONDS : 0);
-    return machine.isRebooting()
+    return steps.lasts(Kind.REBOOT, machine)
         || steps.lasts(Kind.POWER_LOSS, machine)
         || steps.happened(Kind.ISOLATE, machine, aftermath)
         || steps.happened(Kind.LOSE_DATABASE, machine, AFTERMATH_SECONDS)
@@ -55,10 +61,5 @@ final class LeftAloneCheck {
                         entry ->
                             entry.machine == machine
                                 && state.service.parts().contains(entry.step.argument())));
-  }
-
-  private boolean isAskedToLeave(SimulatedMachine machine) {
-    return state.steps.lasts(Kind.STANDBY, machine)
-        || state.steps.happened(Kind.MOVE_AND_CLEAR, 0, entry -> entry.machine != machine);
   }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each ordinary event in each shipped cluster, and a fixed sample of the pairs. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -44,6 +45,34 @@ class OrdinaryDaysTest {
                 "--part=" + (Sweeps.IS_EXHAUSTIVE ? "1/1" : SAMPLE));
 
     assertEquals(0, exitCode, output::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        // The daemon ends while systemd starts the validator.
+        "quick-start:move+1+daemon-crash-backup",
+        // The result of a start cannot be stored.
+        "quick-start:power-loss-active+6+full-disk-backup",
+        // The daemon ends during a role command.
+        "role-commands:move+1+daemon-crash-backup",
+        // The vote of a member whose disk was full is needed at once.
+        "witnessed-pair:full-disk-backup+48+full-disk-active",
+        // A reboot in maintenance ends the service without a stop.
+        "quick-start:maintenance-active+3+reboot-active",
+        // A machine reboots while it has no daemon.
+        "validator-pair:daemon-crash-active+3+reboot-active",
+        // The target of a move enters maintenance halfway.
+        "no-lagging-backup:move+3+maintenance-backup",
+        // The devices become slow during a fencing.
+        "quick-start:cable-active+1+slow-devices",
+        // The target of a move is lost, and cannot be fenced.
+        "validator-pair:move+1+blackout-backup",
+        // A quick restart begins the startup time of the checks again.
+        "no-lagging-backup:power-loss-backup+14+lost-database-active"
+      })
+  void dayThatOnceFailedPasses(String day) {
+    assertEquals(Optional.empty(), DayPlan.parse(day).story(0).run(line -> {}));
   }
 
   @ParameterizedTest

@@ -62,7 +62,10 @@ final class RecoversCheck {
     boolean hitsService = state.service.parts().contains(step.argument());
     return switch (step.kind()) {
       case POWER_LOSS, ISOLATE -> timeToFence();
+      // Without a daemon, the machine goes off at once and tells nobody.
+      case REBOOT -> entry.machine.isOn() ? 0 : timeToFence();
       case RESTART, KILL_DAEMON -> RETURN_MILLIS + timeToFence();
+      case DEVICE_IS_SLOW -> isAnyMachineLost() ? SLOW_DEVICE_MILLIS : 0;
       case FILL_DISK, HANG_DISK -> DISK_MILLIS;
       case KILL_INSTANCE -> hitsService ? timeToNoticeExit(step.argument()) : 0;
       case HANG_SERVICE -> hitsService ? timeToFailCheck() : 0;
@@ -93,7 +96,7 @@ final class RecoversCheck {
 
   /** Returns the time for a fencing; 0 if no machine is lost. */
   private long timeToFence() {
-    if (state.cluster.machines().stream().noneMatch(state::isLost)) {
+    if (!isAnyMachineLost()) {
       return 0;
     }
     boolean skipsDelay =
@@ -105,6 +108,10 @@ final class RecoversCheck {
         + (skipsDelay ? 0 : delay)
         + (hasDaemonJustRestarted() ? BOOT_GRACE_MILLIS : 0)
         + (state.steps.lasts(Kind.DEVICE_IS_SLOW) ? SLOW_DEVICE_MILLIS : 0);
+  }
+
+  private boolean isAnyMachineLost() {
+    return state.cluster.machines().stream().anyMatch(state::isLost);
   }
 
   private boolean hasDaemonJustRestarted() {

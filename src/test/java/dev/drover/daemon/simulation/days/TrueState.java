@@ -51,6 +51,7 @@ final class TrueState {
   private final Map<SimulatedMachine, Past> pasts = new HashMap<>();
   private SimulatedMachine lastHost;
   private long hostSeenMillis;
+  private boolean wasHostAskedToLeave;
   private long minorityBeginMillis;
   private long minoritySeenMillis;
 
@@ -77,7 +78,9 @@ final class TrueState {
         cluster.setHost(machine.name);
       }
       State main = machine.services.state(service.main());
-      if (!machine.isRunning() || !main.isActive() || main == State.STARTING) {
+      // A quick start may fall between two observations, but not together with its stop.
+      boolean isRestarting = main == State.STOPPING || main == State.STARTING;
+      if (!machine.isRunning() || !main.isActive() || isRestarting) {
         past.lastStartMillis = now();
       }
       if (!isSick(machine)) {
@@ -89,6 +92,11 @@ final class TrueState {
       if (isPair()) {
         observeVote(machine, past);
       }
+    }
+    if (runsService(lastHost)) {
+      wasHostAskedToLeave = false;
+    } else if (!isAnotherLost(lastHost)) {
+      wasHostAskedToLeave |= isAskedToLeave(lastHost);
     }
     if (!isPair() && !hasMajority()) {
       if (now() - minoritySeenMillis > ELECTION_MILLIS) {
@@ -132,6 +140,17 @@ final class TrueState {
   /** Returns the machine on which the service runs, or ran last. */
   SimulatedMachine lastHost() {
     return lastHost;
+  }
+
+  /** Whether an operator wants the service off a machine. */
+  boolean isAskedToLeave(SimulatedMachine machine) {
+    return steps.lasts(Kind.STANDBY, machine)
+        || steps.happened(Kind.MOVE_AND_CLEAR, 0, entry -> entry.machine != machine);
+  }
+
+  /** Whether the service had begun to leave its last host, while the machines were in contact. */
+  boolean hasBegunToLeave() {
+    return wasHostAskedToLeave;
   }
 
   /** Whether a machine has lost power since the service last ran anywhere. */

@@ -21,10 +21,14 @@ enum Wait {
   SLOW_START("The service is starting"),
   PROMOTION_SCORES("An instance is starting"),
   CHECK_STARTUP("The service hangs or stalls"),
+  INTERRUPTED_AGENT("The daemon crashes while an agent"),
   PREFERRED_NODE("A constraint prefers another node");
 
   /** A member without quorum keeps its services for 10 s, of which an election may take a part. */
   private static final long QUORUM_GRACE_MILLIS = 6_000;
+
+  /** From the crash of a daemon until the next one has its first assignment. */
+  private static final int RESTART_SECONDS = 15;
 
   /** The words with which the row begins. */
   final String row;
@@ -49,7 +53,8 @@ enum Wait {
       case STANDBY_OR_MAINTENANCE ->
           state.steps.lasts(Kind.STANDBY, machine)
               || state.steps.lasts(Kind.MAINTENANCE, machine)
-              || state.steps.lasts(Kind.MAINTENANCE, state.lastHost());
+              || state.steps.lasts(Kind.MAINTENANCE, state.lastHost())
+              || hasPartInMaintenance(state);
       case LAGGING_BACKUP -> machine != state.lastHost() && state.steps.lasts(Kind.LAG, machine);
       case NO_CAPACITY -> isFull(state, machine);
       case SLOW_START ->
@@ -63,7 +68,7 @@ enum Wait {
                   check ->
                       state.nodes.stream().anyMatch(each -> state.isSickDuringStartup(each, check)))
               .isPresent();
-      case PREFERRED_NODE -> false;
+      case INTERRUPTED_AGENT, PREFERRED_NODE -> false;
     };
   }
 
@@ -71,17 +76,37 @@ enum Wait {
   boolean allowsStop(TrueState state, SimulatedMachine machine) {
     return switch (this) {
       case NO_MAJORITY -> state.millisWithoutMajority() >= QUORUM_GRACE_MILLIS;
+      case INTERRUPTED_AGENT ->
+          machine.isOn()
+              && state.steps.happened(Kind.KILL_DAEMON, machine, RESTART_SECONDS)
+              && state.service.parts().stream()
+                  .anyMatch(machine.services.activatedWithoutDaemon::contains);
       case PREFERRED_NODE -> prefersAnotherNode(state, machine);
       default -> false;
     };
   }
 
-  /** The survivor of a pair needs no fencing to restart what it ran, but it promotes nothing. */
+  /**
+   * The survivor of a pair needs no fencing to restart what it ran, but it promotes nothing. What
+   * it has stopped for a move may already run on the lost machine.
+   */
   private static boolean mayRestartInPlace(TrueState state, SimulatedMachine machine) {
     return state.isPair()
         && machine == state.lastHost()
         && !state.wasOffDuringOutage(machine)
+        && !state.hasBegunToLeave()
         && state.service.parts().stream().noneMatch(state.file::isCloned);
+  }
+
+  /** A part that has just moved to such a node would run twice if it started elsewhere. */
+  private static boolean hasPartInMaintenance(TrueState state) {
+    return state.nodes.stream()
+        .filter(node -> state.steps.lasts(Kind.MAINTENANCE, node))
+        .anyMatch(
+            node ->
+                state.service.parts().stream()
+                    .filter(part -> !state.file.isCloned(part))
+                    .anyMatch(part -> node.services.state(part).isActive()));
   }
 
   /** In the shipped files, a resource with a utilization fills its node. */
