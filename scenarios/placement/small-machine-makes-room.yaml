@@ -24,3 +24,4 @@ steps:
       - {runs: [dns, wiki], on: a}
       - {runs: build, on: b}
       - {never: stop dns}
+      - {because: wiki, says: build needs the room on b}
