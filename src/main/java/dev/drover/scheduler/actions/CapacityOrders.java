@@ -14,6 +14,7 @@ import dev.drover.scheduler.ordering.StepGraph;
 import dev.drover.scheduler.placement.CapacityAmounts;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,11 +124,8 @@ final class CapacityOrders {
             .collect(Collectors.partitioningBy(turnover -> fitAtOnce(turnover, precedesStop)));
     for (boolean hasRoom : List.of(false, true)) {
       for (Turnover turnover : byRoom.getOrDefault(hasRoom, List.of())) {
-        List<Step> waiting = new ArrayList<>(turnover.arrivals);
-        if (waiting.stream().anyMatch(precedesStop)) {
-          waiting.removeAll(admitEarly(turnover));
-        }
-        orderAfterAllStops(turnover, waiting);
+        boolean isAwaited = turnover.arrivals.stream().anyMatch(precedesStop);
+        orderAfterAllStops(turnover, isAwaited ? admitEarly(turnover) : List.of());
       }
     }
   }
@@ -147,21 +145,15 @@ final class CapacityOrders {
     StepGraph.Resolved graph = steps.graph.resolve();
     List<Step> awaited = new ArrayList<>(turnover.arrivals);
     awaited.removeIf(graph.withPredecessors(turnover.stops).negate());
-    List<Step> admitted = new ArrayList<>();
-    while (!awaited.isEmpty()) {
-      List<Step> possibleStops =
-          turnover.stops.stream().filter(graph.withSuccessors(awaited).negate()).toList();
-      Optional<Step> next =
-          awaited.stream()
-              .filter(arrival -> fit(turnover, List.of(arrival), possibleStops, admitted))
-              .findFirst();
-      if (next.isEmpty()) {
-        break;
-      }
-      steps.graph.order(possibleStops, List.of(next.get()), true);
-      admitted.add(next.get());
-      awaited.remove(next.get());
+    Map<Step, List<Step>> sequence = findSequence(turnover, graph, awaited);
+    if (sequence.size() < awaited.size()) {
+      // A live migration without capacity would become a stop, and its service would stay down.
+      awaited.sort(Comparator.comparing(arrival -> arrival.task() != Task.MIGRATE_TO));
+      sequence = findSequence(turnover, graph, awaited);
     }
+    sequence.forEach((arrival, stops) -> steps.graph.order(stops, List.of(arrival), true));
+    List<Step> admitted = List.copyOf(sequence.keySet());
+    awaited.removeAll(admitted);
     for (Step arrival : awaited) {
       turnover.stops.stream()
           .filter(graph.withSuccessors(List.of(arrival)))
@@ -171,7 +163,32 @@ final class CapacityOrders {
     return admitted;
   }
 
-  private void orderAfterAllStops(Turnover turnover, List<Step> arrivals) {
+  /** Returns the arrivals that fit, earlier ones preferred, each with the stops that it follows. */
+  private Map<Step, List<Step>> findSequence(
+      Turnover turnover, StepGraph.Resolved graph, List<Step> arrivals) {
+    List<Step> awaited = new ArrayList<>(arrivals);
+    Map<Step, List<Step>> sequence = new LinkedHashMap<>();
+    while (!awaited.isEmpty()) {
+      List<Step> admitted = List.copyOf(sequence.keySet());
+      List<Step> possibleStops =
+          turnover.stops.stream().filter(graph.withSuccessors(awaited).negate()).toList();
+      Optional<Step> next =
+          awaited.stream()
+              .filter(arrival -> fit(turnover, List.of(arrival), possibleStops, admitted))
+              .findFirst();
+      if (next.isEmpty()) {
+        break;
+      }
+      sequence.put(next.get(), possibleStops);
+      awaited.remove(next.get());
+    }
+    return sequence;
+  }
+
+  /** Lets the arrivals that were not admitted early wait for all stops on their node. */
+  private void orderAfterAllStops(Turnover turnover, List<Step> admitted) {
+    List<Step> arrivals = new ArrayList<>(turnover.arrivals);
+    arrivals.removeAll(admitted);
     if (arrivals.isEmpty()) {
       return;
     }
@@ -183,9 +200,12 @@ final class CapacityOrders {
     steps.graph.order(turnover.stops, List.of(freed), true);
     Set<Integer> conflicting =
         conflicts.stream().map(each -> each.arrival.id()).collect(Collectors.toSet());
+    // Another sequence of the live migrations may fit, so their edges must not rule one out. But
+    // that sequence does not count the capacity that an early start takes.
+    boolean hasEarlyStart = admitted.stream().anyMatch(arrival -> arrival.task() == Task.START);
     for (Step arrival : arrivals) {
-      // Another sequence of the live migrations may fit, so this edge must not rule one out.
-      boolean mayYield = arrival.task() == Task.MIGRATE_TO && conflicting.contains(arrival.id());
+      boolean mayYield =
+          !hasEarlyStart && arrival.task() == Task.MIGRATE_TO && conflicting.contains(arrival.id());
       steps.graph.order(freed, arrival, !mayYield);
     }
   }
