@@ -10,6 +10,7 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
+import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
@@ -261,6 +262,42 @@ class ClusterControllerTest {
     indexOfEvent(fixture, "pcmk2: joined the cluster (daemon started)");
     fixture.finishOperations();
     indexOfEvent(fixture, "ctzservice on pcmk2: start succeeded");
+  }
+
+  @Test
+  void monitorWithIgnoredFailureResumesAfterRestartOfDaemon() throws Exception {
+    String cluster =
+        """
+        cluster: small
+        options: {fencing-enabled: false}
+        nodes: [a]
+        resources:
+          - primitive: web
+            agent: ocf:test:web
+            operations: {monitor: {interval: 10s, on-fail: ignore}}
+        """;
+    ControllerFixture fixture =
+        new ControllerFixture(
+            ClusterFileReader.read(cluster, "small.yaml"), new LeaderToken(1, 1, 0));
+    reportDaemon(fixture, "first");
+    fixture.controller.start(ControllerFixture.NOW);
+    fixture.finishOperations();
+    fixture.sendResult(true, fixture.lastAssignment("monitor web a"), OperationResult.exited(1));
+    fixture.finishOperations();
+    fixture.events.clear();
+
+    reportDaemon(fixture, "second");
+    fixture.finishOperations();
+
+    assertThat(fixture.events)
+        .contains("web on a: monitor succeeded")
+        .doesNotContain("web on a: stop requested");
+  }
+
+  /** Reports a daemon of node a, whose machine keeps running. */
+  private static void reportDaemon(ControllerFixture fixture, String daemonStartId) {
+    NodeReport report = new NodeReport("a", daemonStartId, List.of(), List.of());
+    fixture.controller.nodeReported(report.with("boot-1", List.of()), ControllerFixture.NOW);
   }
 
   @Test

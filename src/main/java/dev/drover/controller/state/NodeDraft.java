@@ -31,6 +31,19 @@ public final class NodeDraft implements NodeFlags {
       this.agent = agent;
       this.attributes = new LinkedHashMap<>(attributes);
     }
+
+    void endRecurring(Predicate<OperationRecord> which) {
+      Predicate<OperationRecord> hasEnded = which.and(operation -> operation.intervalMs() > 0);
+      operations.values().removeIf(hasEnded.and(operation -> !operation.recordsLastFailure()));
+      operations.replaceAll(
+          (id, operation) -> hasEnded.test(operation) ? markCancelled(operation) : operation);
+    }
+
+    private static OperationRecord markCancelled(OperationRecord failure) {
+      Map<String, String> marked = copy(failure.attributes());
+      marked.put(OperationRecord.CANCELLED, "1");
+      return failure.withAttributes(marked);
+    }
   }
 
   /** The node with its current membership; its other parts are outdated. */
@@ -219,6 +232,17 @@ public final class NodeDraft implements NodeFlags {
     }
   }
 
+  /**
+   * Records that the recurring operation with an interval was cancelled. Its failure is kept, but
+   * no longer shows that the operation runs.
+   */
+  public void recordCancellation(String resource, long intervalMs) {
+    History history = histories.get(resource);
+    if (history != null) {
+      history.endRecurring(operation -> operation.intervalMs() == intervalMs);
+    }
+  }
+
   /** Removes a history. If its service may be active, a probe must replace it. */
   public void removeHistory(String resource) {
     History history = histories.remove(resource);
@@ -332,10 +356,7 @@ public final class NodeDraft implements NodeFlags {
                     && each.getValue().operations.values().stream()
                         .anyMatch(operation -> operation.runningTask() != null));
     for (History history : histories.values()) {
-      history
-          .operations
-          .values()
-          .removeIf(operation -> operation.intervalMs() > 0 && !operation.recordsLastFailure());
+      history.endRecurring(operation -> true);
       history.attributes.put(ResourceHistory.PROBE_AGAIN, "1");
     }
     attributes.remove("shutdown");

@@ -12,9 +12,6 @@ import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +61,7 @@ public final class OperationEffects {
     }
     switch (entry.task().known()) {
       case DELETE -> node.removeHistory(entry.historyName());
-      case CANCEL -> recordCancellation(node, entry);
+      case CANCEL -> node.recordCancellation(entry.historyName(), entry.intervalMs());
       // Reading metadata leaves no history.
       case META_DATA -> {}
       default ->
@@ -138,20 +135,6 @@ public final class OperationEffects {
    * Whether an operation is a recurring monitor. The record of a failed one is kept after the
    * monitor has ended.
    */
-  /** The failure of a cancelled operation is kept, but no longer shows that the operation runs. */
-  private static void recordCancellation(
-      NodeDraft node, OperationHistoryWriter.HistoryEntry entry) {
-    String name = entry.historyName();
-    node.removeOperations(name, op -> isRecurring(op) && op.intervalMs() == entry.intervalMs());
-    for (OperationRecord failure : List.copyOf(node.operations(name))) {
-      if (failure.recordsLastFailure() && failure.intervalMs() == entry.intervalMs()) {
-        Map<String, String> attributes = new LinkedHashMap<>(failure.attributes());
-        attributes.put(OperationRecord.CANCELLED, "1");
-        node.recordOperation(name, node.agent(name), failure.withAttributes(attributes));
-      }
-    }
-  }
-
   private static boolean isRecurring(OperationRecord operation) {
     return operation.intervalMs() > 0 && !operation.recordsLastFailure();
   }
