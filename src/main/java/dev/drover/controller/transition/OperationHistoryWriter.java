@@ -9,6 +9,7 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.scheduler.digest.DemotionRecord;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,9 +111,21 @@ public final class OperationHistoryWriter {
         node.operations(entry.historyName).stream()
             .map(earlier -> earlier.callId() + 1)
             .reduce(1, Math::max);
+    boolean isDemoted = entry.task == Task.DEMOTE && !isFailure(recorded, entry.expectedRc);
+    Map<String, String> attributes = isDemoted ? demotionAttributes(node, entry, digests) : digests;
     for (String id : recordIds(entry, recorded)) {
-      putRecord(node, entry, id, callId, recorded, digests, now);
+      putRecord(node, entry, id, callId, recorded, attributes, now);
     }
+  }
+
+  private static Map<String, String> demotionAttributes(
+      NodeDraft node, HistoryEntry entry, Map<String, String> digests) {
+    List<OperationRecord> history = node.operations(entry.historyName);
+    return history.stream()
+        .filter(last -> last.id().equals(recordId(entry)))
+        .findFirst()
+        .map(replaced -> DemotionRecord.attributes(digests, replaced, history))
+        .orElse(digests);
   }
 
   /**

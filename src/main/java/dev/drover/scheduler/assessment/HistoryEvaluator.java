@@ -9,9 +9,11 @@ import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.fact.RemoteConnection;
 import dev.drover.model.fact.RoleAfterOutcome;
 import dev.drover.model.fact.RoleAfterResult;
+import dev.drover.model.fact.RoleAfterResult.Clears;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
+import dev.drover.scheduler.digest.DemotionRecord;
 import dev.drover.scheduler.facts.SortedHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -108,6 +110,10 @@ final class HistoryEvaluator {
     for (RecordedResult result : history.facts()) {
       RoleAfterResult effect = findEffect(result, history.outcomes().get(result.order()));
       if (effect != null) {
+        if (DemotionRecord.followsRecovery(history.records().get(result.order()))) {
+          // This is the effect of the record that the demotion has replaced.
+          open.removeEndedBy(RoleAfterResult.exactly(result, Role.PROMOTED, Clears.ALL));
+        }
         role = effect.applyTo(role);
         open.removeEndedBy(effect);
       }

@@ -4,6 +4,7 @@ import dev.drover.model.AgentId;
 import dev.drover.model.fact.ParameterChange;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -125,17 +126,24 @@ public final class ParameterDigests {
         || recorded.containsKey("op-secure-digest");
   }
 
+  /** Returns the operation with whose parameters the digests of a record were computed. */
+  public static TaskName digestedTask(OperationRecord record) {
+    boolean isReload = record.attributes().containsKey(OperationRecord.RELOADED);
+    return isReload ? Task.START : DemotionRecord.originOfDigests(record);
+  }
+
   /**
    * Returns the operation to repeat after a {@link ParameterChange#RESTART}.
    *
-   * @return {@code start} for a probe, a promotion or a migration, otherwise the record's own
-   *     operation
+   * @return {@code start} for a probe, a promotion, a migration, or a demotion that has kept their
+   *     digests; otherwise the record's own operation
    */
   public static String operationToRepeat(OperationRecord record) {
     boolean runsWithStartParameters =
         record.intervalMs() == 0
             && switch (record.operation().known()) {
               case MONITOR, MIGRATE_FROM, PROMOTE -> true;
+              case DEMOTE -> DemotionRecord.hasEarlierDigests(record);
               default -> false;
             };
     return (runsWithStartParameters ? Task.START : record.operation()).text();

@@ -6,7 +6,6 @@ import dev.drover.model.fact.FencingDeviceDigests;
 import dev.drover.model.fact.Operation;
 import dev.drover.model.fact.ParameterChange;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
@@ -102,9 +101,8 @@ public final class AgentParameterResolver {
   /** Returns the present form of the parameters whose digests a record holds. */
   public DigestInput digestInput(
       PrimitiveDefinition primitive, OperationRecord record, String nodeId) {
-    boolean isReload = record.attributes().containsKey(OperationRecord.RELOADED);
     return digestInput(
-        primitive, isReload ? Task.START : record.operation(), record.intervalMs(), nodeId);
+        primitive, ParameterDigests.digestedTask(record), record.intervalMs(), nodeId);
   }
 
   /** Returns the parameters that an operation would run with now. */
