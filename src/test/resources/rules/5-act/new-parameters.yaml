@@ -22,6 +22,9 @@
     - changed: {RecordedResult: {change: NONE}}
     - changed: {RecordedResult: {lastFailure: true}}
     - changed: {Operation: {intervalMs: 20000}}
+    - with:
+        RecordedResult:
+          {number: 1, order: 1, resource: web, node: n1, operation: monitor, intervalMs: 10000, lastFailure: true, change: NONE}
 
 "An outdated service is reloaded if its agent can apply all changes while it runs":
   fires:
@@ -66,4 +69,5 @@
     - changed: {RecordedFailCount: {node: n2}}
     - changed: {RecordedFailCount: {count: 0}}
     - with: {Failed: [web, n1]}
+    - with: {BlockingFailure: [web, n1]}
     - with: {Unclean: n1}

@@ -81,3 +81,15 @@
     - changed: {RecordedMigration: {sourceKnown: true}}
     - changed: {RecordedMigration: {targetResult: SUCCEEDED}}
     - with: {Unclean: {node: a}}
+
+"A probe that could not run is repeated when the parameters of its resource have changed":
+  fires:
+    given:
+      - RecordedResult: &unrunnable {resource: web, node: n1, operation: probe, rc: 2, expected: 7, change: RESTART}
+      - FailedResult: [*unrunnable]
+    concludes: [{ProbeAgain: [web, n1]}]
+  silent:
+    - changed: {RecordedResult: {change: NONE}}
+    - changed: {RecordedResult: {change: UNKNOWN}}
+    - changed: {RecordedResult: {rc: 1}}
+    - changed: {RecordedResult: {lastFailure: true}}

@@ -31,6 +31,7 @@
     - changed: {ClusterOption: {value: "false"}}
     - changed: {RecordedFailCount: {node: n2}}
     - with: {Failed: [web, n1]}
+    - with: {BlockingFailure: [web, n1]}
     - with: {Unclean: n1}
 
 "No operation of a resource in maintenance recurs":
