@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class DecisionsOfFirstReleaseTest {
   private static final Path FORMATS = Path.of("src/test/resources/formats");
-  private static final Path RULES = FirstReleaseCopy.FOLDER;
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
@@ -110,14 +109,14 @@ class DecisionsOfFirstReleaseTest {
   @ParameterizedTest
   @MethodSource("sampledDecisions")
   void itsOwnRuleFilesDecideTheSame(Path decisions) throws IOException {
-    assertBeginsWith(inCurrentWording(decisions), simulate(decisions, "--rules", RULES.toString()));
+    assertBeginsWith(inCurrentWording(decisions), simulate(decisions, "--rules", FirstReleaseCopy.folder().toString()));
     assertTrue(err.toString().contains("the old name still works"), err::toString);
   }
 
   @Test
   void rulesThatAClusterHasStoredDecideTheSame() throws Exception {
     byte[] stored =
-        MessageCodec.encode(new LogEntry.RulesChange(-1, ShippedRules.files(RULES), "ann", 0));
+        MessageCodec.encode(new LogEntry.RulesChange(-1, ShippedRules.files(FirstReleaseCopy.folder()), "ann", 0));
     LogEntry.RulesChange change = (LogEntry.RulesChange) MessageCodec.decodeEntry(stored);
     PlannerLoader loader =
         new PlannerLoader(

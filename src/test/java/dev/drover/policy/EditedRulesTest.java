@@ -65,7 +65,7 @@ class EditedRulesTest {
     other.edit("3-score/colocation.drl", "Pull($c.score())", "Pull(dev.drover.model.Score.ZERO)");
     other.edit("3-score/colocation.drl", "Needed($c.score().isInfinity())", "Needed(false)");
     Files.copy(
-        Path.of("src/test/resources/formats/rules-1/4-place/strategy.drl"),
+        Path.of("src/test/resources/formats/strategy-1.drl"),
         other.folder().resolve("4-place/strategy.drl"),
         StandardCopyOption.REPLACE_EXISTING);
     String recipe = "4-place/small-nodes.drl";

@@ -135,13 +135,16 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     Set<String> ownNames =
         own.stream().map(RuleDescription::currentName).collect(Collectors.toSet());
     Map<String, Change> changes = new HashMap<>();
+    Set<String> listed = new HashSet<>();
     for (Entry entry : manifest.entries()) {
       String name = entry.currentName();
       List<String> names = findRules(entry, builtIn);
+      // Several retired rules may have the same successor.
+      List<String> meant = RetiredRules.contains(name) ? List.of(name) : names;
       if (names.isEmpty() && !RetiredRules.contains(name)) {
         problems.accept(
             manifest.problemAt(entry, "the name of a built-in rule", suggestName(name, builtIn)));
-      } else if (names.stream().anyMatch(changes::containsKey)) {
+      } else if (meant.stream().anyMatch(listed::contains)) {
         problems.accept(manifest.problemAt(entry, "each rule once", "remove one of its entries"));
       } else if (entry.change() == Change.REPLACE && !ownNames.contains(name)) {
         problems.accept(
@@ -151,7 +154,12 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
                 "copy the rule that `drover rules show %s` prints to a file of the policy, or list the name under `disable`"
                     .formatted(ShellCommand.quote(name))));
       } else {
-        names.forEach(rule -> changes.put(rule, entry.change()));
+        listed.addAll(meant);
+        for (String rule : names) {
+          if (meant.contains(rule) || !changes.containsKey(rule)) {
+            changes.put(rule, entry.change());
+          }
+        }
       }
     }
     return changes;

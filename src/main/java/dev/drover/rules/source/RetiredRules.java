@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Knows the rules about order that releases up to 0.3.0 had, and which rules do their work now. */
+/** Knows the rules that only earlier releases had, and which rules do their work now. */
 public final class RetiredRules {
   /** Begins the names of added files, because the user may have others with the same path. */
   private static final String FILE_PREFIX = "built-in/";
@@ -91,6 +91,11 @@ public final class RetiredRules {
   /** Returns a file under the name that it has among a user's files. */
   static RuleFile asAdded(RuleFile file) {
     return new RuleFile(file.stage(), FILE_PREFIX + file.name(), file.displayPath(), file.text());
+  }
+
+  /** Returns whether a file was added to those of a user. */
+  public static boolean isAdded(RuleFile file) {
+    return file.name().startsWith(FILE_PREFIX);
   }
 
   /** Returns whether a rule was added to those of a user in place of retired ones. */

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class CompatibilityNotices {
   private static final Pattern ALIAS =
       Pattern.compile(
-          "\\b((DependencyType|InstanceCriterion)\\s*\\.\\s*[A-Z_]+|RemoteConnectionState)\\b");
+          "\\b((DependencyType|InstanceCriterion)\\s*\\.\\s*[A-Z_]+|RemoteConnectionState(?=\\s*\\())\\b");
 
   private CompatibilityNotices() {}
 
@@ -31,6 +31,9 @@ public final class CompatibilityNotices {
   public static List<String> describe(RuleFolder rules) {
     List<String> notices = new ArrayList<>(ShadowedFacts.describe(rules));
     for (RuleFile file : CurrentFactNames.applyTo(rules).files()) {
+      if (RetiredRules.isAdded(file)) {
+        continue;
+      }
       RuleSourceText source = new RuleSourceText(file.text());
       Map<String, String> hints = hintsByAlias();
       Matcher found = ALIAS.matcher(source.code());

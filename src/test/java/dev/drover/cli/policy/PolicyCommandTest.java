@@ -65,7 +65,6 @@ class PolicyCommandTest {
 
   @Test
   void upgradeKeepsCopyAndItsTests() throws Exception {
-    FirstReleaseCopy.assumeRetiredRules();
     FirstReleaseCopy edited =
         new FirstReleaseCopy()
             .edit("3-score/stickiness.drl", "Stickiness($id, 1)", "Stickiness($id, 7)");

@@ -109,7 +109,7 @@ class SuspiciousRuleFinderTest {
   void rulesOfTheFirstReleaseDoNotCompete() throws Exception {
     assertEquals(
         List.of(),
-        describe(RuleFolder.read(FirstReleaseCopy.FOLDER)).stream()
+        describe(RuleFolder.read(FirstReleaseCopy.folder())).stream()
             .filter(problem -> problem.contains("only one rule that sets this value"))
             .toList());
   }

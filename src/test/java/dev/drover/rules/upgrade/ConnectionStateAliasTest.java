@@ -3,11 +3,16 @@ package dev.drover.rules.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
+import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.EarlierCopy;
+import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,9 +65,21 @@ class ConnectionStateAliasTest {
   }
 
   @Test
+  void copyOfThisReleaseGetsTheTranslation() {
+    Map<String, String> files = BuiltInRules.read().textsByName();
+    files.put("5-act/own.drl", IMPORTS + "rule \"Own\"\nwhen\n  RemoteConnectionState()\nthen\nend\n");
+    RuleFolder rules = EarlierCopy.complete(new StoredRules(files).ruleFiles(), BuiltInRules::read);
+
+    assertThat(rules.findFile("built-in/5-act/connection-states.drl")).isPresent();
+    assertThat(CompatibilityNotices.describe(rules))
+        .singleElement()
+        .asString()
+        .startsWith("5-act/own.drl:");
+  }
+
+  @Test
   void earlierCopyFencesOnlyANodeThatIsCutOff() {
-    FirstReleaseCopy.assumeRetiredRules();
-    Path copy = FirstReleaseCopy.FOLDER;
+    Path copy = FirstReleaseCopy.folder();
 
     assertThat(simulate(copy, "host-lost-for-good")).contains("Fence (reboot) far");
     assertThat(simulate(copy, "host-lost")).doesNotContain("Fence (reboot) far");

@@ -27,7 +27,6 @@ class CopyConversionTest {
 
   @Test
   void uneditedCopyOfTheFirstReleaseBecomesAnEmptyPolicy() {
-    FirstReleaseCopy.assumeRetiredRules();
     RuleFolder reformatted =
         new FirstReleaseCopy()
             .edit("3-score/stickiness.drl", "then\n  ", "  // why not\nthen ")

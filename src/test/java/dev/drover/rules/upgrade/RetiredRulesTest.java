@@ -27,7 +27,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Today's rules take the place of the rules about order that earlier releases had. */
+/** Today's rules take the place of the rules that only earlier releases had. */
 class RetiredRulesTest {
   private static final RuleFolder BUILT_IN = BuiltInRules.read();
   private static final String RETIRED = "A resource is stopped before it is started again";
@@ -41,7 +41,6 @@ class RetiredRulesTest {
 
   @Test
   void uneditedRuleGivesWay() {
-    FirstReleaseCopy.assumeRetiredRules();
     assertThat(names(EarlierCopy.complete(new FirstReleaseCopy().rules(), () -> BUILT_IN)))
         .contains(SUCCESSOR, OTHER, "A member of a group follows the member before it")
         .doesNotContain(RETIRED)
@@ -50,7 +49,6 @@ class RetiredRulesTest {
 
   @Test
   void editedRuleStaysInsteadOfItsSuccessor() {
-    FirstReleaseCopy.assumeRetiredRules();
     FirstReleaseCopy copy =
         new FirstReleaseCopy()
             .edit("6-order/restart.drl", "insertLogical(", "insertLogical((Object) ");
@@ -66,7 +64,6 @@ class RetiredRulesTest {
 
   @Test
   void deletedRuleHasNoSuccessor() {
-    FirstReleaseCopy.assumeRetiredRules();
     FirstReleaseCopy copy = new FirstReleaseCopy();
     copy.files().remove("6-order/restart.drl");
 
@@ -89,8 +86,54 @@ class RetiredRulesTest {
   }
 
   @Test
+  void manifestMayListRulesWithTheSameSuccessor() {
+    String first = "A resource on a remote node stops before the connection";
+    String second = "Resources leave a remote node before its connection stops";
+    String successor = RetiredRules.ownSuccessorsOf(first).get(0);
+
+    assertThat(problemsOfDisabling(first, second, successor)).isEmpty();
+    assertThat(problemsOfDisabling(second, second)).hasSize(1);
+  }
+
+  private static List<Object> problemsOfDisabling(String... rules) {
+    List<Object> problems = new ArrayList<>();
+    policyThatDisables(String.join("\", \"", rules)).extend(BUILT_IN, problems::add);
+    return problems;
+  }
+
+  @Test
+  void scenarioQuotesRetiredRulesAndTheirReasons(@TempDir Path folder) throws IOException {
+    Path scenario =
+        Files.writeString(
+            folder.resolve("stop.yaml"),
+            """
+            scenario: stop
+            about: A service stays stopped after a failure.
+            cluster:
+              options: {fencing-enabled: false}
+              nodes: [n1]
+              resources:
+                - primitive: web
+                  agent: ocf:pacemaker:Dummy
+                  operations: {monitor: {interval: 10s, on-fail: stop}}
+            steps:
+              - then: [{runs: web, on: n1}]
+              - when: [{fails: {resource: web, operation: monitor, on: n1, code: 7}}]
+                then:
+                  - {stopped: web}
+                  - {because: stop web on n1, says: on-fail=stop}
+                  - {because: web, says: A failure with on-fail stop keeps the resource stopped}
+            """);
+    StringWriter out = new StringWriter();
+
+    int exitCode =
+        Drover.run(new PrintWriter(out), new PrintWriter(out), "test", scenario.toString());
+
+    assertThat(exitCode).as(out::toString).isZero();
+  }
+
+  @Test
   void copyIsCompletedOnceWhateverItDeclares() {
-    FirstReleaseCopy.assumeRetiredRules();
     FirstReleaseCopy copy = new FirstReleaseCopy();
     copy.files().put("3-score/own.drl", "// new Interrupted( and LeadingMember( are mine\n");
     RuleFolder completed = EarlierCopy.complete(copy.rules(), () -> BUILT_IN);

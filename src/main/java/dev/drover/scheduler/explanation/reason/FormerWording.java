@@ -2,6 +2,7 @@ package dev.drover.scheduler.explanation.reason;
 
 import static java.util.Map.entry;
 
+import dev.drover.format.PackagedText;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
 import dev.drover.scheduler.explanation.reason.Reason.About;
 import dev.drover.scheduler.explanation.reason.Reason.AfterEvent;
@@ -31,6 +32,8 @@ import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +161,22 @@ public enum FormerWording {
           entry("must come first, but cannot run", "must come first, and is not possible"),
           entry("(\\d) similar reasons", "$1 more reasons like these"));
 
+  /** A reason that a retired rule gave, and a pattern of the one that its successor gives. */
+  private record RetiredReason(Pattern current, String former) {
+    Stream<String> applyTo(String text) {
+      Matcher found = current.matcher(text);
+      return found.find() ? Stream.of(found.replaceAll(former)) : Stream.empty();
+    }
+  }
+
+  /** A pattern has several lines if its rule does the work of several retired ones. */
+  private static final List<RetiredReason> RETIRED_REASONS =
+      PackagedText.read(FormerWording.class, "former-reasons.tsv")
+          .lines()
+          .map(line -> line.split("\t", 2))
+          .map(row -> new RetiredReason(Pattern.compile(row[0]), row[1]))
+          .toList();
+
   /** Returns the sentence of an answer as it is today, in full, and in each earlier release. */
   public static Stream<String> sentences(Answer answer) {
     return Stream.concat(
@@ -169,13 +188,19 @@ public enum FormerWording {
         .distinct();
   }
 
-  /** Returns a text as it is, and with the phrases of earlier releases. */
+  /** Returns a text as it is, and with the reasons and phrases of earlier releases. */
   public static Stream<String> variants(String text) {
+    return Stream.concat(
+            Stream.of(text), RETIRED_REASONS.stream().flatMap(reason -> reason.applyTo(text)))
+        .flatMap(each -> Stream.of(each, withFormerPhrases(each)));
+  }
+
+  private static String withFormerPhrases(String text) {
     String former = text;
     for (Map.Entry<String, String> words : PHRASES.entrySet()) {
       former = former.replaceAll(words.getKey(), words.getValue());
     }
-    return Stream.of(text, former);
+    return former;
   }
 
   /** Returns the words of this release for a reason; null if they are today's. */

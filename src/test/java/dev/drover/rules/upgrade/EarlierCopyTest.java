@@ -1,0 +1,139 @@
+package dev.drover.rules.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.Drover;
+import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.EarlierCopy;
+import dev.drover.rules.source.PolicyManifest.Entry;
+import dev.drover.rules.source.RetiredRules;
+import dev.drover.rules.source.RuleCatalogue;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.RuleResources;
+import dev.drover.rules.source.SafetyRules;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A whole copy of an earlier release gets the rules that today's scheduler needs. */
+class EarlierCopyTest {
+  private static final RuleFolder BUILT_IN = BuiltInRules.read();
+  private static final String RETIRED = "In maintenance, recurring operations are cancelled";
+  private static final String SUCCESSOR = "No operation of a resource in maintenance recurs";
+
+  private static RuleFolder copyOf(String version) {
+    return RuleFolder.readFiles(ReleasedRules.folder(version));
+  }
+
+  private static List<String> namesAfterLoading(RuleFolder copy) {
+    return RuleCatalogue.of(EarlierCopy.complete(copy, () -> BUILT_IN)).rules().stream()
+        .map(RuleDescription::currentName)
+        .toList();
+  }
+
+  private static RuleFolder withRetiredRule(UnaryOperator<String> edit) {
+    RuleFolder copy = copyOf("0.4.0");
+    return new RuleFolder(
+        copy.path(),
+        copy.files().stream()
+            .map(
+                file ->
+                    RuleCatalogue.withEditedRules(
+                        file,
+                        rule ->
+                            rule.name().equals(RETIRED) ? edit.apply(rule.text()) : rule.text()))
+            .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
+  void uneditedCopyHasAllSuccessorsAndNoRetiredRule(String version) {
+    List<String> successors =
+        RetiredRules.names().stream()
+            .flatMap(
+                name ->
+                    Stream.concat(
+                        RetiredRules.ownSuccessorsOf(name).stream(),
+                        RetiredRules.sharedSuccessorsOf(name).stream()))
+            .toList();
+
+    assertThat(namesAfterLoading(copyOf(version)))
+        .containsAll(successors)
+        .doesNotContainAnyElementsOf(RetiredRules.names())
+        .doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
+  void uneditedCopyBecomesAnEmptyPolicy(String version) {
+    CopyConversion.Result result = CopyConversion.convert(copyOf(version), BUILT_IN);
+
+    assertThat(result.origin()).isEqualTo(version);
+    assertThat(result.entries()).isEmpty();
+    assertThat(result.files().keySet()).containsExactly("policy.yaml");
+  }
+
+  @Test
+  void copyOfTheFourthReleaseNeedsNoWarning() {
+    assertThat(new SafetyRules(BUILT_IN).findGaps(copyOf("0.4.0"))).isEmpty();
+    assertThat(CompatibilityNotices.describe(RuleFolder.read(ReleasedRules.folder("0.4.0"))))
+        .isEmpty();
+  }
+
+  @Test
+  void copyOfTheFourthReleasePassesTodaysScenarios() {
+    Path copy = ReleasedRules.folder("0.4.0");
+    Stream<String> scenarios =
+        Stream.of("failures", "migration", "remote", "guests", "monitors", "recorded")
+            .map(name -> "scenarios/" + name);
+    String[] arguments =
+        Stream.concat(Stream.of("test", "--rules", copy.toString()), scenarios)
+            .toArray(String[]::new);
+    StringWriter out = new StringWriter();
+
+    int exitCode = Drover.run(new PrintWriter(out), new PrintWriter(out), arguments);
+
+    assertThat(exitCode).as(out::toString).isZero();
+  }
+
+  @Test
+  void editedRuleStaysInsteadOfItsSuccessors() {
+    RuleFolder copy = withRetiredRule(text -> text.replace("\nthen", "\n  CurrentTime()\nthen"));
+
+    assertThat(namesAfterLoading(copy)).contains(RETIRED).doesNotContain(SUCCESSOR);
+    assertThat(CopyConversion.convert(copy, BUILT_IN).entries())
+        .extracting(Entry::describe)
+        .singleElement()
+        .asString()
+        .startsWith("replaced: " + RETIRED);
+  }
+
+  @Test
+  void deletedRuleHasNoSuccessors() {
+    RuleFolder copy = withRetiredRule(text -> "");
+
+    assertThat(namesAfterLoading(copy)).doesNotContain(RETIRED, SUCCESSOR);
+    assertThat(CopyConversion.convert(copy, BUILT_IN).entries())
+        .extracting(Entry::describe)
+        .singleElement()
+        .asString()
+        .startsWith("disabled: " + RETIRED);
+  }
+
+  @Test
+  void everySuppliedRuleIsBuiltIn() {
+    assertThat(RuleResources.read("supplied-rules.txt").lines())
+        .filteredOn(line -> !line.isEmpty() && !line.startsWith("#"))
+        .isSubsetOf(
+            RuleCatalogue.of(BUILT_IN).rules().stream()
+                .flatMap(rule -> Stream.of(rule.file(), rule.name()))
+                .toList());
+  }
+}
