@@ -10,15 +10,19 @@ import dev.drover.rules.source.RetiredRules;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.RuleResources;
 import dev.drover.rules.source.SafetyRules;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,7 +42,7 @@ class EarlierCopyTest {
         .toList();
   }
 
-  private static RuleFolder withRetiredRule(UnaryOperator<String> edit) {
+  private static RuleFolder withEditedRule(String name, UnaryOperator<String> edit) {
     RuleFolder copy = copyOf("0.4.0");
     return new RuleFolder(
         copy.path(),
@@ -47,9 +51,26 @@ class EarlierCopyTest {
                 file ->
                     RuleCatalogue.withEditedRules(
                         file,
-                        rule ->
-                            rule.name().equals(RETIRED) ? edit.apply(rule.text()) : rule.text()))
+                        rule -> rule.name().equals(name) ? edit.apply(rule.text()) : rule.text()))
             .toList());
+  }
+
+  /** Edits a rule without changing what it concludes. */
+  private static String addCondition(String rule) {
+    return rule.replace("\nthen", "\n  CurrentTime()\nthen");
+  }
+
+  private static void assertPasses(Path rules, String... scenarios) {
+    String[] arguments =
+        Stream.concat(
+                Stream.of("test", "--rules", rules.toString()),
+                Stream.of(scenarios).map(name -> "scenarios/" + name))
+            .toArray(String[]::new);
+    StringWriter out = new StringWriter();
+
+    int exitCode = Drover.run(new PrintWriter(out), new PrintWriter(out), arguments);
+
+    assertThat(exitCode).as(out::toString).isZero();
   }
 
   @ParameterizedTest
@@ -89,23 +110,32 @@ class EarlierCopyTest {
 
   @Test
   void copyOfTheFourthReleasePassesTodaysScenarios() {
-    Path copy = ReleasedRules.folder("0.4.0");
-    Stream<String> scenarios =
-        Stream.of("failures", "migration", "remote", "guests", "monitors", "recorded")
-            .map(name -> "scenarios/" + name);
-    String[] arguments =
-        Stream.concat(Stream.of("test", "--rules", copy.toString()), scenarios)
-            .toArray(String[]::new);
-    StringWriter out = new StringWriter();
+    assertPasses(
+        ReleasedRules.folder("0.4.0"),
+        "failures",
+        "migration",
+        "remote",
+        "guests",
+        "monitors",
+        "recorded");
+  }
 
-    int exitCode = Drover.run(new PrintWriter(out), new PrintWriter(out), arguments);
+  /** Unlike its successors, this rule also selects results whose parameters have not changed. */
+  @Test
+  void editedComparisonLeavesUnchangedServicesAlone(@TempDir Path folder) throws IOException {
+    String name =
+        "A recorded result is compared with the configuration if its resource is active and its node accepts requests";
+    for (RuleFile file : withEditedRule(name, EarlierCopyTest::addCondition).files()) {
+      Files.createDirectories(folder.resolve(file.stage()));
+      Files.writeString(folder.resolve(file.name()), file.text());
+    }
 
-    assertThat(exitCode).as(out::toString).isZero();
+    assertPasses(folder, "failures/migration-threshold.yaml", "monitors/finds-a-dead-service.yaml");
   }
 
   @Test
   void editedRuleStaysInsteadOfItsSuccessors() {
-    RuleFolder copy = withRetiredRule(text -> text.replace("\nthen", "\n  CurrentTime()\nthen"));
+    RuleFolder copy = withEditedRule(RETIRED, EarlierCopyTest::addCondition);
 
     assertThat(namesAfterLoading(copy)).contains(RETIRED).doesNotContain(SUCCESSOR);
     assertThat(CopyConversion.convert(copy, BUILT_IN).entries())
@@ -117,7 +147,7 @@ class EarlierCopyTest {
 
   @Test
   void deletedRuleHasNoSuccessors() {
-    RuleFolder copy = withRetiredRule(text -> "");
+    RuleFolder copy = withEditedRule(RETIRED, text -> "");
 
     assertThat(namesAfterLoading(copy)).doesNotContain(RETIRED, SUCCESSOR);
     assertThat(CopyConversion.convert(copy, BUILT_IN).entries())
