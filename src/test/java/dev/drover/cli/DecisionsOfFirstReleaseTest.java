@@ -109,14 +109,17 @@ class DecisionsOfFirstReleaseTest {
   @ParameterizedTest
   @MethodSource("sampledDecisions")
   void itsOwnRuleFilesDecideTheSame(Path decisions) throws IOException {
-    assertBeginsWith(inCurrentWording(decisions), simulate(decisions, "--rules", FirstReleaseCopy.folder().toString()));
+    assertBeginsWith(
+        inCurrentWording(decisions),
+        simulate(decisions, "--rules", FirstReleaseCopy.folder().toString()));
     assertTrue(err.toString().contains("the old name still works"), err::toString);
   }
 
   @Test
   void rulesThatAClusterHasStoredDecideTheSame() throws Exception {
     byte[] stored =
-        MessageCodec.encode(new LogEntry.RulesChange(-1, ShippedRules.files(FirstReleaseCopy.folder()), "ann", 0));
+        MessageCodec.encode(
+            new LogEntry.RulesChange(-1, ShippedRules.files(FirstReleaseCopy.folder()), "ann", 0));
     LogEntry.RulesChange change = (LogEntry.RulesChange) MessageCodec.decodeEntry(stored);
     PlannerLoader loader =
         new PlannerLoader(

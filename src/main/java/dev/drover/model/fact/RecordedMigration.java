@@ -57,6 +57,7 @@ public record RecordedMigration(
   }
 
   /** Whether this record no longer says anything about either node. */
+  @FormerName("isOvertaken")
   public boolean isOutdated() {
     return !mayBeOnSource() && !mayBeOnTarget();
   }

@@ -67,7 +67,8 @@ class ConnectionStateAliasTest {
   @Test
   void copyOfThisReleaseGetsTheTranslation() {
     Map<String, String> files = BuiltInRules.read().textsByName();
-    files.put("5-act/own.drl", IMPORTS + "rule \"Own\"\nwhen\n  RemoteConnectionState()\nthen\nend\n");
+    files.put(
+        "5-act/own.drl", IMPORTS + "rule \"Own\"\nwhen\n  RemoteConnectionState()\nthen\nend\n");
     RuleFolder rules = EarlierCopy.complete(new StoredRules(files).ruleFiles(), BuiltInRules::read);
 
     assertThat(rules.findFile("built-in/5-act/connection-states.drl")).isPresent();
