@@ -70,12 +70,30 @@ class DecisionsOfFirstReleaseTest {
 
   /** Returns a recorded report, with the labels of expectations that are used today. */
   private static String inCurrentWording(Path decisions) throws IOException {
-    return Files.readString(decisions)
+    return inOneTransition(Files.readString(decisions))
         .replace("(     b )  due to required db start", "(     b )  due to unrunnable db start")
         .replace("  holds: ", "  passed: ")
         .replace(" expectations hold in ", " expectations passed in ")
         .replaceAll("the reason given for (.*) speaks of ", "the reason for $1 contains ")
         .replaceAll("the network splits into (.*) against ", "the network separates $1 from ");
+  }
+
+  /** A blocked instance of a lost node is now replaced in the transition that fences the node. */
+  private static String inOneTransition(String report) {
+    return report
+        .replace(
+            "Stop       replica:0     ( Promoted a )  due to node availability",
+            "Move       replica:0     ( Promoted a -> Unpromoted c )")
+        .replace(
+            """
+
+            2026-01-01T00:00:06Z, b and c:
+            Transition Summary:
+              * Start      replica:1     (     c )
+
+            Executing Cluster Transition:
+            """,
+            "");
   }
 
   /** Sections that later releases added follow behind the report. */
