@@ -139,7 +139,10 @@ record ActionStarter(
     if (assignment.isPresent()) {
       current.addEvent(EventLine.operationRequested(operation, action.reason(), transition.token));
       OperationHistoryWriter.recordStart(
-          status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
+          status.node(operation.node(), operation.remoteNode()),
+          operation.entry(),
+          AssignmentMark.of(assignment.get()),
+          now);
       MigrationTargets.operationStarted(status, operation, now);
       ClaimRecorder.operationStarted(status, withDigest);
       if (round != null) {

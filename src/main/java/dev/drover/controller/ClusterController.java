@@ -507,8 +507,9 @@ public final class ClusterController {
     }
     PendingOperation pending =
         operationReport.isMonitorChange() ? null : operationTracker.remove(assignment);
-    finishOperation(pending, assignment, operation, operationReport.result(), now);
-    foreignStarts.operationEnded(updated, operation, operationReport.result(), isForeignStart, now);
+    OperationResult result = NodeStateUpdates.effectiveResult(updated, operationReport);
+    finishOperation(pending, assignment, operation, result, now);
+    foreignStarts.operationEnded(updated, operation, result, isForeignStart, now);
   }
 
   /**

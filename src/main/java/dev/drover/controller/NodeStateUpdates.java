@@ -8,6 +8,7 @@ import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
+import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.SessionState;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.Interruption;
@@ -15,6 +16,7 @@ import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
@@ -99,8 +101,31 @@ final class NodeStateUpdates {
     TaskName task = operation.runningTask();
     return task != null
         && task.isStartOrPromote()
-        && (report.isRunning(history.resource(), task)
-            || report.hasResultOf(history.resource(), task));
+        && report
+            .assignments()
+            .filter(assignment -> AssignmentMark.matches(operation, assignment))
+            .map(assignment -> assignment.operation().entry())
+            .anyMatch(
+                entry -> entry.task() == task && entry.historyName().equals(history.resource()));
+  }
+
+  /**
+   * Returns the result that counts. After an interruption, no start or promotion succeeds before a
+   * stop: the node has resumed another operation than the one that was pending.
+   */
+  static OperationResult effectiveResult(ClusterState state, OperationReport report) {
+    PlannedOperation operation = report.assignment().operation();
+    boolean isOutdated =
+        operation.entry().task().isStartOrPromote()
+            && operation.isExpectedResult(report.result())
+            && state
+                .status()
+                .findNode(operation.node())
+                .flatMap(node -> node.findHistory(operation.entry().historyName()))
+                .stream()
+                .flatMap(history -> history.operations().stream())
+                .anyMatch(last -> !last.recordsLastFailure() && Interruption.isReasonOf(last));
+    return isOutdated ? OperationReport.INTERRUPTED : report.result();
   }
 
   /** Records that a resumed operation was interrupted, if its history still awaits the result. */

@@ -79,7 +79,8 @@ final class RecordedOperations {
       ClaimRecorder.operationStarted(status, operation);
       if (!operation.remoteNode()
           && (operation.entry().task().isStopOrDemote() || isUnrecordedStart(operation, state))) {
-        OperationHistoryWriter.recordStart(status.node(report.node()), operation.entry(), now);
+        OperationHistoryWriter.recordStart(
+            status.node(report.node()), operation.entry(), AssignmentMark.of(assignment), now);
       }
     }
   }

@@ -65,19 +65,18 @@ public final class MemberDaemon implements Daemon {
     // The event loop ends before any part is closed that its tasks may use.
     parts.<AutoCloseable>register(() -> context.loop().runLastAndClose(this::closeMember));
     try {
+      if (site.role() == PeerRole.MEMBER) {
+        runtime.startAgents(
+            member.nodeWorker(),
+            new AgentToolForwarder(
+                context,
+                member::toolRequestReceived,
+                member::answerToolWithoutLeader,
+                member.nodeWorker()::failResource));
+      }
       connect(site, transport);
       if (site.role() == PeerRole.MEMBER) {
         runtime.armWatchdog();
-        parts.register(
-            environment.serveAgentTools(
-                member
-                    .nodeWorker()
-                    .shareTools(
-                        new AgentToolForwarder(
-                            context,
-                            member::toolRequestReceived,
-                            member::answerToolWithoutLeader,
-                            member.nodeWorker()::failResource))));
       }
     } catch (IOException | RuntimeException e) {
       close();

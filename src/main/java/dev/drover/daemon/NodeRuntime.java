@@ -19,6 +19,7 @@ import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.daemon.watchdog.WatchdogFeeder;
 import dev.drover.daemon.watchdog.WatchdogLease.LeaseRequirement;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -116,6 +117,15 @@ final class NodeRuntime implements AutoCloseable {
                 },
                 context.loop());
     return created;
+  }
+
+  /**
+   * Serves the tools of agents, and then resumes the operations of an earlier daemon. Must precede
+   * any connection, because the first report has to list these operations.
+   */
+  void startAgents(NodeWorker nodeWorker, ToolRequestFolder.RequestHandler tools) {
+    parts.register(environment.serveAgentTools(nodeWorker.shareTools(tools)));
+    nodeWorker.resumeActivations();
   }
 
   /** Whether services stay on this node without the leader's knowledge, which relies on a reset. */

@@ -159,6 +159,9 @@ public final class WorkerDaemon implements Daemon {
                 environment.connector(),
                 messaging.connections(),
                 this::reachabilityChanged));
+    runtime.startAgents(
+        nodeWorker,
+        new AgentToolForwarder(context, this::sendToolRequest, null, nodeWorker::failResource));
     Runnable dial =
         () ->
             transport.connectTo(
@@ -171,11 +174,6 @@ public final class WorkerDaemon implements Daemon {
     }
     runtime.parts.register(
         MonitoringServer.start(context, environment::condition, this::health, null));
-    runtime.parts.register(
-        environment.serveAgentTools(
-            nodeWorker.shareTools(
-                new AgentToolForwarder(
-                    context, this::sendToolRequest, null, nodeWorker::failResource))));
   }
 
   private boolean hasShutDown() {

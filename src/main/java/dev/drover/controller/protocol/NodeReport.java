@@ -1,11 +1,10 @@
 package dev.drover.controller.protocol;
 
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.StoredName;
 import dev.drover.model.status.Claim;
-import dev.drover.model.task.TaskName;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,21 +42,10 @@ public record NodeReport(
     this(node, daemonStartId, runningOperations, unconfirmedResults, null, null, null, null, null);
   }
 
-  /** Whether an operation of a resource is running, by the resource's name in the history. */
-  public boolean isRunning(String historyName, TaskName task) {
-    return runningOperations.stream().anyMatch(each -> matches(each, historyName, task));
-  }
-
-  /** Whether such an operation has an unconfirmed result. */
-  public boolean hasResultOf(String historyName, TaskName task) {
-    return unconfirmedResults.stream()
-        .anyMatch(each -> matches(each.assignment(), historyName, task));
-  }
-
-  private static boolean matches(
-      OperationAssignment assignment, String historyName, TaskName task) {
-    HistoryEntry entry = assignment.operation().entry();
-    return entry.task() == task && entry.historyName().equals(historyName);
+  /** Returns the assignments of the running operations and of the unconfirmed results. */
+  public Stream<OperationAssignment> assignments() {
+    return Stream.concat(
+        runningOperations.stream(), unconfirmedResults.stream().map(OperationReport::assignment));
   }
 
   /** Returns the report with the start of the node's machine, and with other results. */

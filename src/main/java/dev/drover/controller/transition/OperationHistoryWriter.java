@@ -159,6 +159,12 @@ public final class OperationHistoryWriter {
    * for later leaders. The result replaces this record.
    */
   public static void recordStart(NodeDraft node, HistoryEntry entry, Instant now) {
+    recordStart(node, entry, Map.of(), now);
+  }
+
+  /** Records that an operation has started, with attributes for its pending record. */
+  public static void recordStart(
+      NodeDraft node, HistoryEntry entry, Map<String, String> attributes, Instant now) {
     if (entry.task.isStopOrDemote()) {
       node.operations(entry.historyName).stream()
           .filter(last -> last.id().equals(recordId(entry)))
@@ -168,7 +174,7 @@ public final class OperationHistoryWriter {
                       entry.historyName, entry.agent, last.followedBy(entry.task)));
     }
     if (ACTIVATING.contains(entry.task)) {
-      putRecord(node, entry, recordId(entry), -1, PENDING, Map.of(), now);
+      putRecord(node, entry, recordId(entry), -1, PENDING, attributes, now);
     }
   }
 

@@ -106,6 +106,13 @@ public final class NodeWorker implements AutoCloseable {
     SystemTimer checkTimer = new SystemTimer(monitorTimer, machine.monotonicClock());
     this.checks = new CheckService(context, resourceAgent, startRecords, checkTimer);
     this.executor = newExecutor();
+  }
+
+  /**
+   * Takes over the starts and promotions of an earlier daemon, which runs agents. Called once while
+   * the daemon starts: after their tools are served, and before a leader can ask for a report.
+   */
+  public void resumeActivations() {
     if (!activations.all().isEmpty()) {
       loop.execute(executor::resumeActivations);
     }
@@ -322,7 +329,7 @@ public final class NodeWorker implements AutoCloseable {
 
   /** Cancels and forgets all operations, so that the next leader probes every resource. */
   public void reset() {
-    executor.close();
+    executor.discard();
     executor = newExecutor();
     leader = null;
     localListener = null;

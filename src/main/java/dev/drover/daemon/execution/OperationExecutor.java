@@ -87,6 +87,7 @@ public final class OperationExecutor {
   private final Map<Long, OperationReport> unconfirmedResults = new LinkedHashMap<>();
   private LeaderToken latestLeaderToken = LeaderToken.NONE;
   private long lastSerial;
+  private boolean isDiscarded;
 
   /** The assignments with the latest token by their numbers. The leader may repeat them. */
   private final Map<Long, OperationAssignment> latestAssignments = new HashMap<>();
@@ -269,6 +270,7 @@ public final class OperationExecutor {
     } else if (entry.task() == Task.DELETE) {
       monitors.removeAll(resource);
       processExits.forget(resource);
+      activations.forget(resource);
       foreignStarts.operationAssigned(assignment);
       addResult(false, assignment, OperationResult.exited(0));
     } else if (entry.intervalMs() > 0) {
@@ -349,7 +351,7 @@ public final class OperationExecutor {
     if (queue != null && queue.isEmpty()) {
       queues.remove(resource);
     }
-    if (isActivation(assignment)) {
+    if (isActivation(assignment) && !isDiscarded) {
       if (!isStillChanging && assignment.operation().isExpectedResult(result)) {
         activations.keep(assignment);
       } else {
@@ -475,6 +477,13 @@ public final class OperationExecutor {
       unconfirmedResults.remove(unconfirmedResults.keySet().iterator().next());
     }
     resultListener.accept(operationReport);
+  }
+
+  /** Closes this executor, and leaves nothing for a later daemon to resume. */
+  void discard() {
+    isDiscarded = true;
+    close();
+    activations.all().forEach(kept -> activations.forget(kept.operation().entry().resource()));
   }
 
   /** Cancels all operations and monitors. */

@@ -1,7 +1,6 @@
 package dev.drover.daemon.execution;
 
 import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.protocol.OperationReport;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.ResourceAgent.RunningCall;
@@ -10,12 +9,10 @@ import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs single operations of resources. A service is stopped and demoted by the agent that started
@@ -48,7 +45,8 @@ final class OperationRunner {
       return probe;
     }
     if (resumed.remove(assignment)) {
-      return verifyRole(assignment, whenEnded);
+      startRecords.restore(assignment);
+      return new RoleVerification(agents, assignment, whenEnded).start();
     }
     PlannedAgentCall call = startRecords.callFor(assignment);
     startRecords.operationStarting(assignment);
@@ -65,20 +63,6 @@ final class OperationRunner {
     resumed.add(activation);
   }
 
-  /** The monitor of a unit waits until systemd has finished starting it. */
-  private RunningCall verifyRole(OperationAssignment activation, Consumer<AgentResult> whenEnded) {
-    boolean isPromotion = activation.operation().entry().task() == Task.PROMOTE;
-    int expected = isPromotion ? OcfExitCode.PROMOTED : OcfExitCode.OK;
-    return agents.start(
-        ResourceOperationQueue.toAgentCall(activation).followUp(Task.MONITOR, Duration.ZERO),
-        found -> {
-          boolean hasRole = found.operationResult().isAsExpected(Task.MONITOR, expected);
-          whenEnded.accept(
-              found.withResult(
-                  hasRole ? OperationResult.exited(OcfExitCode.OK) : OperationReport.INTERRUPTED));
-        });
-  }
-
   /** Returns once whether a probe that has just ended found a service stopped that did not die. */
   boolean takeFoundStopped(String resource) {
     return foundStopped.remove(resource);
@@ -89,9 +73,7 @@ final class OperationRunner {
     private final OperationAssignment assignment;
     private final String resource;
     private final Consumer<AgentResult> whenEnded;
-    private @Nullable RunningCall current;
-    private int runCount;
-    private boolean cancelled;
+    private final CallSequence calls = new CallSequence(agents);
 
     private Probe(OperationAssignment assignment, Consumer<AgentResult> whenEnded) {
       this.assignment = assignment;
@@ -100,23 +82,7 @@ final class OperationRunner {
     }
 
     private void startMonitor(PlannedAgentCall call, Consumer<AgentResult> then) {
-      int number;
-      synchronized (this) {
-        number = ++runCount;
-      }
-      RunningCall running =
-          agents.start(ResourceOperationQueue.toAgentCall(assignment, call), then);
-      boolean isCancelled;
-      synchronized (this) {
-        // an agent that answers at once may already have caused the call of the second agent
-        if (number == runCount) {
-          current = running;
-        }
-        isCancelled = cancelled;
-      }
-      if (isCancelled) {
-        running.cancel();
-      }
+      calls.start(ResourceOperationQueue.toAgentCall(assignment, call), then);
     }
 
     private void monitorEnded(AgentResult result) {
@@ -187,14 +153,7 @@ final class OperationRunner {
 
     @Override
     public void cancel() {
-      RunningCall running;
-      synchronized (this) {
-        cancelled = true;
-        running = current;
-      }
-      if (running != null) {
-        running.cancel();
-      }
+      calls.cancel();
     }
   }
 }

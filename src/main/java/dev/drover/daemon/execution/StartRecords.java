@@ -176,6 +176,13 @@ public final class StartRecords {
     }
   }
 
+  /** Records a resumed start or promotion, if the earlier daemon could not write its record. */
+  synchronized void restore(OperationAssignment activation) {
+    if (!records.containsKey(resource(activation))) {
+      recordRunning(activation);
+    }
+  }
+
   /** Records that a service is running with the agent and parameters of an assignment. */
   synchronized void recordRunning(OperationAssignment assignment) {
     PlannedAgentCall call = assignment.call();

@@ -201,12 +201,38 @@ record ServiceState(
                     .findFirst());
   }
 
-  private record Condition(String setting, boolean hasFailed) {
+  /**
+   * Checks whether the unit has one of the {@link UnitGuards}, and a start would fail it now. One
+   * triggering assertion that holds is enough for a start, even if it is not part of the guard.
+   */
+  boolean isStartRefusedByGuard() {
+    List<Condition> triggers =
+        elements(property("Asserts"))
+            .map(fields -> Condition.of((Object[]) fields))
+            .filter(Condition::isTrigger)
+            .toList();
+    return triggers.stream().anyMatch(each -> StartPermits.isPermit(each.argument()))
+        && triggers.stream().allMatch(Condition::requiresMissingFile);
+  }
+
+  private record Condition(
+      String name, boolean isTrigger, boolean isNegated, String argument, boolean hasFailed) {
     /** Reads the fields name, whether it triggers, whether it is negated, argument and result. */
     static Condition of(Object[] fields) {
-      String negation = Boolean.TRUE.equals(fields[2]) ? "!" : "";
       return new Condition(
-          fields[0] + "=" + negation + fields[3], ((Number) fields[4]).intValue() < 0);
+          String.valueOf(fields[0]),
+          Boolean.TRUE.equals(fields[1]),
+          Boolean.TRUE.equals(fields[2]),
+          String.valueOf(fields[3]),
+          ((Number) fields[4]).intValue() < 0);
+    }
+
+    String setting() {
+      return name + "=" + (isNegated ? "!" : "") + argument;
+    }
+
+    boolean requiresMissingFile() {
+      return name.equals("AssertPathExists") && !isNegated && Files.notExists(Path.of(argument));
     }
   }
 

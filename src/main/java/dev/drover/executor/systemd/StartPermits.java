@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StartPermits {
   private static final Path OWN_THREAD = Path.of("/proc/thread-self");
+  private static final String FILE_NAME = "drover-permit";
 
   private final @Nullable Path folder;
 
@@ -27,7 +28,11 @@ final class StartPermits {
 
   /** Returns the permit of a unit. systemd ignores it, because it is no {@code .conf} file. */
   static Path fileOf(Path folder, String unit) {
-    return folder.resolve(unit + ".d").resolve("drover-permit");
+    return folder.resolve(unit + ".d").resolve(FILE_NAME);
+  }
+
+  static boolean isPermit(String path) {
+    return path.endsWith("/" + FILE_NAME);
   }
 
   /** Creates a permit. If that fails, a guard refuses the start, which reports the failure. */

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A start, stop or reload is a systemd job. When systemd signals its end, the unit's state
  * decides the result. A monitor gives exit code 0 if the unit is active or reloading, and 7 if it
  * is inactive or failed, but 1 if its {@link UnitStopCheck} leaves a doubt. It waits while the unit
- * is activating or deactivating. A missing unit gives exit code 5 with status 7 (not installed),
- * but can be stopped.
+ * is activating or deactivating, or has a queued start that no guard will refuse. A missing unit
+ * gives exit code 5 with status 7 (not installed), but can be stopped.
  *
  * <p>If D-Bus or systemd is unreachable for too long, the result is exit code 1 with status 4
  * (error). A timeout or a cancellation cancels the job, but does not revert its effects.
@@ -225,6 +225,11 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
       if (service.status().isRunning()) {
         shared.runs().observe(unit, service);
         handleRunningUnit(connection);
+      } else if (service.status().awaitsStart() && !service.isStartRefusedByGuard()) {
+        noteProgress(
+            service.status().describe()
+                + ", but its start is queued; hint: see `systemctl list-jobs`");
+        checkLater();
       } else {
         new UnitStopCheck(this, service)
             .findDoubt(connection, doubt -> handleStoppedUnit(service.status(), doubt));

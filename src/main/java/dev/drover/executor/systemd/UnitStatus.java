@@ -101,6 +101,11 @@ public final class UnitStatus extends Struct {
     return activeState.equals("activating") || activeState.equals("deactivating");
   }
 
+  /** Checks whether the unit does not run, but has a job that will start it. */
+  boolean awaitsStart() {
+    return !isRunning() && (jobType.equals("start") || jobType.equals("restart"));
+  }
+
   /** Describes the state in systemd's words. */
   String describe() {
     return "`%s` is `%s` (%s)".formatted(name, activeState, subState);

@@ -120,15 +120,23 @@ class NodeWorkerTest {
         this::startAgent,
         UnitWatch.NONE,
         StartRecords.of(context),
-        UnconfirmedActivations.NONE,
+        readActivations(),
         messageSender,
         OperationLog.NONE);
   }
 
+  private UnconfirmedActivations readActivations() {
+    return new UnconfirmedActivationFiles(folder.resolve("activations"), daemonLogger);
+  }
+
   private static OperationAssignment stopOperation() {
+    return operation(Task.STOP);
+  }
+
+  static OperationAssignment operation(Task task) {
     AgentId agent = new AgentId("ocf", "test", "service");
     OperationHistoryWriter.HistoryEntry entry =
-        OperationHistoryWriter.HistoryEntry.simple("web", "web", agent, Task.STOP, 0, 0);
+        OperationHistoryWriter.HistoryEntry.simple("web", "web", agent, task, 0, 0);
     PlannedOperation plannedOperation =
         new PlannedOperation("a", false, entry, false, null, false, Map.of());
     return new OperationAssignment(
@@ -157,6 +165,47 @@ class NodeWorkerTest {
       CompletableFuture<Void> shutdown = worker.requestShutdown();
       drain(loop);
       assertFalse(shutdown.isDone());
+    }
+  }
+
+  @Test
+  void resumesNothingBeforeTheDaemonIsReady() throws Exception {
+    readActivations().keep(operation(Task.START));
+    try (TestCluster cluster = new TestCluster(folder, "a", "b");
+        NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("events"), daemonLogger);
+        NodeWorker worker = newWorker(cluster, loop)) {
+      drain(loop);
+      assertEquals(List.of(), startedCalls);
+      worker.resumeActivations();
+      drain(loop);
+      assertEquals(List.of("monitor web"), startedCalls);
+    }
+  }
+
+  @Test
+  void resetLeavesNothingToResume() throws Exception {
+    readActivations().keep(operation(Task.START));
+    try (TestCluster cluster = new TestCluster(folder, "a", "b");
+        NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("events"), daemonLogger);
+        NodeWorker worker = newWorker(cluster, loop)) {
+      worker.resumeActivations();
+      loop.execute(worker::reset);
+      drain(loop);
+      pendingCalls.get(0).accept(result(0));
+      drain(loop);
+      assertEquals(List.of(), readActivations().all());
+    }
+  }
+
+  @Test
+  void deletedResourceLeavesNothingToResume() throws Exception {
+    readActivations().keep(operation(Task.START));
+    try (TestCluster cluster = new TestCluster(folder, "a", "b");
+        NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("events"), daemonLogger);
+        NodeWorker worker = newWorker(cluster, loop)) {
+      loop.execute(() -> worker.executor().startOperation(operation(Task.DELETE)));
+      drain(loop);
+      assertEquals(List.of(), readActivations().all());
     }
   }
 

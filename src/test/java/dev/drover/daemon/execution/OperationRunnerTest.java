@@ -13,6 +13,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartRecord;
 import dev.drover.model.AgentId;
+import dev.drover.model.RoleCommand;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.TaskName;
@@ -117,6 +118,49 @@ class OperationRunnerTest {
             "new stop {address=b}"),
         calls,
         "after the stop, the configured agent and parameters apply");
+  }
+
+  @Test
+  void resumedStartThatCameUpPromotedIsStoppedAtOnce() {
+    results.put("old monitor", OperationResult.exited(8));
+    assertEquals(
+        OperationReport.INTERRUPTED, resume("start", Map.of(RoleCommand.QUERY.option(), "role")));
+    assertEquals(List.of("old monitor {port=80}", "old stop {port=80}"), calls);
+  }
+
+  @Test
+  void resumedPromotionLeavesPromotedServiceAlone() {
+    results.put("old monitor", OperationResult.exited(8));
+    assertEquals(DONE, resume("promote", Map.of(RoleCommand.QUERY.option(), "role")));
+    assertEquals(List.of("old monitor {port=80}"), calls);
+  }
+
+  @Test
+  void resumedStartRestoresItsMissingRecord() {
+    assertEquals(DONE, resume("start", Map.of()));
+    run("stop", NEW, Map.of("port", "81"));
+    assertEquals("old stop {port=80}", calls.get(1));
+  }
+
+  @Test
+  void resumedStartKeepsALaterRecord() {
+    run("start", NEW, Map.of("port", "81"));
+    resume("start", Map.of());
+    assertEquals(NEW, stored.get("web").agent());
+  }
+
+  private OperationResult resume(String task, Map<String, String> options) {
+    OperationAssignment activation =
+        new OperationAssignment(
+            new LeaderToken(1, 1, 1),
+            1,
+            assignment(task, OLD, Map.of(), null).operation(),
+            new PlannedAgentCall(OLD, Map.of("port", "80"), options, 0, 1000, "digest", null));
+    List<AgentResult> ended = new ArrayList<>();
+    runner.markResumed(activation);
+    runner.start(activation, ended::add);
+    assertEquals(1, ended.size(), "each operation has one result");
+    return ended.get(0).operationResult();
   }
 
   @Test

@@ -41,6 +41,9 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
   /** The load state of existing units. */
   volatile String loadState = "loaded";
 
+  /** The type of a job that waits for other units, until a request replaces it. */
+  volatile String queuedJobType = "";
+
   volatile boolean sendsSignals = true;
 
   /** The properties of each service. */
@@ -268,6 +271,9 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
     }
     DBusPath path = new DBusPath("/org/freedesktop/systemd1/job/" + lastJob.incrementAndGet());
     job = path.getPath();
+    if (mode.equals("replace")) {
+      queuedJobType = "";
+    }
     if (!jobResult.equals(NEVER)) {
       states.put(unit, stateAfterJob);
       if (sendsSignals) {
@@ -301,7 +307,7 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
         "",
         new DBusPath(UNIT_PATH),
         new UInt32(0),
-        "",
+        queuedJobType,
         new DBusPath(job));
   }
 

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.freedesktop.dbus.types.UInt32;
+import org.freedesktop.dbus.types.Variant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -424,6 +425,49 @@ class SystemdAgentTest {
   void reportsRejectedStart() {
     systemd.addUnit("a.service", "inactive dead").jobResult = FakeSystemd.REJECTED;
     assertEquals(new OperationResult(4, 1, "Job is refused"), runTask("a", "start"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"start", "restart"})
+  void unitWithQueuedStartIsNotStoppedUntilAStopReplacesTheJob(String jobType) {
+    systemd.addUnit("a.service", "inactive dead").stateAfterJob = "inactive dead";
+    assertEquals(7, runTask("a", "monitor").exitCode());
+    systemd.queuedJobType = jobType;
+    assertMonitorTimesOut();
+
+    assertEquals(OperationResult.exited(0), runTask("a", "stop"));
+    assertTrue(systemd.requests.contains("stop a.service replace"));
+    assertEquals(7, runTask("a", "monitor").exitCode());
+  }
+
+  @Test
+  void monitorFindsUnitRunningAfterItsQueuedStart() {
+    systemd.addUnit("a.service", "active running").queuedJobType = "start";
+    systemd.transitionalStates.addAll(List.of("inactive dead", "inactive dead"));
+    assertEquals(OperationResult.exited(0), runTask("a", "monitor"));
+  }
+
+  @Test
+  void queuedStartIsAwaitedOnlyIfItCanPassTheGuard() throws Exception {
+    Path permit = StartPermits.fileOf(dropInFolder, "a.service");
+    Path other = folder.resolve("other");
+    List<Object[]> asserts =
+        List.of(
+            new Object[] {"AssertPathExists", true, false, permit.toString(), 0},
+            new Object[] {"AssertPathExists", true, false, other.toString(), 0});
+    systemd.addUnit("a.service", "inactive dead").queuedJobType = "start";
+    systemd.set("Asserts", new Variant<>(asserts, "a(sbbsi)"));
+    assertEquals(7, runTask("a", "monitor").exitCode());
+
+    Files.createFile(other);
+    assertMonitorTimesOut();
+  }
+
+  private void assertMonitorTimesOut() {
+    OperationResult result =
+        TestPrograms.await(startTask("a", "monitor", Duration.ofSeconds(1))).operationResult();
+    assertEquals(OperationResult.TIMEOUT, result.status());
+    assertEquals(1, result.exitCode());
   }
 
   @Test

@@ -1,0 +1,57 @@
+package dev.drover.daemon.execution;
+
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.controller.protocol.OperationReport;
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.ResourceAgent.RunningCall;
+import dev.drover.model.RoleCommand;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/**
+ * Establishes with a monitor the result of a start or promotion that an earlier daemon has run. The
+ * monitor of a unit waits until systemd has finished starting it.
+ */
+final class RoleVerification {
+  private final CallSequence calls;
+  private final AgentCall activation;
+  private final Consumer<AgentResult> whenEnded;
+
+  RoleVerification(
+      ResourceAgent agents, OperationAssignment assignment, Consumer<AgentResult> whenEnded) {
+    this.calls = new CallSequence(agents);
+    this.activation = ResourceOperationQueue.toAgentCall(assignment);
+    this.whenEnded = whenEnded;
+  }
+
+  RunningCall start() {
+    calls.start(activation.followUp(Task.MONITOR, Duration.ZERO), this::monitorEnded);
+    return calls;
+  }
+
+  private void monitorEnded(AgentResult monitor) {
+    OperationResult found = monitor.operationResult();
+    int expected = activation.task() == Task.PROMOTE ? OcfExitCode.PROMOTED : OcfExitCode.OK;
+    if (found.isAsExpected(Task.MONITOR, expected)) {
+      whenEnded.accept(monitor.withResult(OperationResult.exited(OcfExitCode.OK)));
+    } else if (found.isAsExpected(Task.MONITOR, OcfExitCode.PROMOTED) && hasRoleCommands()) {
+      // It has started promoted. Another node may be promoted, so this cannot wait for a leader.
+      calls.start(activation.followUp(Task.STOP, Duration.ZERO), this::reportInterruption);
+    } else {
+      reportInterruption(monitor);
+    }
+  }
+
+  private boolean hasRoleCommands() {
+    return activation.metaAttributes().containsKey(RoleCommand.QUERY.option());
+  }
+
+  private void reportInterruption(AgentResult lastCall) {
+    whenEnded.accept(lastCall.withResult(OperationReport.INTERRUPTED));
+  }
+}
