@@ -2,7 +2,6 @@ package dev.drover.scheduler.explanation.reason;
 
 import static java.util.Map.entry;
 
-import dev.drover.format.PackagedText;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
 import dev.drover.scheduler.explanation.reason.Reason.About;
 import dev.drover.scheduler.explanation.reason.Reason.AfterEvent;
@@ -163,19 +162,44 @@ public enum FormerWording {
 
   /** A reason that a retired rule gave, and a pattern of the one that its successor gives. */
   private record RetiredReason(Pattern current, String former) {
+    RetiredReason(String current, String former) {
+      this(Pattern.compile(current), former);
+    }
+
     Stream<String> applyTo(String text) {
       Matcher found = current.matcher(text);
       return found.find() ? Stream.of(found.replaceAll(former)) : Stream.empty();
     }
   }
 
-  /** A pattern has several lines if its rule does the work of several retired ones. */
+  /** A pattern has several entries if its rule does the work of several retired ones. */
   private static final List<RetiredReason> RETIRED_REASONS =
-      PackagedText.read(FormerWording.class, "former-reasons.tsv")
-          .lines()
-          .map(line -> line.split("\t", 2))
-          .map(row -> new RetiredReason(Pattern.compile(row[0]), row[1]))
-          .toList();
+      List.of(
+          new RetiredReason("#address\\b", "#ip-with-container"),
+          new RetiredReason("#guest\\b", "#resource-with-container"),
+          new RetiredReason("#inside\\b", "#resource-with-container"),
+          new RetiredReason("#replica\\b", "#resource-with-container"),
+          new RetiredReason("a failure with on-fail block", "demote with on-fail=block"),
+          new RetiredReason("a failure with on-fail stop", "on-fail=stop"),
+          new RetiredReason("it failed with another agent", "action definition changed"),
+          new RetiredReason("it failed with other parameters", "action definition changed"),
+          new RetiredReason("it is disabled or no longer configured", "removed"),
+          new RetiredReason("it is no longer configured", "it is removed"),
+          new RetiredReason("its failures have expired", "it expired"),
+          new RetiredReason(
+              "its failures have expired", "the connection is due for another attempt"),
+          new RetiredReason("its node is in maintenance", "maintenance mode"),
+          new RetiredReason("its node is shutting down", "remote shutdown"),
+          new RetiredReason("its operations have changed", "action definition changed"),
+          new RetiredReason(
+              "its parameters have changed since it failed", "it failed with other parameters"),
+          new RetiredReason("its reconnect_interval has not passed", "remote reset"),
+          new RetiredReason("its resource is in maintenance", "maintenance mode"),
+          new RetiredReason("no quorum", "no-quorum-policy=demote"),
+          new RetiredReason(
+              "resources are in unknown state and the connection is unrecoverable",
+              "resources are in unknown state and connection is unrecoverable"),
+          new RetiredReason("running inside [\\w.:-]+", "belonging on another node"));
 
   /** Returns the sentence of an answer as it is today, in full, and in each earlier release. */
   public static Stream<String> sentences(Answer answer) {
