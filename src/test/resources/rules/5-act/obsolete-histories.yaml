@@ -42,7 +42,6 @@
       - AcceptsHistoryDeletion: n1
     concludes: [{DeleteHistoryOnNode: [old, n1]}]
   silent:
-    - changed: {HistorySummary: {role: STARTED}}
     - changed: {HistorySummary: {removed: false}}
     - changed: {Resource: {parent: old-clone}}
     - changed: {AcceptsHistoryDeletion: n2}

@@ -55,8 +55,8 @@ class FactContractTest {
           Map.entry("EvaluatedHistories", ASSESS),
           Map.entry("HistoryEvaluator", ASSESS),
           Map.entry("HistoryReadOrder", ASSESS),
-          Map.entry("Scheduler", ASSESS),
-          Map.entry("Scheduler HeldWithoutFencing", FENCE),
+          Map.entry("DecisionStages", ASSESS),
+          Map.entry("DecisionStages HeldWithoutFencing", FENCE),
           Map.entry("ResourceStateBuilder", FENCE),
           Map.entry("NodeAssessor", FENCE),
           Map.entry("FencingDeviceFacts", FENCE),
@@ -68,6 +68,7 @@ class FactContractTest {
           Map.entry("PlacementInputBuilder", PLACE),
           Map.entry("PreferenceReader", PLACE),
           Map.entry("ConstraintFacts", PLACE),
+          Map.entry("Prerequisites DependsOn", ORDER),
           Map.entry("CheckRunner", VERIFY));
 
   /** The stage that runs next if facts are inserted after another. Some stages run repeatedly. */
