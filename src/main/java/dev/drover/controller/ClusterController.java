@@ -31,6 +31,7 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.time.Duration;
@@ -221,7 +222,7 @@ public final class ClusterController {
       if ((!isPlanning || needsPlan) && !state().configuration().resources().isEmpty()) {
         // A maintenance may end that no plan has seen.
         ExecutionPolicy policy = transitionPlanner.plan(state(), now).decision().executionPolicy();
-        current.set(UnmanagedResourceRecorder.update(state(), policy.unmanaged()));
+        current.set(UnmanagedResourceRecorder.update(state(), policy.unmanaged(), Set.of()));
       }
     } catch (DecisionFailedException reported) {
       // The change must not be refused, because it may remove the cause.
@@ -788,13 +789,14 @@ public final class ClusterController {
   /** Replaces the active transition by one that is planned from the current state. */
   private void plan(Instant now) {
     token = token.next();
+    Set<Instance> plannedStarts = operationTracker.plannedStarts();
     operationTracker.detachActions();
     memoryRecorder.recordAttributes(now);
     memoryRecorder.adjustToClock(now);
     ExecutableDecision decision = transitionPlanner.plan(state(), now);
     ClusterState withNotes =
         UnmanagedResourceRecorder.update(
-            state(), decision.decision().executionPolicy().unmanaged());
+            state(), decision.decision().executionPolicy().unmanaged(), plannedStarts);
     if (withNotes != state()) {
       // Resources that were unmanaged until now are probed first.
       current.set(withNotes);

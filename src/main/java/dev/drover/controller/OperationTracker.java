@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,17 @@ final class OperationTracker {
   @Nullable PendingOperation remove(FencingAssignment ended) {
     PendingOperation entry = pending.get(ended.number());
     return entry != null && ended.equals(entry.fencing) ? pending.remove(ended.number()) : null;
+  }
+
+  /** Returns the instances whose running start is an action of the active transition. */
+  Set<Instance> plannedStarts() {
+    return pending.values().stream()
+        .filter(entry -> entry.action != null && !entry.isSuperseded)
+        .flatMap(entry -> Stream.ofNullable(entry.assignment))
+        .map(OperationAssignment::operation)
+        .filter(operation -> operation.entry().task() == Task.START)
+        .map(PlannedOperation::instance)
+        .collect(Collectors.toSet());
   }
 
   /** Detaches all pending operations from the actions of the previous transition. */

@@ -10,6 +10,8 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NotificationRound.Instance;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -21,8 +23,15 @@ public final class UnmanagedResourceRecorder {
 
   private UnmanagedResourceRecorder() {}
 
-  /** Updates the records; returns the same object if nothing has changed. */
-  public static ClusterState update(ClusterState state, UnmanagedResources unmanaged) {
+  /**
+   * Updates the records; returns the same object if nothing has changed.
+   *
+   * @param plannedStarts the instances that the last plan is still starting. It has managed them,
+   *     although another instance of their clone was on a node in maintenance. Their probe could
+   *     only follow the start, and would hold the whole clone until then.
+   */
+  public static ClusterState update(
+      ClusterState state, UnmanagedResources unmanaged, Set<Instance> plannedStarts) {
     StatusDraft status = new StatusDraft(state);
     boolean changed = false;
     for (NodeState node : state.status().nodes()) {
@@ -39,7 +48,11 @@ public final class UnmanagedResourceRecorder {
         }
         Predicate<String> isManagedAgain =
             name -> wasUnmanaged(node, name) && !after.contains(InstanceName.primitiveOf(name));
-        check(draft, state.configuration(), isManagedAgain);
+        Predicate<String> isStarting =
+            name ->
+                !before.equals(NameList.ALL)
+                    && plannedStarts.contains(new Instance(name, node.name()));
+        check(draft, state.configuration(), isManagedAgain.and(isStarting.negate()));
         if (!before.equals(NameList.NONE)) {
           draft.requestProbes();
         }

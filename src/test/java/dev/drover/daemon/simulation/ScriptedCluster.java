@@ -36,7 +36,8 @@ public final class ScriptedCluster implements AutoCloseable {
   public ScriptedCluster(Setup setup) {
     simulation =
         new SimulatedCluster(
-            new Setup(SEED, setup.members(), setup.workers(), setup.features()), lines::add);
+            new Setup(SEED, setup.members(), setup.workers(), setup.features(), setup.file()),
+            lines::add);
   }
 
   /** Returns a cluster whose machines are all up, with {@code web} on {@code n1}. */
