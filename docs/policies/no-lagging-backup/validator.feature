@@ -101,3 +101,39 @@ Feature: The validator fails over by its block height
     And 20 seconds pass
     Then "Peer" was not stopped
     And "Peer" runs on "pcmk1"
+
+  Scenario: A peer that has lost its database fails over although the citizen has crashed
+    When check "height" returns "5000" on "pcmk1" and "pcmk2" and rises by 30 per minute
+    And 1 minute passes
+    And "ctzservice" dies on "pcmk2"
+    And 20 seconds pass
+    And "ctzservice" dies on "pcmk2"
+    And check "height" returns "0x0" on "pcmk1"
+    And 3 minutes pass
+    Then "Peer" runs on "pcmk2"
+
+  Scenario: A chain that halts while the citizen has crashed leaves the peer alone
+    When check "height" returns "5000" on "pcmk1"
+    And check "height" returns "5001" on "pcmk2"
+    And 1 minute passes
+    And "ctzservice" dies on "pcmk2"
+    And 20 seconds pass
+    And "ctzservice" dies on "pcmk2"
+    And 15 minutes pass
+    Then "Peer" was not stopped
+
+  Scenario: A chain that is reset on both machines moves nothing
+    When check "height" returns "5000" on "pcmk1" and "pcmk2" and rises by 30 per minute
+    And 1 minute passes
+    And check "height" returns "0x0" on "pcmk1" and "pcmk2"
+    And 10 minutes pass
+    Then nothing was done
+
+  Scenario: A chain that is reset while the backup is down leaves the peer alone
+    When check "height" returns "5000" on "pcmk1" and "pcmk2" and rises by 30 per minute
+    And 1 minute passes
+    And "ctzservice" dies on "pcmk2"
+    And node "pcmk2" loses power
+    And check "height" returns "0x0" on "pcmk1"
+    And 10 minutes pass
+    Then "Peer" was not stopped

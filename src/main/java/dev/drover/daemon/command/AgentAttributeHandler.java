@@ -11,10 +11,12 @@ import dev.drover.daemon.command.AgentToolRequests.BanResource;
 import dev.drover.daemon.command.AgentToolRequests.ChangeAttribute;
 import dev.drover.daemon.command.AgentToolRequests.IsAttributeShared;
 import dev.drover.daemon.command.AgentToolRequests.ListAttributeValues;
+import dev.drover.daemon.command.AgentToolRequests.ListFormerValues;
 import dev.drover.daemon.command.AgentToolRequests.ReadAttribute;
 import dev.drover.daemon.command.AgentToolRequests.ReadMetaOption;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.executor.check.FormerValues;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
@@ -128,6 +130,11 @@ record AgentAttributeHandler(
   void showWhetherShared(IsAttributeShared command, AgentQuery request) {
     boolean isShared = CheckConfig.isShared(command.name(), request.state().configuration());
     request.respond(CommandResponse.ok(Boolean.toString(isShared)));
+  }
+
+  /** Responds with one value in each line. */
+  void listFormerValues(ListFormerValues command, AgentQuery request) {
+    request.respondOk(String.join("\n", FormerValues.of(command.name(), request.state())));
   }
 
   /** Returns the context in which the leader answers a request that changes nothing. */

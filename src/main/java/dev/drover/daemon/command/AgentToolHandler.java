@@ -10,6 +10,7 @@ import dev.drover.daemon.command.AgentToolRequests.BanResource;
 import dev.drover.daemon.command.AgentToolRequests.ChangeAttribute;
 import dev.drover.daemon.command.AgentToolRequests.IsAttributeShared;
 import dev.drover.daemon.command.AgentToolRequests.ListAttributeValues;
+import dev.drover.daemon.command.AgentToolRequests.ListFormerValues;
 import dev.drover.daemon.command.AgentToolRequests.ListNodes;
 import dev.drover.daemon.command.AgentToolRequests.ListOperations;
 import dev.drover.daemon.command.AgentToolRequests.ListReachableNodes;
@@ -63,6 +64,7 @@ public final class AgentToolHandler {
     registerQuery("get", ReadAttribute::read, attributes::read);
     registerQuery("get-all", bound(ListAttributeValues.class), attributes::listValues);
     registerQuery("is-shared", bound(IsAttributeShared.class), attributes::showWhetherShared);
+    registerQuery("get-former", bound(ListFormerValues.class), attributes::listFormerValues);
     registerQuery("get-meta", bound(ReadMetaOption.class), attributes::readMetaOption);
     registerQuery("quorum", bound(ShowQuorum.class), queries::showQuorum);
     registerQuery("partition", bound(ListReachableNodes.class), queries::listReachableNodes);

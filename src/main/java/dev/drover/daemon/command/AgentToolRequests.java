@@ -147,6 +147,9 @@ final class AgentToolRequests {
   /** Asks whether health checks can set an attribute on several nodes at once. */
   record IsAttributeShared(String name) {}
 
+  /** Asks for the last values of an attribute on nodes where its service has failed. */
+  record ListFormerValues(String name) {}
+
   /** Asks whether there is quorum. */
   record ShowQuorum() {}
 

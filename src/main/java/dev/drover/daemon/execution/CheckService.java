@@ -122,7 +122,7 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
           } else if (values.isEmpty()) {
             askWhetherShared(attribute, then);
           } else {
-            then.accept(Optional.of(new OtherNodes(values, true)));
+            then.accept(Optional.of(new OtherNodes(values, true, List.of())));
           }
         });
   }
@@ -141,8 +141,21 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
         Map.of("do", "is-shared", "name", attribute),
         response -> {
           boolean isShared = !response.text().strip().equals(Boolean.toString(false));
-          then.accept(Optional.of(new OtherNodes(List.of(), isShared)));
+          askForFormerValues(
+              attribute,
+              former -> then.accept(Optional.of(new OtherNodes(List.of(), isShared, former))));
         });
+  }
+
+  /** A leader of 0.4.0 rejects this request too. There are no former values then. */
+  private void askForFormerValues(String attribute, Consumer<List<String>> then) {
+    request(
+        Map.of("do", "get-former", "name", attribute),
+        response ->
+            then.accept(
+                response.exitCode() == AgentToolResponse.OK
+                    ? response.text().lines().toList()
+                    : List.of()));
   }
 
   private void request(Map<String, String> fields, Consumer<AgentToolResponse> then) {

@@ -11,10 +11,19 @@ import java.util.stream.Stream;
  *
  * @param values the values on the nodes that have the attribute now
  * @param isShared whether any other node has the attribute, or the configuration lets one have it
+ * @param formerValues the {@link FormerValues}, which matter only if no other node has a value now
  */
-public record OtherNodes(List<String> values, boolean isShared) {
+public record OtherNodes(List<String> values, boolean isShared, List<String> formerValues) {
   Optional<BigDecimal> highest() {
-    return values.stream()
+    return highestOf(values);
+  }
+
+  Optional<BigDecimal> highestFormer() {
+    return highestOf(formerValues);
+  }
+
+  private static Optional<BigDecimal> highestOf(List<String> texts) {
+    return texts.stream()
         .flatMap(text -> Stream.ofNullable(CheckReading.parseNumber(text)))
         .max(Comparator.naturalOrder());
   }

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * One instance lasts until the value rises again.
  *
  * <p>A halt does not leave all nodes at the same value, so a small lead proves nothing. The stall
- * is the service's own only if another node keeps advancing, or is far ahead.
+ * is the service's own only if another node keeps advancing, or is far ahead, or was far ahead when
+ * its service failed.
  */
 final class Stall {
   /** A lead that is too large to be left by a halt. */
@@ -21,6 +22,9 @@ final class Stall {
     if (!others.isShared()) {
       return true;
     }
+    if (others.values().isEmpty()) {
+      return isFarAhead(others.highestFormer().orElse(value), value);
+    }
     BigDecimal highest = others.highest().orElse(value);
     if (highest.compareTo(value) <= 0) {
       return false;
@@ -28,6 +32,10 @@ final class Stall {
     if (firstAhead == null) {
       firstAhead = highest;
     }
-    return highest.compareTo(firstAhead) > 0 || highest.subtract(value).compareTo(FAR_AHEAD) > 0;
+    return highest.compareTo(firstAhead) > 0 || isFarAhead(highest, value);
+  }
+
+  private static boolean isFarAhead(BigDecimal other, BigDecimal value) {
+    return other.subtract(value).compareTo(FAR_AHEAD) > 0;
   }
 }

@@ -3,6 +3,7 @@ package dev.drover.simulator.cluster;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.check.CheckHost;
 import dev.drover.executor.check.CheckReading;
+import dev.drover.executor.check.FormerValues;
 import dev.drover.executor.check.OtherNodes;
 import dev.drover.executor.check.ResourceChecks;
 import dev.drover.executor.process.TaskTimer;
@@ -96,7 +97,8 @@ final class SimulatedChecks implements CheckHost, TaskTimer {
             .toList();
     Configuration configuration = monitor.partition().state().configuration();
     boolean isShared = !values.isEmpty() || CheckConfig.isShared(attribute, configuration);
-    then.accept(Optional.of(new OtherNodes(values, isShared)));
+    List<String> former = FormerValues.of(attribute, monitor.partition().state());
+    then.accept(Optional.of(new OtherNodes(values, isShared, former)));
   }
 
   @Override
