@@ -69,7 +69,15 @@ class OrdinaryDaysTest {
         // The target of a move is lost, and cannot be fenced.
         "validator-pair:move+1+blackout-backup",
         // A quick restart begins the startup time of the checks again.
-        "no-lagging-backup:power-loss-backup+14+lost-database-active"
+        "no-lagging-backup:power-loss-backup+14+lost-database-active",
+        // So does the end of a maintenance.
+        "no-lagging-backup:maintenance-active+3+hang-active",
+        // The peer loses its database while the citizen is stopped after failures.
+        "no-lagging-backup:bystander-cannot-start+48+lost-database-active",
+        // The spare's maintenance ends during the slow start of the other instance.
+        "role-commands:maintenance-backup+3+crash-and-slow-start",
+        // The preferred node returns while its data directory is full.
+        "quarantine:full-disk-active+3+standby-active"
       })
   void dayThatOnceFailedPasses(String day) {
     assertEquals(Optional.empty(), DayPlan.parse(day).story(0).run(line -> {}));

@@ -33,7 +33,7 @@ final class TrueState {
     boolean lacksVote = true;
     boolean hasBooted = true;
 
-    /** When its daemon or its copy of the service was last seen not to run. */
+    /** When its daemon or its copy of the service was last seen not to run, or in maintenance. */
     long lastStartMillis;
 
     long lastHealthyMillis;
@@ -80,7 +80,10 @@ final class TrueState {
       State main = machine.services.state(service.main());
       // A quick start may fall between two observations, but not together with its stop.
       boolean isRestarting = main == State.STOPPING || main == State.STARTING;
-      if (!machine.isRunning() || !main.isActive() || isRestarting) {
+      if (!machine.isRunning()
+          || !main.isActive()
+          || isRestarting
+          || steps.lasts(Kind.MAINTENANCE, machine)) {
         past.lastStartMillis = now();
       }
       if (!isSick(machine)) {
@@ -229,7 +232,10 @@ final class TrueState {
         .findFirst();
   }
 
-  /** Whether the service is sick, and has been so since about its start or that of its daemon. */
+  /**
+   * Whether the service is sick, and has been so since about its start, that of its daemon, or the
+   * end of its machine's maintenance.
+   */
   boolean isSickDuringStartup(SimulatedMachine machine, CheckConfig check) {
     Past past = pasts.get(machine);
     long interval = check.interval().toMillis();

@@ -130,6 +130,12 @@ enum Wait {
                 location ->
                     state.service.movedResource().equals(location.resource())
                         && !machine.name.equals(location.node())
-                        && state.isHealthy(state.cluster.machine(location.node())));
+                        && attractsServices(state, state.cluster.machine(location.node())));
+  }
+
+  /** A member whose data directory is full still runs services, as a worker node does. */
+  private static boolean attractsServices(TrueState state, SimulatedMachine machine) {
+    return state.isHealthy(machine)
+        || (machine.rejectsWrites() && !state.isLost(machine) && !machine.isRebooting());
   }
 }
