@@ -4,7 +4,7 @@
       - RecordedResult: &h {resource: vm, node: a, historyId: vm@a, operation: migrate_to}
       - RecordedMigration: {result: *h, source: a, target: b}
       - ClassifiedResult: [*h, PENDING]
-      - HistorySummary: {resource: vm, node: a, historyId: vm@a, role: STARTED, historyPosition: 3}
+      - HistoryWithFailureOrMigration: {resource: vm, node: a, historyId: vm@a}
     concludes:
       - RunningMigration: [vm, a, b]
   silent:

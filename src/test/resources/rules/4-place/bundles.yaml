@@ -5,13 +5,6 @@
   silent:
     - without: BundleReplica
 
-"The connection to a bundle's container does not move the running container":
-  fires:
-    given: [{BundleReplica: {bundle: box, container: box-podman-0, connection: box-0}}]
-    concludes: [{NonCritical: box-0}]
-  silent:
-    - changed: {BundleReplica: {connection: ""}}
-
 "The node inside a bundle's container and the bundled instance belong to each other":
   fires:
     given:

@@ -3,6 +3,7 @@ package dev.drover.scheduler.placement;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.fact.CapacityScope;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.scheduler.placement.search.Place;
 import dev.drover.scheduler.placement.search.Primitive;
@@ -100,6 +101,7 @@ final class ProblemBuilder {
         primitive.concludedHold != null
             || primitive.isFrozen
             || hosts.contains(primitive)
+            || ignoresRoomOfDependents(primitive)
             || root.resource.kind() == ResourceKind.BUNDLE;
     Primitive.Description description =
         new Primitive.Description(
@@ -116,6 +118,14 @@ final class ProblemBuilder {
             isAnchored(primitive),
             mayClaimRoom(primitive));
     primitives.put(primitive, problem.add(description, primitive.chosenPlace(), isFixed));
+  }
+
+  /** Rules may say that a primary takes its best node even if its dependents do not fit there. */
+  private boolean ignoresRoomOfDependents(ScoredResource primitive) {
+    return input.strategy().capacityScope() == CapacityScope.RESOURCE
+        && primitive.node != null
+        && !primitive.requiredCapacity.isEmpty()
+        && primitive.dependents.stream().anyMatch(link -> link.colocation().score().isInfinity());
   }
 
   private static boolean isAnchored(ScoredResource primitive) {
