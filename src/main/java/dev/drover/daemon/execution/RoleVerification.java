@@ -39,12 +39,30 @@ final class RoleVerification {
     int expected = activation.task() == Task.PROMOTE ? OcfExitCode.PROMOTED : OcfExitCode.OK;
     if (found.isAsExpected(Task.MONITOR, expected)) {
       whenEnded.accept(monitor.withResult(OperationResult.exited(OcfExitCode.OK)));
-    } else if (found.isAsExpected(Task.MONITOR, OcfExitCode.PROMOTED) && hasRoleCommands()) {
-      // It has started promoted. Another node may be promoted, so this cannot wait for a leader.
-      calls.start(activation.followUp(Task.STOP, Duration.ZERO), this::reportInterruption);
+    } else if (activation.task() == Task.START && hasRoleCommands() && mayBePromoted(found)) {
+      // Another node may be promoted, so this cannot wait for a leader.
+      calls.start(activation.followUp(Task.STOP, Duration.ZERO), this::stopEnded);
     } else {
       reportInterruption(monitor);
     }
+  }
+
+  /** A service that does not answer the query for its role counts as promoted. */
+  private static boolean mayBePromoted(OperationResult found) {
+    return found.isAsExpected(Task.MONITOR, OcfExitCode.PROMOTED)
+        || found.isAsExpected(Task.MONITOR, OcfExitCode.FAILED_PROMOTED);
+  }
+
+  /** If the stop has failed, the safety gate must learn that the service may be promoted. */
+  private void stopEnded(AgentResult stop) {
+    if (stop.operationResult().isAsExpected(Task.STOP, OcfExitCode.OK)) {
+      reportInterruption(stop);
+      return;
+    }
+    String reason = "the service may have started promoted, and could not be stopped";
+    whenEnded.accept(
+        stop.withResult(
+            new OperationResult(OperationResult.DONE, OcfExitCode.FAILED_PROMOTED, reason)));
   }
 
   private boolean hasRoleCommands() {

@@ -129,6 +129,22 @@ class OperationRunnerTest {
   }
 
   @Test
+  void resumedStartWithUnknownRoleIsStoppedAtOnce() {
+    results.put("old monitor", OperationResult.exited(9));
+    assertEquals(
+        OperationReport.INTERRUPTED, resume("start", Map.of(RoleCommand.QUERY.option(), "role")));
+    assertEquals(List.of("old monitor {port=80}", "old stop {port=80}"), calls);
+  }
+
+  @Test
+  void resumedStartCountsAsPromotedIfItsStopFails() {
+    results.put("old monitor", OperationResult.exited(8));
+    results.put("old stop", OperationResult.exited(1));
+    OperationResult result = resume("start", Map.of(RoleCommand.QUERY.option(), "role"));
+    assertEquals(List.of(OperationResult.DONE, 9), List.of(result.status(), result.exitCode()));
+  }
+
+  @Test
   void resumedPromotionLeavesPromotedServiceAlone() {
     results.put("old monitor", OperationResult.exited(8));
     assertEquals(DONE, resume("promote", Map.of(RoleCommand.QUERY.option(), "role")));
