@@ -444,7 +444,11 @@ public final class OperationExecutor {
     return true;
   }
 
-  /** A first monitor of a service that was stopped here finds no failure, and is not repeated. */
+  /**
+   * A first monitor of a service that was stopped here finds no failure, and is not repeated. That
+   * includes an interrupted stop of which the leader knows, but which it may not repeat because the
+   * service is not managed.
+   */
   private void addMonitorResult(
       boolean isChange, OperationAssignment assignment, OperationResult result) {
     String resource = assignment.operation().entry().resource();
@@ -453,7 +457,7 @@ public final class OperationExecutor {
     } else if (isChange
         || assignment.operation().isExpectedResult(result)
         || !result.isAsExpected(Task.MONITOR, OcfExitCode.NOT_RUNNING)
-        || startRecords.find(resource) != null) {
+        || (startRecords.find(resource) != null && !startRecords.hasUnfinishedStop(resource))) {
       addResult(isChange, assignment, result);
     } else {
       addResult(new OperationReport(++lastSerial, false, assignment, result, null, null, true));

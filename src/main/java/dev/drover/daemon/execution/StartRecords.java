@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,6 +149,11 @@ public final class StartRecords {
   /** Returns whether the end of an earlier daemon has interrupted the stop of a resource. */
   synchronized boolean hasInterruptedStop(String resource) {
     return interruptedStops.contains(resource);
+  }
+
+  /** Returns whether a stop of a resource has begun, and has not succeeded yet. */
+  synchronized boolean hasUnfinishedStop(String resource) {
+    return Stream.ofNullable(find(resource)).anyMatch(record -> record.stopBegun() != null);
   }
 
   /** Forgets an interrupted stop, because the leader has been told. */

@@ -1,5 +1,6 @@
 package dev.drover.executor.systemd;
 
+import java.util.Set;
 import org.freedesktop.dbus.DBusPath;
 import org.freedesktop.dbus.Struct;
 import org.freedesktop.dbus.annotations.Position;
@@ -11,6 +12,9 @@ import org.freedesktop.dbus.types.UInt32;
  * <p>Public because the D-Bus library reads the fields.
  */
 public final class UnitStatus extends Struct {
+  /** The types of the jobs of systemd that end with a running unit. */
+  private static final Set<String> STARTING_JOB_TYPES = Set.of("start", "restart");
+
   /** The unit's primary name, even if an alias was requested. */
   @Position(0)
   public final String name;
@@ -103,7 +107,7 @@ public final class UnitStatus extends Struct {
 
   /** Checks whether the unit does not run, but has a job that will start it. */
   boolean awaitsStart() {
-    return !isRunning() && (jobType.equals("start") || jobType.equals("restart"));
+    return !isRunning() && STARTING_JOB_TYPES.contains(jobType);
   }
 
   /** Describes the state in systemd's words. */
