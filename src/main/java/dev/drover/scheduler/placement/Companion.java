@@ -2,6 +2,7 @@ package dev.drover.scheduler.placement;
 
 import dev.drover.model.fact.Colocation;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,13 @@ record Companion(
     return new Companion(resource, null, null);
   }
 
-  boolean isItself() {
-    return first == null;
+  /**
+   * Returns the colocations in which this companion is the primary.
+   *
+   * @param ofRanked those that count for the ranked resource itself
+   */
+  List<ColocationLink> dependents(List<ColocationLink> ofRanked) {
+    return first == null ? ofRanked : resource.dependents;
   }
 
   boolean sharesNode() {

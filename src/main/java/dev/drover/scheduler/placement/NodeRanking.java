@@ -148,7 +148,7 @@ final class NodeRanking {
     companions.add(Companion.itself(resource));
     for (int i = 0; i < companions.size(); i++) {
       Companion primary = companions.get(i);
-      for (ColocationLink link : i == 0 ? links : primary.resource().dependents) {
+      for (ColocationLink link : primary.dependents(links)) {
         if (link.colocation().score().isInfinity()
             && influence.counts(link, primary.resource())
             && visited.add(link.dependent())) {
@@ -242,7 +242,7 @@ final class NodeRanking {
   /** Adds the scores of dependents that only prefer the resource's node, or want to be apart. */
   private void addOtherDependents(List<ColocationLink> links, int depth) {
     for (Companion primary : companions) {
-      for (ColocationLink link : primary.isItself() ? links : primary.resource().dependents) {
+      for (ColocationLink link : primary.dependents(links)) {
         if (!link.colocation().score().isInfinity() && influence.counts(link, primary.resource())) {
           NodeRanking dependent = rankForDependent(link);
           if (link.colocation().score().isPositive()) {
