@@ -250,6 +250,10 @@ class BuiltInChecksTest {
                   ban("db-clone", "a", ", role: Promoted"),
                   ban("db-clone", "b", ""))
               .unless(THIRD_NODE),
+          reports("negative-score", "helper", HELPER, "{locate: helper, on: a, score: -50}")
+              .unless("{locate: helper, on: a, score: 50}")
+              .unless("{colocate: helper, with: site, score: INFINITY}")
+              .unless("score: -50 => score: -INFINITY"),
           reports("move-not-cleared", "site", ban("site", "a", ", id: cli-ban-site-on-a"))
               .fixed()
               .butNot(ban("site", "a", "")),

@@ -122,7 +122,7 @@ final class DecisionHistory implements AutoCloseable {
     SubjectExplanation explanation =
         replay(find(parameters.require("decision")))
             .explanation()
-            .explain(subject)
+            .explainWithProof(subject)
             .orElseThrow(
                 () ->
                     new RejectedRequestException(

@@ -271,7 +271,7 @@ public final class WhyCommand implements Callable<Integer> {
   private SubjectExplanation explanationOf(Decision decision) {
     return decision
         .explanation()
-        .explain(subject)
+        .explainWithProof(subject)
         .orElseThrow(
             () ->
                 new ParameterException(

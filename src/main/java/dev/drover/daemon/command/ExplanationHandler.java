@@ -36,7 +36,7 @@ record ExplanationHandler(
     return decision
         .explanation()
         .withFencingErrors(snapshot.findFencingErrors())
-        .explain(command.subject())
+        .explainWithProof(command.subject())
         .map(
             explanation ->
                 CommandResponse.ok(

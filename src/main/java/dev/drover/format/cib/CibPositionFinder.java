@@ -46,6 +46,7 @@ public final class CibPositionFinder implements StatePositionFinder {
               values(Stream.concat(ofNode("node", owner), ofNode("node_state", owner)), part);
           case NODE -> ofNode("node_state", owner);
           case CONSTRAINT -> withId(part);
+          case UTILIZATION -> withId(owner).flatMap(resource -> resource.children("utilization"));
           case TICKET -> elements("ticket_state").filter(ticket -> ticket.id().equals(part));
           case FAILURES ->
               ofNode("node_state", part)

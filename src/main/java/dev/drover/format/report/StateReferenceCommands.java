@@ -42,6 +42,7 @@ public final class StateReferenceCommands {
                       : null;
               case TICKET -> "ticket grant " + name;
               case FAILURES -> "resource cleanup " + owner;
+              case UTILIZATION -> null;
               // Only the agent knows whether the data of a node is fit for promotion.
               case NODE, QUORUM, PROMOTION_SCORE -> null;
             })

@@ -74,6 +74,7 @@ public final class SubjectExplanationReport {
     }
     report.writeAdvice(explanation.advice());
     report.writeChanges(explanation.changes(), describe(explanation.goal()));
+    report.writeProof(explanation);
     report.writeList("History", explanation.history());
     report.writeScores(
         "Nodes",
@@ -131,6 +132,18 @@ public final class SubjectExplanationReport {
     }
   }
 
+  /** A single cause is not repeated if the only change is to remove it. */
+  private void writeProof(SubjectExplanation explanation) {
+    List<Cause> proof = explanation.proof();
+    List<StateReference> references = proof.stream().map(Cause::reference).toList();
+    boolean isRepetition = proof.size() == 1 && explanation.changes().equals(List.of(references));
+    if (!proof.isEmpty() && !isRepetition) {
+      String extent = proof.size() == 1 ? "This alone leaves" : "Together, these leave";
+      text.append("\n%s it no place to %s:\n".formatted(extent, describe(explanation.goal())));
+      writeCauses(proof, 1);
+    }
+  }
+
   private static String describe(Effect goal) {
     return switch (goal) {
       case RUN -> "run";
@@ -148,6 +161,7 @@ public final class SubjectExplanationReport {
           "without `%s` of %s".formatted(name, owner.isEmpty() ? "all resources" : owner);
       case NODE_ATTRIBUTE -> "without `%s` of %s".formatted(name, owner);
       case CONSTRAINT -> "without the constraint `%s`".formatted(name);
+      case UTILIZATION -> "without the utilization of %s".formatted(owner);
       case TICKET -> "with the ticket `%s`".formatted(name);
       case FAILURES -> "after a cleanup of the failures of %s on %s".formatted(owner, name);
       case NODE -> "with %s in the cluster".formatted(owner);
@@ -230,6 +244,7 @@ public final class SubjectExplanationReport {
       json.writeText("detail", explanation.detail());
       json.writeText("goal", describe(explanation.goal()));
       json.writeList("changes", explanation.changes(), this::writeChange);
+      json.writeList("proof", explanation.proof(), this::write);
       json.writeList("advice", explanation.advice(), this::write);
       json.writeList("nodes", explanation.nodes(), this::write);
       json.writeList("causes", explanation.causes(), this::write);

@@ -123,6 +123,9 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
               .flatMap(nodes -> entry(nodes, owner))
               .flatMap(node -> findKey(node, "state"));
       case CONSTRAINT -> Optional.ofNullable(constraints.get(reference.name()));
+      case UTILIZATION ->
+          findResource(root, RESOURCE_KEYS, owner)
+              .flatMap(resource -> findKey(resource, "utilization"));
       case TICKET -> entry(root, "tickets").flatMap(tickets -> findKey(tickets, reference.name()));
       case QUORUM -> findKey(root, "quorate");
       case FAILURES, PROMOTION_SCORE -> Optional.empty();

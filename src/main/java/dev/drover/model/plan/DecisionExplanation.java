@@ -58,6 +58,11 @@ public interface DecisionExplanation {
     return Optional.empty();
   }
 
+  /** Explains the same, and adds the {@link SubjectExplanation#proof}, which takes longer. */
+  default Optional<SubjectExplanation> explainWithProof(String name) {
+    return Optional.empty();
+  }
+
   /** Explains the same in much less time. The result contains neither changes nor causes. */
   default Optional<SubjectExplanation> explainBriefly(String name) {
     return Optional.empty();

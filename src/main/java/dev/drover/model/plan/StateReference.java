@@ -23,6 +23,8 @@ public record StateReference(Kind kind, String owner, String name) {
     NODE_ATTRIBUTE,
     RESOURCE_OPTION,
     CLUSTER_OPTION,
-    CONSTRAINT
+    CONSTRAINT,
+    /** The capacity that a resource needs. */
+    UTILIZATION
   }
 }

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param goal what the changes achieve
  * @param changes what would achieve the goal; each entry is enough, and all parts of an entry are
  *     necessary. Empty if it does so already, or if no change of the known state is enough.
+ * @param proof settings and failures that together keep a resource from the goal, and of which none
+ *     is superfluous; empty if there are none, or if nobody has asked for them
  * @param advice what else an operator can do
  * @param nodes why a resource may or may not run on each node; empty for a node
  * @param causes the rules and facts behind the sentence
@@ -27,12 +29,30 @@ public record SubjectExplanation(
     @Nullable String detail,
     Effect goal,
     List<List<StateReference>> changes,
+    List<Cause> proof,
     List<Advice> advice,
     List<NodeSuitability> nodes,
     List<Cause> causes,
     List<String> parts,
     List<Cause> scoreRules,
     List<String> history) {
+  /** Returns a copy with a proof. */
+  public SubjectExplanation withProof(List<Cause> newProof) {
+    return new SubjectExplanation(
+        subject,
+        sentence,
+        detail,
+        goal,
+        changes,
+        newProof,
+        advice,
+        nodes,
+        causes,
+        parts,
+        scoreRules,
+        history);
+  }
+
   /** Lists what changes can achieve for the subject. */
   public enum Effect {
     RUN,

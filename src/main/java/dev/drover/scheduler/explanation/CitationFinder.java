@@ -195,6 +195,13 @@ final class CitationFinder {
         : Optional.empty();
   }
 
+  /** Returns the parts of the cluster state that a given fact stands for. */
+  Set<StateReference> referencesTo(Object fact) {
+    Set<StateReference> references = new LinkedHashSet<>();
+    collect(citeSource(fact, "").toList(), references);
+    return references;
+  }
+
   /** Cites a given fact that a rule has read. */
   private Stream<Cause> citeSource(Object source, String rule) {
     if (source instanceof ClusterOption option) {

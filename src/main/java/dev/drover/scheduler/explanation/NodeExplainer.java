@@ -6,7 +6,6 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.NodeState;
-import dev.drover.scheduler.explanation.RequiredChangeFinder.Goal;
 import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.Answer.State;
 import dev.drover.scheduler.explanation.reason.Reason;
@@ -82,6 +81,7 @@ record NodeExplainer(ExplanationContext context) {
         !withTrials || goal.isReached(context)
             ? List.of()
             : new RequiredChangeFinder(context, goal).find(),
+        List.of(),
         Remedy.adviceFor(answer.reason()).toList(),
         List.of(),
         withTrials

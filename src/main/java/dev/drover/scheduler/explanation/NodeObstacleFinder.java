@@ -6,6 +6,7 @@ import dev.drover.model.fact.DefaultNodeScore;
 import dev.drover.model.fact.HistorySummary;
 import dev.drover.model.fact.HoldLifted;
 import dev.drover.model.fact.InMaintenance;
+import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.fact.NodeCapacity;
 import dev.drover.model.fact.NodePending;
 import dev.drover.model.fact.OccupiesNode;
@@ -163,7 +164,15 @@ record NodeObstacleFinder(ExplanationContext context) {
     }
     Optional<ScoreTerm> ban = bans(primitive, node).findFirst();
     if (ban.isPresent()) {
-      return Optional.of(explain(primitive, node, ban.get()));
+      // A dependent passes on that it may not use the node either, which is not the cause.
+      boolean isEcho =
+          ban.get().cause() instanceof Colocation colocation
+              && !context.namesInConstraints(primitive).contains(colocation.dependent())
+              && result.terms().stream().allMatch(term -> dependsOnOthers(term.cause()))
+              && !isNamedByLocation(primitive, node);
+      return findMissingOptIn(primitive, node)
+          .filter(missing -> isEcho)
+          .or(() -> Optional.of(explain(primitive, node, ban.get())));
     }
     if (result.total() != null) {
       return context
@@ -171,6 +180,18 @@ record NodeObstacleFinder(ExplanationContext context) {
           .map(found -> context.scores.placementScore(found, node))
           .map(score -> context.scores.explainNegative(Contest.PLACEMENT, score));
     }
+    return findMissingOptIn(primitive, node);
+  }
+
+  private boolean isNamedByLocation(String primitive, NodeAssessment node) {
+    return context.namesInConstraints(primitive).stream()
+        .flatMap(
+            name ->
+                context.factsAbout(name, LocationPreference.class, LocationPreference::resource))
+        .anyMatch(location -> location.node().equals(node.id()));
+  }
+
+  private Optional<Reason> findMissingOptIn(String primitive, NodeAssessment node) {
     return context
         .applyingTo(primitive, DefaultNodeScore.class, DefaultNodeScore::resource)
         .findFirst()
@@ -309,9 +330,11 @@ record NodeObstacleFinder(ExplanationContext context) {
     String other = follows ? colocation.primary() : colocation.dependent();
     boolean isPromoted =
         (follows ? colocation.primaryRole() : colocation.dependentRole()) == Role.PROMOTED;
+    boolean isUnpromoted = follows && colocation.primaryRole() == Role.UNPROMOTED;
     List<ResourceAssessment> parts =
         context.primitivesNamed(other).stream()
             .filter(part -> !isPromoted || context.isPromotedNext(part.id()))
+            .filter(part -> !isUnpromoted || !context.isPromotedNext(part.id()))
             .toList();
     List<String> otherNodes =
         parts.stream().flatMap(part -> context.placedNode(part.id()).stream()).distinct().toList();
@@ -355,7 +378,8 @@ record NodeObstacleFinder(ExplanationContext context) {
    * Combines the obstacles on several nodes. Those that nobody can change are left out if there are
    * others.
    *
-   * @param keepsEvents whether users' rules and fencing count even if they cite nothing
+   * @param keepsEvents whether users' rules, fencing and a lack of capacity count even if they cite
+   *     nothing
    */
   Reason combine(ResourceAssessment primitive, Map<String, Reason> byNode, boolean keepsEvents) {
     Map<String, Reason> remaining = new LinkedHashMap<>(byNode);
@@ -366,11 +390,15 @@ record NodeObstacleFinder(ExplanationContext context) {
                 reason instanceof Cited cited
                     && !cited.facts().isEmpty()
                     && context.citations.referencesOf(reason).isEmpty()
-                    && !(keepsEvents
-                        && (reason.bare() instanceof OwnRule
-                            || reason.bare() instanceof NeedsFencing)));
+                    && !(keepsEvents && matters(reason)));
     return new Each(
         remaining.isEmpty() ? byNode : remaining,
         context.past.findLeftNode(primitive, Role.STARTED));
+  }
+
+  private static boolean matters(Reason reason) {
+    return reason.bare() instanceof OwnRule
+        || reason.bare() instanceof NeedsFencing
+        || reason.bare() instanceof Shortage;
   }
 }

@@ -152,6 +152,16 @@ public final class OnDemandExplanation implements DecisionExplanation {
   }
 
   @Override
+  public Optional<SubjectExplanation> explainWithProof(String name) {
+    return explain(name)
+        .map(
+            found ->
+                found.goal() == SubjectExplanation.Effect.RUN_RESOURCES
+                    ? found
+                    : found.withProof(new ResourceExplainer(context(), name).findProof()));
+  }
+
+  @Override
   public Optional<SubjectExplanation> explainBriefly(String name) {
     return explain(name, false);
   }

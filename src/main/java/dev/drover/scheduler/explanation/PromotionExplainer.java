@@ -232,10 +232,12 @@ record PromotionExplainer(ExplanationContext context) {
     PastEventFinder past = context.past;
     ResourceAssessment first = instance(chosen).primitives().findFirst().orElseThrow();
     String left = past.findLeftNode(first, Role.PROMOTED);
+    // An instance that gives up the role says more about the cause than the second best does.
+    List<String> promoted = findPromotedNodes(clone, context.onlineNodes);
     Optional<Candidate> runnerUp =
         candidates(clone).stream()
             .filter(each -> !isChosen(each) && !excluded.containsKey(nodeName(each)))
-            .findFirst();
+            .min(Comparator.comparing(each -> !promoted.contains(nodeName(each))));
     if (runnerUp.isEmpty()) {
       if (excluded.isEmpty()) {
         return candidates(clone).size() == 1
@@ -282,6 +284,9 @@ record PromotionExplainer(ExplanationContext context) {
           Contest.PROMOTION,
           context.scores.promotionScore(chosen),
           context.scores.promotionScore(other));
+    }
+    if (chosen.score().compareTo(other.score()) < 0) {
+      return Relation.LEAVES_NO_PLACE.of(nodeName(other), "another resource");
     }
     Role role = instance(chosen).role();
     TieBreak tieBreak =
@@ -338,6 +343,10 @@ record PromotionExplainer(ExplanationContext context) {
     }
     if (promotedMax(clone) == 0) {
       return StopReason.stopped(explainLimit(clone));
+    }
+    if (clone.primitives().anyMatch(each -> context.trace.scores().isUndecided(each.id()))) {
+      return StopReason.stopped(
+          new Pair(Condition.SEARCH_INCOMPLETE, Joint.ASIDE, explainObstacles(clone, explained)));
     }
     return findSharedDependency(clone, explained)
         .orElseGet(() -> StopReason.stopped(explainObstacles(clone, explained)));

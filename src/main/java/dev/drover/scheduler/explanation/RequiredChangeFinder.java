@@ -17,20 +17,6 @@ final class RequiredChangeFinder {
   private final Goal goal;
   private int trials;
 
-  /** States what the changes are for. */
-  interface Goal {
-    /** Returns whether a decision reaches the goal. */
-    boolean isReached(ExplanationContext context);
-
-    /** Returns whether the goal is reached without some parts of the present cluster state. */
-    default boolean isReachedWithout(ExplanationContext present, List<StateReference> references) {
-      return isReached(present.decideWithout(references));
-    }
-
-    /** Returns the parts of the cluster state because of which a decision misses the goal. */
-    Set<StateReference> findObstacles(ExplanationContext context);
-  }
-
   /**
    * Creates a finder.
    *

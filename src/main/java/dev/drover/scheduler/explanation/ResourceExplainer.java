@@ -12,7 +12,6 @@ import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.task.Task;
-import dev.drover.scheduler.explanation.RequiredChangeFinder.Goal;
 import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.Answer.State;
 import dev.drover.scheduler.explanation.reason.Reason;
@@ -140,13 +139,9 @@ final class ResourceExplainer {
    */
   SubjectExplanation explain(boolean withTrials) {
     Answer answer = answer();
-    Goal goal =
-        promotable
-            .<Goal>map(clone -> new PromotedClone(clone.id()))
-            .orElse(new RunningResource(main.id()));
     List<List<StateReference>> changes =
         withTrials && answer.needsChange()
-            ? new RequiredChangeFinder(context, goal).find()
+            ? new RequiredChangeFinder(context, goal()).find()
             : List.of();
     boolean isPromotable = promotable.isPresent();
     return new SubjectExplanation(
@@ -155,6 +150,7 @@ final class ResourceExplainer {
         Sentences.inFull(answer).orElse(null),
         isPromotable ? SubjectExplanation.Effect.BE_PROMOTED : SubjectExplanation.Effect.RUN,
         changes,
+        List.of(),
         Stream.concat(
                 answer.needsChange() ? findWarnings(answer, changes) : Stream.empty(),
                 Remedy.adviceFor(answer.reason()))
@@ -182,6 +178,20 @@ final class ResourceExplainer {
             .findAll(main, isPromotable ? Role.PROMOTED : Role.STARTED)
             .map(moved -> Sentences.past(answer.subject(), moved))
             .toList());
+  }
+
+  private Goal goal() {
+    return promotable
+        .<Goal>map(clone -> new PromotedClone(clone.id()))
+        .orElse(new RunningResource(main.id()));
+  }
+
+  /** Returns a smallest set of settings and failures that leave the resource no place. */
+  List<SubjectExplanation.Cause> findProof() {
+    Answer answer = answer();
+    return answer.needsChange() && answer.state() != State.RUNS_PARTLY
+        ? new ProofFinder(context, main.id(), goal()).find()
+        : List.of();
   }
 
   /** Returns why a primitive gets a task on a node; empty if the task changes no role. */

@@ -46,6 +46,7 @@ final class StateReferenceRemover {
       case RESOURCE_OPTION ->
           remover.withoutSetting(
               owner.isEmpty() ? Section.RESOURCE_DEFAULTS : Section.RESOURCE_OPTIONS, owner, name);
+      case UTILIZATION -> remover.withoutUtilization(owner);
       case NODE_ATTRIBUTE -> remover.withoutNodeAttribute(owner, name);
       case PROMOTION_SCORE -> remover.changeNode(owner, node -> withPromotionScore(node, name));
       case CONSTRAINT -> remover.withoutConstraint(name);
@@ -70,6 +71,17 @@ final class StateReferenceRemover {
             (found, foundOwner, sets) ->
                 found == section && (owner.isEmpty() || owner.equals(foundOwner))
                     ? SettingSet.without(sets, name::equals)
+                    : sets),
+        status);
+  }
+
+  private ClusterState withoutUtilization(String resource) {
+    return new ClusterState(
+        ConfigurationSettings.replaceSets(
+            configuration,
+            (section, owner, sets) ->
+                section == Section.RESOURCE_UTILIZATION && owner.equals(resource)
+                    ? List.of()
                     : sets),
         status);
   }

@@ -7,6 +7,7 @@ import dev.drover.model.Role;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.HeldWithoutFencing;
 import dev.drover.model.fact.MustNotBePlaced;
+import dev.drover.model.fact.Priority;
 import dev.drover.model.fact.Quorum;
 import dev.drover.model.fact.RoleLimit;
 import dev.drover.model.fact.ScoreOnAllNodes;
@@ -319,6 +320,7 @@ record StoppedResourceExplainer(ExplanationContext context) {
     return needs.stream()
         .flatMap(need -> context.promotions.findMissingPrimary(need, explained).stream())
         .findFirst()
+        .or(() -> findBlockerBehindShortage(primitive, explained))
         .or(() -> explainNodes(primitive, true).map(StopReason::stopped))
         .or(() -> context.blocked.findBlocker(primitive, Role.STARTED, explained))
         .or(
@@ -326,6 +328,19 @@ record StoppedResourceExplainer(ExplanationContext context) {
                 Optional.ofNullable(context.decision.placements().get(primitive.id()))
                     .map(ResourcePlacement::reason)
                     .map(reason -> StopReason.stopped(Topic.QUOTED.of(reason))));
+  }
+
+  /**
+   * A resource that cannot start leaves its room to others, so their use of it is not the cause.
+   */
+  private Optional<StopReason> findBlockerBehindShortage(
+      ResourceAssessment primitive, Set<String> explained) {
+    return explainNodes(primitive, true)
+        .flatMap(obstacles -> obstacles.find(Shortage.class))
+        .flatMap(
+            shortage ->
+                context.blocked.findBlocker(primitive, Role.STARTED, new HashSet<>(explained)))
+        .filter(blocker -> !blocker.isStarting());
   }
 
   private Optional<ResourceAssessment> findStoppedPart(String name, ResourceAssessment other) {
@@ -356,7 +371,8 @@ record StoppedResourceExplainer(ExplanationContext context) {
   /**
    * Returns what keeps a primitive away from the nodes; empty if it could run on all of them.
    *
-   * @param keepsEvents whether users' rules and fencing count even if they cite nothing
+   * @param keepsEvents whether users' rules, fencing and a lack of capacity count even if they cite
+   *     nothing
    */
   Optional<Reason> explainNodes(ResourceAssessment primitive, boolean keepsEvents) {
     Map<String, Reason> reasons = new LinkedHashMap<>();
@@ -372,7 +388,27 @@ record StoppedResourceExplainer(ExplanationContext context) {
             ? new Pair(Condition.SEARCH_INCOMPLETE, Joint.ASIDE, obstacles)
             : obstacles;
     return all.find(Shortage.class)
-        .map(shortage -> all.advising(Remedy.Kind.FREE_CAPACITY, primitive.baseName(), ""))
+        .map(shortage -> all.advising(findRemedy(primitive, all), primitive.baseName(), ""))
         .or(() -> reasons.isEmpty() ? Optional.empty() : Optional.of(all));
+  }
+
+  /** A higher priority helps only against a resource whose priority is not lower yet. */
+  private Remedy.Kind findRemedy(ResourceAssessment primitive, Reason obstacles) {
+    int own = priorityOf(primitive);
+    boolean hasRival =
+        obstacles
+            .all()
+            .flatMap(each -> each instanceof Shortage lack ? lack.users().stream() : Stream.empty())
+            .flatMap(user -> context.primitivesNamed(user).stream())
+            .anyMatch(user -> priorityOf(user) >= own);
+    return hasRival ? Remedy.Kind.FREE_CAPACITY : Remedy.Kind.ADD_CAPACITY;
+  }
+
+  private int priorityOf(ResourceAssessment primitive) {
+    return context
+        .applyingTo(primitive.id(), Priority.class, Priority::resource)
+        .mapToInt(Priority::value)
+        .max()
+        .orElse(0);
   }
 }

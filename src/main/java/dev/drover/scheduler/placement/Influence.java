@@ -72,8 +72,9 @@ final class Influence {
     ScoredResource dependent = link.dependent();
     // Whether a running primary joins a third resource for a stopped dependent is left to the
     // search.
+    boolean isStopped = !dependent.isActive() && !dependent.hasDestination();
     NodeScores scores =
-        resource.sharesGroupWith(dependent) || dependent.isActive() || !hasNeededRole(link)
+        resource.sharesGroupWith(dependent) || !isStopped || !hasNeededRole(link)
             ? dependent.scoresBesidePrimaries(input.nodes())
             : dependent.preferences.copy();
     boolean isFixed =

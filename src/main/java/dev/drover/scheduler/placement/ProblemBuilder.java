@@ -142,9 +142,18 @@ final class ProblemBuilder {
     return primitive.hasToWait || primitive.preferences.on(node) == Score.LIMIT;
   }
 
+  /** A colocation without influence holds for the later members of the dependent's group too. */
   private static boolean mayClaimRoom(ScoredResource primitive) {
     return !primitive.takesOnlyFreeCapacity
-        && primitive.allPrimaries().stream()
+        && withEarlierMembers(primitive).stream()
+            .flatMap(member -> member.allPrimaries().stream())
             .noneMatch(link -> link.isMandatory() && !link.colocation().influence());
+  }
+
+  private static List<ScoredResource> withEarlierMembers(ScoredResource primitive) {
+    ScoredResource group = primitive.parent;
+    return group != null && group.resource.isGroup()
+        ? group.members.subList(0, group.members.indexOf(primitive) + 1)
+        : List.of(primitive);
   }
 }

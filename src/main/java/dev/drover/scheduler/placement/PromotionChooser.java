@@ -273,6 +273,22 @@ final class PromotionChooser {
                     case CURRENT_ROLE -> -claimToRole(each.first());
                   });
     }
-    return order.thenComparing(RankedInstance::first, InstanceDistribution.order(options));
+    return order
+        .thenComparing(this::displacesDependent)
+        .thenComparing(RankedInstance::first, InstanceDistribution.order(options));
+  }
+
+  /** Returns whether a running dependent would have to leave if an instance were promoted. */
+  private boolean displacesDependent(RankedInstance ranked) {
+    return owners.stream()
+        .flatMap(owner -> owner.dependents.stream())
+        .filter(link -> link.isMandatory() && link.affectsPlacement() && forbidsPromotion(link))
+        .flatMap(link -> link.dependentPrimitives().stream())
+        .anyMatch(dependent -> dependent.currentNode == locationOf(ranked));
+  }
+
+  private static boolean forbidsPromotion(ColocationLink link) {
+    boolean isTogether = link.colocation().score().isPositive();
+    return link.primaryRole() == (isTogether ? Role.UNPROMOTED : Role.PROMOTED);
   }
 }

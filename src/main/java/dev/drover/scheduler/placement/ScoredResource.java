@@ -122,6 +122,11 @@ final class ScoredResource {
         : members.stream().anyMatch(ScoredResource::isActive);
   }
 
+  /** Returns whether the interrupted transition was to start this resource, or a part of it. */
+  boolean hasDestination() {
+    return destination != null || members.stream().anyMatch(ScoredResource::hasDestination);
+  }
+
   /** Returns whether this is a clone or bundle. */
   boolean hasInstances() {
     return !resource.isPrimitive() && !resource.isGroup();

@@ -87,7 +87,7 @@ function nodeScores(nodes, nodeName) {
 /** Shows the JSON of `drover why`. Parts that it lacks are false. */
 function explain(explanation, nodeName) {
   const {changes, nodes, parts, scoreRules} = explanation;
-  const {goal: effect, advice} = explanation;
+  const {goal: effect, advice, proof} = explanation;
   return [
     element('p', {class: 'sentence'}, explanation.sentence),
     explanation.detail !== undefined && element('p', {class: 'muted'}, `In full: ${explanation.detail}`),
@@ -100,6 +100,9 @@ function explain(explanation, nodeName) {
       change.parts.map(withPosition).join(', and '),
       ...new Set(change.parts.map((part) => part.command).filter((command) => command)),
     ].map((line, index) => (index === 0 ? line : element('div', {}, element('code', {}, line)))))),
+    proof?.length > 0
+      && element('h3', {}, `${proof.length === 1 ? 'This alone leaves' : 'Together, these leave'} it no place to ${effect}`),
+    proof?.length > 0 && causes(proof),
     explanation.history?.length > 0 && element('h3', {}, 'History'),
     explanation.history?.length > 0 && list(explanation.history),
     nodes.length > 0 && element('h3', {}, 'Nodes'),

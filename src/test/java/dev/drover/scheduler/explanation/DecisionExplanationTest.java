@@ -130,6 +130,13 @@ class DecisionExplanationTest {
       return decision().explanation().explain(subject).orElseThrow();
     }
 
+    /** Returns the settings and failures that leave a resource no place. */
+    List<String> proof(String subject) {
+      return decision().explanation().explainWithProof(subject).orElseThrow().proof().stream()
+          .map(SubjectExplanation.Cause::text)
+          .toList();
+    }
+
     /** Returns the names of the resources that should run and do not. */
     List<String> stoppedResources() {
       return decision().explanation().stoppedResources().stream()
@@ -453,5 +460,75 @@ class DecisionExplanationTest {
         .assertWhy(
             "n1",
             "n1 has to be fenced, because peer is no longer part of the cluster, but 2 attempts with power have failed.");
+  }
+
+  @Test
+  void proofIncludesTheBanThatKeepsThePrimaryAway() {
+    Story story =
+        new Story()
+            .resource("{primitive: db, agent: \"ocf:pacemaker:Dummy\"}")
+            .resource("{primitive: mail, agent: \"ocf:pacemaker:Dummy\"}")
+            .constraint("{id: together, colocate: web, with: db, score: INFINITY}")
+            .constraint("{id: web-off-n1, locate: web, on: n1, score: -INFINITY}")
+            .constraint("{id: db-off-n2, locate: db, on: n2, score: -INFINITY}")
+            .constraint("{id: mail-off-n2, locate: mail, on: n2, score: -INFINITY}");
+
+    assertThat(story.proof("web"))
+        .containsExactlyInAnyOrder(
+            "the constraint `together`",
+            "the constraint `web-off-n1`",
+            "the constraint `db-off-n2`");
+    assertThat(story.proof("db")).isEmpty();
+  }
+
+  @Test
+  void proofNamesOnlyOneOfTwoCausesThatAreEachEnough() {
+    Story story =
+        new Story()
+            .nodes("{n1: , n2: {attributes: {standby: \"on\"}}}")
+            .constraint("{id: off-n1, locate: web, on: n1, score: -INFINITY}")
+            .constraint("{id: off-n2, locate: web, on: n2, score: -INFINITY}");
+
+    assertThat(story.proof("web"))
+        .containsExactlyInAnyOrder("the constraint `off-n1`", "the constraint `off-n2`");
+  }
+
+  @Test
+  void proofNamesFailuresWithTheirThreshold() {
+    Story story =
+        new Story()
+            .web("options: {migration-threshold: 1}")
+            .nodes("{n1: , n2: {attributes: {standby: \"on\"}}}")
+            .then("{fails: {resource: web, operation: monitor, on: n1, code: 7, times: 1}}");
+
+    assertThat(story.proof("web"))
+        .containsExactlyInAnyOrder(
+            "failures of web on n1", "migration-threshold=1 of web", "standby=on of n2");
+  }
+
+  @Test
+  void proofNamesTheResourcesThatFillTheNodes() {
+    Story story =
+        new Story()
+            .options("fencing-enabled: false, placement-strategy: utilization")
+            .nodes("{n1: {utilization: {cpu: 4}}, n2: {utilization: {cpu: 2}}}")
+            .web("utilization: {cpu: 3}")
+            .resource(
+                "{primitive: db, agent: \"ocf:pacemaker:Dummy\", utilization: {cpu: 3}, options: {priority: 1}}")
+            .resource("{primitive: mail, agent: \"ocf:pacemaker:Dummy\", utilization: {cpu: 1}}");
+
+    assertThat(story.proof("web")).containsExactlyInAnyOrder("web needs cpu=3", "db needs cpu=3");
+  }
+
+  @Test
+  void proofInAnOptInClusterKeepsTheLocationsThatAdmit() {
+    Story story =
+        new Story()
+            .options("fencing-enabled: false, symmetric-cluster: false")
+            .nodes("{n1: {attributes: {standby: \"on\"}}, n2: }")
+            .constraint("{locate: web, on: n1, score: INFINITY}");
+
+    assertThat(story.proof("web"))
+        .containsExactlyInAnyOrder("symmetric-cluster=false", "standby=on of n1");
   }
 }

@@ -45,6 +45,7 @@ class ExplanationListTest {
                     whole.detail(),
                     whole.goal(),
                     List.of(),
+                    List.of(),
                     whole.advice(),
                     whole.nodes(),
                     List.of(),

@@ -276,6 +276,7 @@ final class Phrases {
           case CLUSTER_OPTION, RESOURCE_OPTION -> value.isEmpty() ? "%s" : "%s=%3$s";
           case NODE_ATTRIBUTE -> "%1$s=%3$s of %2$s";
           case CONSTRAINT -> "the constraint `%s`";
+          case UTILIZATION -> "%2$s needs %3$s";
           case NODE -> "%2$s is not in the cluster";
           case PROMOTION_SCORE -> "`%s` of %s is missing or negative";
           case FAILURES -> "failures of %2$s on %1$s";

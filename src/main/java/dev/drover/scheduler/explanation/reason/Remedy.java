@@ -24,6 +24,7 @@ public record Remedy(Kind kind, String name, String node) {
     CHECK_DATA,
     AWAIT_DRBD,
     FREE_CAPACITY,
+    ADD_CAPACITY,
     BREAK_CYCLE
   }
 
@@ -73,6 +74,7 @@ public record Remedy(Kind kind, String name, String node) {
       case FREE_CAPACITY ->
           advise(
               "raise the capacity of a node, lower what %s needs, or give it a higher `priority` than the resources that use the capacity");
+      case ADD_CAPACITY -> advise("raise the capacity of a node, or lower what %s needs");
       case BREAK_CYCLE ->
           advise(
               "remove or reverse one of the orders between the actions that wait for each other");

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation.reason;
 
+import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.ConditionExpression.AttributeTest;
 import dev.drover.model.config.ConditionExpression.DateTest;
@@ -186,9 +187,7 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
     } else if (reason instanceof ConditionMet met) {
       return condition(met);
     } else if (reason instanceof Shortage shortage) {
-      return note(
-          shortage(shortage),
-          shortage.users().isEmpty() ? "" : "in use by " + list(shortage.users()));
+      return note(shortage(shortage), users(shortage));
     } else if (reason instanceof Occupied occupied) {
       return occupied(occupied);
     } else if (reason instanceof Deadlock deadlock) {
@@ -235,6 +234,10 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
             shortage.missing().entrySet().stream()
                 .map(amount -> amount.getValue() + " " + amount.getKey())
                 .collect(Collectors.joining(" and ")));
+  }
+
+  private String users(Shortage shortage) {
+    return shortage.users().isEmpty() ? "" : "in use by " + list(shortage.users());
   }
 
   private String occupied(Occupied occupied) {
@@ -457,7 +460,14 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
   }
 
   private static String other(Colocated colocated) {
-    return (colocated.isPromoted() ? "the promoted instance of " : "") + colocated.other();
+    if (colocated.isPromoted()) {
+      return "the promoted instance of " + colocated.other();
+    }
+    Colocation colocation = colocated.colocation();
+    boolean isUnpromoted =
+        colocation.primaryRole() == Role.UNPROMOTED
+            && colocation.primary().equals(colocated.other());
+    return (isUnpromoted ? "an unpromoted instance of " : "") + colocated.other();
   }
 
   private static String action(OtherAction action) {
@@ -595,7 +605,7 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
               + " with "
               + other(colocated));
     } else if (reason instanceof Shortage shortage) {
-      return Optional.of("a lack of capacity on " + shortage.node());
+      return Optional.of(note("a lack of capacity on " + shortage.node(), users(shortage)));
     } else if (reason instanceof About about && about.topic() == Topic.UNHEALTHY) {
       return Optional.of(say("the health of %s", about.names()));
     } else if (reason == Condition.NO_QUORUM) {

@@ -33,11 +33,11 @@ public final class ConnectedPart {
   ConnectedPart(List<Primitive> primitives, long[][] capacities) {
     this.layout = new Layout(primitives, capacities);
     findHealthy();
+    putAsPlanned();
     for (InstanceSet set : layout.sets) {
       int maximum = set.findMaximum();
       int healthy = set.count(each -> each.isFixed ? each.proposed : each.home);
-      int planned =
-          set.count(each -> each.isHealthy() ? each.home : each.description.destination());
+      int planned = set.count(Primitive::place);
       int proposed = set.count(each -> each.proposed);
       for (int count = 1; count <= maximum; count++) {
         goals.add(new Goal(set, count, count <= healthy, count <= planned, count <= proposed));
@@ -69,6 +69,23 @@ public final class ConnectedPart {
         primitive.needs.stream()
             .filter(relation -> relation.kind == Kind.WITH && relation.mayMovePrimary)
             .forEach(relation -> anchored.addAll(relation.findPrimariesAt(primitive.home)));
+      }
+    }
+  }
+
+  /**
+   * Puts the primitives where the interrupted transition would have left them. A healthy one that
+   * does not fit beside the destinations of others was to be stopped.
+   */
+  private void putAsPlanned() {
+    layout.putAll(each -> each.isFixed ? each.proposed : each.description.destination());
+    for (Primitive primitive : layout.primitives) {
+      Place home = primitive.home;
+      boolean hasDestination = primitive.place.isActive();
+      if (primitive.isHealthy() && hasDestination) {
+        layout.put(primitive, new Place(primitive.place.node(), home.isPromoted()));
+      } else if (primitive.isHealthy() && layout.room.fits(home, primitive.demand())) {
+        layout.put(primitive, home);
       }
     }
   }
@@ -179,6 +196,7 @@ public final class ConnectedPart {
           search.improve(primitive, place);
         }
       }
+      search.preferHigherScores();
       takeIfBetter(proposal);
     }
     layout.sets.forEach(set -> set.required = set.count(Primitive::place));

@@ -133,6 +133,63 @@ final class GoalSearch {
     }
   }
 
+  /**
+   * Gives each place or role that is newly taken to the best candidate that the goals allow. The
+   * search for a goal ends at its first solution, which could promote the worst replica.
+   */
+  void preferHigherScores() {
+    for (InstanceSet set : layout.sets) {
+      for (Choice choice : listBetterChoices(set)) {
+        if (!budget.isSpent() && isBetter(choice, set)) {
+          long sumBefore = layout.sumScores();
+          Freedom freedom =
+              new Freedom(
+                  findOpen(each -> false), each -> false, before -> layout.sumScores() > sumBefore);
+          new Backtracking(layout, List.of(choice), freedom, budget.share(TRIES_FOR_FREE_PLACE))
+              .run();
+        }
+      }
+    }
+  }
+
+  /** Returns the ways to give a new role to another member or on another node, the best first. */
+  private static List<Choice> listBetterChoices(InstanceSet set) {
+    List<Choice> choices = new ArrayList<>();
+    for (Primitive member : set.members) {
+      member.places.stream()
+          .filter(place -> place.isPromoted() == (set.roles == Roles.PROMOTED))
+          .map(place -> new Choice(member, place))
+          .filter(choice -> isBetter(choice, set))
+          .forEach(choices::add);
+    }
+    choices.sort(Comparator.comparingLong(each -> -Layout.scoreOf(each.primitive(), each.place())));
+    return choices;
+  }
+
+  private static boolean isBetter(Choice choice, InstanceSet set) {
+    Primitive candidate = choice.primitive();
+    if (candidate.isFixed || (candidate.isAtHome() && !choice.place().continues(candidate.home))) {
+      return false;
+    }
+    long score = Layout.scoreOf(candidate, choice.place());
+    if (set.roles != Roles.PROMOTED) {
+      return candidate.place.isActive()
+          && !candidate.place.isPromoted()
+          && !candidate.isAtHome()
+          && score > Layout.scoreOf(candidate, candidate.place);
+    }
+    return !candidate.place.isPromoted()
+        && set.members.stream()
+            .filter(each -> each.place.isPromoted() && !each.place.equals(each.home))
+            .anyMatch(
+                each ->
+                    gainOfPromotion(candidate, choice.place()) > gainOfPromotion(each, each.place));
+  }
+
+  private static long gainOfPromotion(Primitive instance, Place place) {
+    return Layout.scoreOf(instance, place) - Layout.scoreOf(instance, place.unpromoted());
+  }
+
   private boolean reachWithoutMoves(Goal goal) {
     if (takeFreePlace(goal)) {
       return true;
