@@ -68,7 +68,7 @@ final class Settle {
 
   private static ClusterState read(Path file) throws Exception {
     try (var input = Files.newInputStream(file)) {
-      return CibReader.read(input, file.toString());
+      return CibReader.read(input, file.toString(), warning -> {});
     }
   }
 }

@@ -24,11 +24,12 @@ final class CibFile {
   }
 
   /** Returns a CIB with the present configuration, and a given status element. */
-  static String write(Situation situation, String status) {
+  static String write(Situation situation, String schema, String status) {
     CibFile file = new CibFile(situation);
     // Without a feature set, fail counts are ignored. This is the one of Pacemaker 2.1.5 in Debian.
     file.add(
-        "<cib validate-with='pacemaker-3.7' crm_feature_set='3.16.1' have-quorum='1' admin_epoch='0' epoch='1' num_updates='0'>");
+        "<cib validate-with='%s' crm_feature_set='3.16.1' have-quorum='1' admin_epoch='0' epoch='1' num_updates='0'>"
+            .formatted(schema));
     file.addConfiguration();
     return file.xml + status + "</cib>\n";
   }

@@ -21,6 +21,10 @@ final class PacemakerCluster implements SimulatedCluster {
   private static final int TIMEOUT_SECONDS = 60;
 
   private final Situation situation;
+
+  /** Only the first input is validated, because that takes longer than the simulation. */
+  private String schema = "pacemaker-3.7";
+
   private String status = "<status/>";
   private Placement placement = Placement.EMPTY;
 
@@ -91,7 +95,8 @@ final class PacemakerCluster implements SimulatedCluster {
 
   private boolean simulateIn(Path folder, List<String> injections)
       throws IOException, InterruptedException, SAXException, ParserConfigurationException {
-    Files.writeString(folder.resolve("input.xml"), CibFile.write(situation, status));
+    Files.writeString(folder.resolve("input.xml"), CibFile.write(situation, schema, status));
+    schema = "none";
     List<String> command =
         new ArrayList<>(
             List.of(
