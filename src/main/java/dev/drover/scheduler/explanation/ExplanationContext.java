@@ -312,12 +312,22 @@ final class ExplanationContext {
         parts -> {
           ExplanationContext changed = decideWithout(parts);
           return changed.resourcesById.values().stream()
-              .filter(changed::isRunningSoon)
+              .filter(each -> changed.isRunningSoon(each) && !changed.isBlockedAfterProbe(each))
               .filter(
                   each -> changed.findStart(each.id()).flatMap(changed.deadlocks::find).isEmpty())
               .map(ResourceAssessment::id)
               .collect(Collectors.toSet());
         });
+  }
+
+  /** A probe comes before a start, but proves nothing if that start is blocked. */
+  private boolean isBlockedAfterProbe(ResourceAssessment primitive) {
+    return primitive.activeOn().isEmpty()
+        && findAction(primitive.id(), Task.START).isEmpty()
+        && blocked
+            .findBlocker(primitive, Role.STARTED, new HashSet<>())
+            .filter(blocker -> !blocker.isStarting())
+            .isPresent();
   }
 
   private Set<String> findUsableNodes() {

@@ -17,7 +17,9 @@ import java.util.Set;
  * suffices. In the end, no single one can be dropped.
  */
 final class ProofFinder {
+  /** With fewer trials, hardly any search would end. */
   private static final int MIN_TRIALS = 8;
+
   private static final int MAX_TRIALS = 150;
 
   /** Each trial is a decision, whose time grows with the number of resources. */
@@ -43,7 +45,7 @@ final class ProofFinder {
     this.restrictions = new Restrictions(present);
     long resources = present.decision.assessment().allResources().count();
     int affordable = (int) (RESOURCES_IN_ALL_TRIALS / Math.max(1, resources));
-    this.remainingTrials = Math.max(MIN_TRIALS, Math.min(MAX_TRIALS, affordable));
+    this.remainingTrials = Math.min(MAX_TRIALS, affordable);
   }
 
   /**
@@ -51,10 +53,13 @@ final class ProofFinder {
    * or the tries of a search for places do not suffice.
    */
   List<Cause> find() {
+    if (remainingTrials < MIN_TRIALS || isUndecided(present)) {
+      return List.of();
+    }
     restrictions.addAll(goal.findObstacles(present));
     List<StateReference> cited = restrictions.list();
     restrictions.addAllThatMayAffect(primitive);
-    if (isUndecided(present) || !addHiddenObstacles()) {
+    if (!addHiddenObstacles() || !suffices(restrictions.list())) {
       return List.of();
     }
     List<StateReference> proof = shrink(suffices(cited) ? cited : restrictions.list());
@@ -74,11 +79,11 @@ final class ProofFinder {
    */
   private boolean addHiddenObstacles() {
     while (remainingTrials-- > 0) {
-      ExplanationContext unrestricted = present.decideWithout(restrictions.list());
-      if (goal.isReached(unrestricted)) {
+      if (goal.isReachedWithout(present, restrictions.list())) {
         suffices.put(Set.of(), false);
         return true;
       }
+      ExplanationContext unrestricted = present.decideWithout(restrictions.list());
       if (!restrictions.addAll(goal.findObstacles(unrestricted))) {
         return false;
       }

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
@@ -9,6 +10,7 @@ import dev.drover.model.fact.DefaultNodeScore;
 import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.fact.RecordedFailCount;
 import dev.drover.model.fact.TicketNeed;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
@@ -31,12 +33,6 @@ import java.util.stream.Stream;
  * to a node. To remove that would keep it down for a reason that does not exist.
  */
 final class Restrictions {
-  private static final String PRIORITY = "priority";
-
-  private static final List<String> RESTRICTING_OPTIONS =
-      List.of(
-          "target-role", "is-managed", "maintenance", "critical", "resource-stickiness", PRIORITY);
-
   private final ExplanationContext context;
   private final Configuration configuration;
 
@@ -103,28 +99,44 @@ final class Restrictions {
         .noneMatch(each -> each.activeOn().contains(node) && !each.failed());
   }
 
-  /** A score of INFINITY holds a resource on its node, unless it is what admits it there. */
+  /**
+   * A score of INFINITY holds a resource on its node, unless it is what admits it there. A finite
+   * negative one is a ban, unless a mandatory colocation outweighs it.
+   */
   private boolean restricts(LocationPreference location) {
-    return location.score().isNegative()
-        || (location.score().isInfinity()
-            && context.conclusions.lacks(
-                location.resource(), DefaultNodeScore.class, DefaultNodeScore::resource));
+    String resource = location.resource();
+    if (location.score().isInfinity()) {
+      return context.conclusions.lacks(
+          resource, DefaultNodeScore.class, DefaultNodeScore::resource);
+    }
+    return location.score().isMinusInfinity()
+        || (location.score().isNegative()
+            && context
+                .factsAbout(resource, ColocationPair.class, ColocationPair::dependent)
+                .noneMatch(colocation -> colocation.score().isInfinity()));
   }
 
   private void addOptions(String owner, List<SettingSet> sets, boolean isOwn) {
-    Map<String, String> values = SettingSet.combine(sets);
-    for (String option : RESTRICTING_OPTIONS) {
-      String value = values.get(option);
-      if (value != null && (!option.equals(PRIORITY) || isAgainst(value, isOwn))) {
-        add(Kind.RESOURCE_OPTION, owner, option);
-      }
-    }
+    new TreeMap<>(SettingSet.combine(sets))
+        .forEach(
+            (option, value) -> {
+              if (restricts(option, value, isOwn)) {
+                add(Kind.RESOURCE_OPTION, owner, option);
+              }
+            });
   }
 
-  /** Returns whether a priority puts the resource behind others. */
-  private static boolean isAgainst(String priority, boolean isOwn) {
-    Score score = Score.parse(priority, Score.ZERO);
-    return isOwn ? score.isNegative() : score.isPositive();
+  private static boolean restricts(String option, String value, boolean isOwn) {
+    Score score = Score.parse(value, Score.ZERO);
+    return switch (option) {
+      case "target-role" ->
+          Role.parse(value).filter(Set.of(Role.STOPPED, Role.UNPROMOTED)::contains).isPresent();
+      case "is-managed", "critical" -> ValueParser.isFalse(value);
+      case "maintenance" -> ValueParser.isTrue(value);
+      case "resource-stickiness" -> score.isInfinity();
+      case "priority" -> isOwn ? score.isNegative() : score.isPositive();
+      default -> false;
+    };
   }
 
   List<StateReference> list() {

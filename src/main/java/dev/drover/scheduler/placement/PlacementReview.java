@@ -105,7 +105,7 @@ final class PlacementReview {
     pass.run();
     Set<ConnectedPart> prescribed = new HashSet<>();
     for (ConnectedPart part : toCorrect) {
-      if (!part.choosePlaces(this::chosenPlace, budget)) {
+      if (!part.choosePlaces(this::chosenPlace, each -> resourceOf(each).promotionRank, budget)) {
         prescribed.add(part);
       }
     }

@@ -152,7 +152,12 @@ final class ProblemBuilder {
 
   private static List<ScoredResource> withEarlierMembers(ScoredResource primitive) {
     ScoredResource group = primitive.parent;
-    return group != null && group.resource.isGroup()
+    boolean followsMember =
+        primitive.primaries.stream()
+            .filter(link -> link.colocation().score().isInfinity())
+            .flatMap(link -> link.primaries().stream())
+            .anyMatch(primitive::sharesGroupWith);
+    return group != null && followsMember
         ? group.members.subList(0, group.members.indexOf(primitive) + 1)
         : List.of(primitive);
   }

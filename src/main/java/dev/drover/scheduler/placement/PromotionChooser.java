@@ -74,6 +74,11 @@ final class PromotionChooser {
     ranked.sort(order());
     moveAvoidedBack(ranked, ranking);
     Map<RankedInstance, HasReason> overtaken = ReadinessOrder.apply(ranked);
+    for (int rank = 0; rank < ranked.size(); rank++) {
+      for (ScoredResource primitive : ranked.get(rank).instance().primitives()) {
+        primitive.promotionRank = rank;
+      }
+    }
     List<TargetNode> promotedNodes = new ArrayList<>();
     ranked.stream()
         .filter(PromotionChooser::staysPromoted)

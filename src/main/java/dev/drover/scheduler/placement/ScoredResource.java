@@ -91,6 +91,9 @@ final class ScoredResource {
   /** Whether an instance is not promoted yet, because one that is readier keeps the role. */
   boolean isPromotionDeferred;
 
+  /** The position of an instance in the order of promotion. One without a node comes last. */
+  int promotionRank = Integer.MAX_VALUE;
+
   /** For a primitive, whether its node is chosen; for a promotable clone, whether its roles are. */
   boolean isDecided;
 
@@ -239,6 +242,7 @@ final class ScoredResource {
   void clear() {
     isDecided = false;
     isPromotionDeferred = false;
+    promotionRank = Integer.MAX_VALUE;
     node = null;
     role = Role.STOPPED;
     hold = concludedHold;

@@ -531,4 +531,32 @@ class DecisionExplanationTest {
     assertThat(story.proof("web"))
         .containsExactlyInAnyOrder("symmetric-cluster=false", "standby=on of n1");
   }
+
+  @Test
+  void proofLeavesOutAnAbsentNodeThatWouldNotHelp() {
+    Story story =
+        new Story()
+            .resource(
+                "{primitive: db, agent: \"ocf:pacemaker:Dummy\", options: {target-role: Stopped}}")
+            .constraint("{id: db-first, order: [db, web]}")
+            .then("{shuts-down: n2}");
+
+    assertThat(story.proof("web"))
+        .containsExactlyInAnyOrder("the constraint `db-first`", "target-role=Stopped of db");
+  }
+
+  @Test
+  void proofKeepsAnOptionThatOverridesADefault() {
+    Story story =
+        new Story()
+            .web("options: {target-role: Started}")
+            .rest("defaults: {resource: {target-role: Stopped}}")
+            .resource(
+                "{primitive: db, agent: \"ocf:pacemaker:Dummy\", options: {target-role: Started}}")
+            .constraint("{id: together, colocate: web, with: db, score: INFINITY}")
+            .constraint("{id: web-off-n1, locate: web, on: n1, score: -INFINITY}")
+            .constraint("{id: db-off-n2, locate: db, on: n2, score: -INFINITY}");
+
+    assertThat(story.proof("web")).hasSize(3).allMatch(text -> text.startsWith("the constraint"));
+  }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -183,9 +184,11 @@ public final class ConnectedPart {
    * Takes the places that the scores propose for what runs, as far as the goals allow. What an
    * order blocks then gets a free place too, so that it can wait there.
    *
+   * @param rankOf the position of an instance in the order of promotion; the best one has 0
    * @return whether the result is the proposal
    */
-  public boolean choosePlaces(Function<Primitive, Place> proposal, TryBudget budget) {
+  public boolean choosePlaces(
+      Function<Primitive, Place> proposal, ToIntFunction<Primitive> rankOf, TryBudget budget) {
     GoalSearch search = new GoalSearch(layout, goals, budget);
     if (accepts(proposal)) {
       layout.putAll(proposal);
@@ -196,6 +199,7 @@ public final class ConnectedPart {
           search.improve(primitive, place);
         }
       }
+      search.promoteBestInstances(rankOf);
       search.preferHigherScores();
       takeIfBetter(proposal);
     }

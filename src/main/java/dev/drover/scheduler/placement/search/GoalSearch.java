@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /**
  * Reaches the goals of a connected part one after the other, beginning with what is healthy.
@@ -134,60 +135,72 @@ final class GoalSearch {
   }
 
   /**
-   * Gives each place or role that is newly taken to the best candidate that the goals allow. The
-   * search for a goal ends at its first solution, which could promote the worst replica.
+   * Gives each role that is newly taken to the best instance that the goals allow. The search for a
+   * goal ends at its first solution, which could promote the worst replica.
+   *
+   * @param rankOf the position of an instance in the order of promotion; the best one has 0
    */
-  void preferHigherScores() {
+  void promoteBestInstances(ToIntFunction<Primitive> rankOf) {
     for (InstanceSet set : layout.sets) {
-      for (Choice choice : listBetterChoices(set)) {
-        if (!budget.isSpent() && isBetter(choice, set)) {
-          long sumBefore = layout.sumScores();
-          Freedom freedom =
-              new Freedom(
-                  findOpen(each -> false), each -> false, before -> layout.sumScores() > sumBefore);
-          new Backtracking(layout, List.of(choice), freedom, budget.share(TRIES_FOR_FREE_PLACE))
-              .run();
-        }
+      if (set.roles == Roles.PROMOTED) {
+        set.members.stream()
+            .sorted(Comparator.comparingInt(rankOf))
+            .forEach(candidate -> promoteIfBetter(candidate, set, rankOf));
       }
     }
   }
 
-  /** Returns the ways to give a new role to another member or on another node, the best first. */
-  private static List<Choice> listBetterChoices(InstanceSet set) {
-    List<Choice> choices = new ArrayList<>();
-    for (Primitive member : set.members) {
-      member.places.stream()
-          .filter(place -> place.isPromoted() == (set.roles == Roles.PROMOTED))
-          .map(place -> new Choice(member, place))
-          .filter(choice -> isBetter(choice, set))
-          .forEach(choices::add);
-    }
-    choices.sort(Comparator.comparingLong(each -> -Layout.scoreOf(each.primitive(), each.place())));
-    return choices;
-  }
-
-  private static boolean isBetter(Choice choice, InstanceSet set) {
-    Primitive candidate = choice.primitive();
-    if (candidate.isFixed || (candidate.isAtHome() && !choice.place().continues(candidate.home))) {
-      return false;
-    }
-    long score = Layout.scoreOf(candidate, choice.place());
-    if (set.roles != Roles.PROMOTED) {
-      return candidate.place.isActive()
-          && !candidate.place.isPromoted()
-          && !candidate.isAtHome()
-          && score > Layout.scoreOf(candidate, candidate.place);
-    }
-    return !candidate.place.isPromoted()
-        && set.members.stream()
+  /** This needs no budget, because a poor choice may lose data, and a clone has few instances. */
+  private void promoteIfBetter(
+      Primitive candidate, InstanceSet set, ToIntFunction<Primitive> rankOf) {
+    Place promoted = new Place(candidate.place.node(), true);
+    boolean isBetter =
+        set.members.stream()
             .filter(each -> each.place.isPromoted() && !each.place.equals(each.home))
-            .anyMatch(
-                each ->
-                    gainOfPromotion(candidate, choice.place()) > gainOfPromotion(each, each.place));
+            .anyMatch(each -> rankOf.applyAsInt(candidate) < rankOf.applyAsInt(each));
+    if (isBetter && !candidate.place.isPromoted() && candidate.places.contains(promoted)) {
+      long sumBefore = sumRanksOfPromoted(rankOf);
+      Freedom freedom =
+          new Freedom(
+              findOpen(each -> false),
+              each -> false,
+              before -> sumRanksOfPromoted(rankOf) < sumBefore);
+      List<Choice> choices = List.of(new Choice(candidate, promoted));
+      new Backtracking(layout, choices, freedom, new TryBudget(TRIES_FOR_FREE_PLACE)).run();
+    }
   }
 
-  private static long gainOfPromotion(Primitive instance, Place place) {
-    return Layout.scoreOf(instance, place) - Layout.scoreOf(instance, place.unpromoted());
+  private long sumRanksOfPromoted(ToIntFunction<Primitive> rankOf) {
+    return layout.primitives.stream()
+        .filter(each -> each.place.isPromoted())
+        .mapToLong(rankOf::applyAsInt)
+        .sum();
+  }
+
+  /** Gives what starts or moves anyway the best node that the goals allow. No role changes. */
+  void preferHigherScores() {
+    for (Primitive primitive : layout.primitives) {
+      if (primitive.place.isActive() && !primitive.isAtHome() && !isPromotable(primitive)) {
+        primitive.places.forEach(place -> moveIfBetter(primitive, place));
+      }
+    }
+  }
+
+  private void moveIfBetter(Primitive primitive, Place place) {
+    if (!budget.isSpent()
+        && !primitive.isFixed
+        && Layout.scoreOf(primitive, place) > Layout.scoreOf(primitive, primitive.place)) {
+      long sumBefore = layout.sumScores();
+      List<Primitive> open = findOpen(each -> false);
+      open.removeIf(GoalSearch::isPromotable);
+      Freedom freedom = new Freedom(open, each -> false, before -> layout.sumScores() > sumBefore);
+      List<Choice> choices = List.of(new Choice(primitive, place));
+      new Backtracking(layout, choices, freedom, budget.share(TRIES_FOR_FREE_PLACE)).run();
+    }
+  }
+
+  private static boolean isPromotable(Primitive primitive) {
+    return primitive.places.stream().anyMatch(Place::isPromoted);
   }
 
   private boolean reachWithoutMoves(Goal goal) {
