@@ -137,3 +137,12 @@ Feature: The validator fails over by its block height
     And check "height" returns "0x0" on "pcmk1"
     And 10 minutes pass
     Then "Peer" was not stopped
+
+  Scenario: The citizen stays while the lost machine cannot be fenced
+    When check "height" returns "7200" on "pcmk1" and "pcmk2" and rises by 30 per minute
+    And 2 minutes pass
+    And fencing device "fence-pcmk1" fails
+    And node "pcmk1" loses power
+    And 10 minutes pass
+    Then "Ctz" was not stopped on "pcmk2"
+    And "Ctz" runs on "pcmk2"

@@ -36,7 +36,7 @@ record DayPlan(
 
   /** Returns all ordered pairs. Three rounds in a row have each pair with each gap. */
   static List<DayPlan> pairs(ShippedCluster cluster, int round) {
-    List<OrdinaryEvent> events = OrdinaryEvent.of(cluster);
+    List<OrdinaryEvent> events = OrdinaryEvent.inPairsOf(cluster);
     List<DayPlan> plans = new ArrayList<>();
     for (OrdinaryEvent first : events) {
       for (List<Integer> gaps : GAPS) {

@@ -65,7 +65,7 @@ enum OrdinaryEvent {
   LOST_DATABASE_ACTIVE(OrdinaryEvent::hasChain, "0s lose-database host for 180s"),
   LOST_DATABASE_BACKUP(OrdinaryEvent::hasChain, "0s lose-database bystander for 150s");
 
-  /** The events of the clusters that run no validator: about one of each kind. */
+  /** The events that come in pairs in the clusters without a validator: about one of each kind. */
   private static final Set<OrdinaryEvent> BASIC =
       EnumSet.of(
           REBOOT_ACTIVE,
@@ -75,6 +75,7 @@ enum OrdinaryEvent {
           DAEMON_CRASH_BACKUP,
           SWITCH_5S,
           SWITCH_20S,
+          SLOW_DEVICES,
           FULL_DISK_ACTIVE,
           STANDBY_ACTIVE,
           MOVE,
@@ -96,9 +97,13 @@ enum OrdinaryEvent {
 
   /** Returns the events that can happen to a cluster. */
   static List<OrdinaryEvent> of(ShippedCluster cluster) {
-    return Stream.of(values())
+    return Stream.of(values()).filter(event -> event.applies.test(cluster)).toList();
+  }
+
+  /** Returns those of them that are combined in pairs. */
+  static List<OrdinaryEvent> inPairsOf(ShippedCluster cluster) {
+    return of(cluster).stream()
         .filter(event -> cluster.isValidator() || BASIC.contains(event))
-        .filter(event -> event.applies.test(cluster))
         .toList();
   }
 
