@@ -54,7 +54,7 @@ enum OrdinaryEvent {
       OrdinaryEvent::hasBystander,
       "0s agent-fails BESIDE start:BYSTANDER for 45s",
       "0s kill-instance BESIDE BYSTANDER"),
-  FOREIGN_START(OrdinaryEvent::runsOnOneMachine, "0s foreign-start bystander SERVICE"),
+  FOREIGN_START(OrdinaryEvent::hasSingleValidator, "0s foreign-start bystander SERVICE"),
   HANG_ACTIVE(OrdinaryEvent::hasChain, "0s hang-service host SERVICE"),
   HANG_BACKUP(OrdinaryEvent::hasChain, "0s hang-service bystander BYSTANDER"),
   CHECK_UNANSWERED(OrdinaryEvent::hasChain, "0s checks-fail host for 4s"),
@@ -111,8 +111,9 @@ enum OrdinaryEvent {
     return cluster.service.bystander() != null;
   }
 
-  private static boolean runsOnOneMachine(ShippedCluster cluster) {
-    return !cluster.file().isCloned(cluster.service.main());
+  /** Only the files of validators ask systemd to refuse a foreign start. */
+  private static boolean hasSingleValidator(ShippedCluster cluster) {
+    return cluster.isValidator() && !cluster.file().isCloned(cluster.service.main());
   }
 
   private static boolean hasChain(ShippedCluster cluster) {
