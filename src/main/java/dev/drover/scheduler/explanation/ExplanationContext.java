@@ -6,7 +6,6 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.ClusterOption;
-import dev.drover.model.fact.NodeAttribute;
 import dev.drover.model.fact.RemoteConnection;
 import dev.drover.model.fact.RequiredCapacity;
 import dev.drover.model.fact.Usable;
@@ -286,14 +285,6 @@ final class ExplanationContext {
               || !without.scores().equals(decision.scores())
               || !without.transition().equals(decision.transition());
         });
-  }
-
-  /** Returns the value of a node's attribute, if a rule has read it. */
-  Optional<String> findAttribute(String node, String name) {
-    return conclusions.facts(NodeAttribute.class).stream()
-        .filter(each -> each.name().equals(name) && nodeName(each.node()).equals(node))
-        .map(NodeAttribute::value)
-        .findFirst();
   }
 
   /** Decides again without parts of the cluster state. */

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds a smallest set of settings and failures that leave a resource no place.
+ * Finds settings and failures that leave a resource no place, and of which none is superfluous.
  *
  * <p>A set <i>suffices</i> if the goal is still missed when all other {@link Restrictions} are
  * removed. The search begins with all of them, and drops ever smaller runs for as long as the rest

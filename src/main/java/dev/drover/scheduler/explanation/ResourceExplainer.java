@@ -186,7 +186,7 @@ final class ResourceExplainer {
         .orElse(new RunningResource(main.id()));
   }
 
-  /** Returns a smallest set of settings and failures that leave the resource no place. */
+  /** Returns settings and failures that together leave the resource no place. */
   List<SubjectExplanation.Cause> findProof() {
     Answer answer = answer();
     return answer.needsChange() && answer.state() != State.RUNS_PARTLY

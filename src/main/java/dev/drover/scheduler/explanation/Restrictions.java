@@ -169,7 +169,11 @@ final class Restrictions {
                   .map(ResourceConfig::meta)
                   .orElse(configuration.resourceDefaults()),
               reference);
-      case NODE_ATTRIBUTE -> context.findAttribute(owner, reference.name()).orElse("");
+      case NODE_ATTRIBUTE ->
+          context
+              .nodeNamed(owner)
+              .map(node -> context.attributesOf(node).get(reference.name()))
+              .orElse("");
       case UTILIZATION ->
           configuration.findResource(owner).map(Restrictions::listAmounts).orElse("");
       case NODE, QUORUM, FAILURES, TICKET, PROMOTION_SCORE, CONSTRAINT -> "";

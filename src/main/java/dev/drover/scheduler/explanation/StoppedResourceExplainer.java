@@ -320,8 +320,10 @@ record StoppedResourceExplainer(ExplanationContext context) {
     return needs.stream()
         .flatMap(need -> context.promotions.findMissingPrimary(need, explained).stream())
         .findFirst()
-        .or(() -> findBlockerBehindShortage(primitive, explained))
-        .or(() -> explainNodes(primitive, true).map(StopReason::stopped))
+        .or(
+            () ->
+                explainNodes(primitive, true)
+                    .map(found -> preferBlocker(found, primitive, explained)))
         .or(() -> context.blocked.findBlocker(primitive, Role.STARTED, explained))
         .or(
             () ->
@@ -333,14 +335,15 @@ record StoppedResourceExplainer(ExplanationContext context) {
   /**
    * A resource that cannot start leaves its room to others, so their use of it is not the cause.
    */
-  private Optional<StopReason> findBlockerBehindShortage(
-      ResourceAssessment primitive, Set<String> explained) {
-    return explainNodes(primitive, true)
-        .flatMap(obstacles -> obstacles.find(Shortage.class))
+  private StopReason preferBlocker(
+      Reason obstacles, ResourceAssessment primitive, Set<String> explained) {
+    return obstacles
+        .find(Shortage.class)
         .flatMap(
             shortage ->
                 context.blocked.findBlocker(primitive, Role.STARTED, new HashSet<>(explained)))
-        .filter(blocker -> !blocker.isStarting());
+        .filter(blocker -> !blocker.isStarting())
+        .orElse(StopReason.stopped(obstacles));
   }
 
   private Optional<ResourceAssessment> findStoppedPart(String name, ResourceAssessment other) {

@@ -559,4 +559,59 @@ class DecisionExplanationTest {
 
     assertThat(story.proof("web")).hasSize(3).allMatch(text -> text.startsWith("the constraint"));
   }
+
+  @Test
+  void blockedOrderComesBeforeTheRoomThatOthersHaveTaken() {
+    new Story()
+        .options("fencing-enabled: false, placement-strategy: utilization")
+        .nodes("{n1: {utilization: {cpu: 4}}}")
+        .web("utilization: {cpu: 4}, options: {priority: 10}")
+        .resource("{primitive: mail, agent: \"ocf:pacemaker:Dummy\", utilization: {cpu: 4}}")
+        .resource(
+            "{primitive: db, agent: \"ocf:pacemaker:Dummy\", options: {target-role: Stopped}}")
+        .constraint("{order: [db, web]}")
+        .assertWhy(
+            "web",
+            "web does not run: db, which must start first, does not run: it is disabled (target-role=Stopped).");
+  }
+
+  @Test
+  void firstMemberInAnOptInClusterDoesNotPointAtItsFollower() {
+    new Story()
+        .options("fencing-enabled: false, symmetric-cluster: false")
+        .resource(
+            "{group: site, members: [{primitive: ip, agent: \"ocf:pacemaker:Dummy\"}, {primitive: page, agent: \"ocf:pacemaker:Dummy\"}]}")
+        .constraint("{locate: site, on: n1, score: 0}")
+        .assertWhy("ip", "ip runs on n1: no constraint allows it on n2 (symmetric-cluster=false).");
+  }
+
+  @Test
+  void higherPriorityIsNotAdvisedIfTheResourceHasItAlready() {
+    Story story =
+        new Story()
+            .options("fencing-enabled: false, placement-strategy: utilization")
+            .nodes("{n1: {utilization: {cpu: 2}}}")
+            .web("utilization: {cpu: 4}, options: {priority: 10}");
+
+    assertThat(story.explain("web").advice())
+        .extracting(SubjectExplanation.Advice::text)
+        .containsExactly("raise the capacity of a node, or lower what web needs");
+  }
+
+  @Test
+  void switchoverForADependentNamesItsColocation() {
+    Story story =
+        new Story()
+            .nodes(
+                "{n1: {attributes: {master-db: 100}}, n2: {attributes: {master-db: 50}}, n3: {attributes: {master-db: 10}}}")
+            .resource(
+                "{clone: dbs, options: {promotable: true}, of: {primitive: db, agent: \"ocf:pacemaker:Stateful\"}}")
+            .constraint(
+                "{id: apart, colocate: web, with: dbs, with-role: Promoted, score: -INFINITY}")
+            .then(
+                "{add-constraint: {locate: web, on: n2, score: -INFINITY}}",
+                "{add-constraint: {locate: web, on: n3, score: -INFINITY}}");
+
+    assertThat(story.explain("dbs").history()).singleElement().asString().contains("`apart`");
+  }
 }
