@@ -115,9 +115,19 @@ public final class RoleOperation {
       AgentCall stop = call.followUp(Task.STOP, Duration.ZERO);
       run(stop, this::reportPromotedStart);
     } else if (elapsed().plus(QUERY_INTERVAL.multipliedBy(2)).compareTo(call.timeout()) < 0) {
-      timer.schedule(QUERY_INTERVAL, () -> awaitRole(role));
+      run(call.followUp(Task.MONITOR, elapsed()), state -> awaitRoleUnlessExited(role, state));
     } else {
       fail(queryProblem(answer, "`" + role + "`"), answer);
+    }
+  }
+
+  /** A service that has exited never answers, and another node may be waiting to take over. */
+  private void awaitRoleUnlessExited(String role, AgentResult state) {
+    OperationResult result = state.operationResult();
+    if (result.status() == OperationResult.DONE && result.exitCode() == OcfExitCode.NOT_RUNNING) {
+      finish(OcfExitCode.NOT_RUNNING, result.reason(), state);
+    } else {
+      timer.schedule(QUERY_INTERVAL, () -> awaitRole(role));
     }
   }
 

@@ -48,13 +48,13 @@ class RoleOperationTest implements TaskTimer {
       MONITOR, 7, 0, 0, promoted,   7, monitor
       START,   0, 0, 0, unpromoted, 0, start QUERY
       START,   0, 0, 0, promoted,   1, start QUERY stop
-      START,   0, 0, 1, '',         1, start QUERY QUERY
+      START,   0, 0, 1, '',         1, start QUERY monitor QUERY
       PROMOTE, 0, 0, 0, promoted,   0, monitor PROMOTE QUERY
-      PROMOTE, 0, 0, 0, unpromoted, 1, monitor PROMOTE QUERY QUERY
+      PROMOTE, 0, 0, 0, unpromoted, 1, monitor PROMOTE QUERY monitor QUERY
       DEMOTE,  0, 0, 0, unpromoted, 0, monitor DEMOTE QUERY
       DEMOTE,  0, 7, 0, unpromoted, 1, monitor DEMOTE
-      DEMOTE,  0, 0, 0, promoted,   1, monitor DEMOTE QUERY QUERY
-      DEMOTE,  0, 0, 1, unpromoted, 1, monitor DEMOTE QUERY QUERY
+      DEMOTE,  0, 0, 0, promoted,   1, monitor DEMOTE QUERY monitor QUERY
+      DEMOTE,  0, 0, 1, unpromoted, 1, monitor DEMOTE QUERY monitor QUERY
       DEMOTE,  7, 0, 0, unpromoted, 7, monitor
       STOP,    0, 1, 1, '',         0, stop
       """)
@@ -75,6 +75,29 @@ class RoleOperationTest implements TaskTimer {
           return ResourceAgent.completeWithoutRunning(
               new AgentResult(OperationResult.exited(code), output, Duration.ZERO), whenEnded);
         };
+
+    assertThat(run(task, Duration.ofMillis(1200), agents)).containsExactly(expected);
+    assertThat(String.join(" ", steps)).isEqualTo(expectedSteps);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"START", "PROMOTE", "DEMOTE"})
+  void waitForTheRoleEndsWhenTheServiceExits(Task task) {
+    Duration exitTime = Duration.ofSeconds(3);
+    ResourceAgent agents =
+        (call, whenEnded) -> {
+          boolean isUnit = call.parameters().isEmpty();
+          int code = isUnit && now.compareTo(exitTime) >= 0 ? 7 : 0;
+          return ResourceAgent.completeWithoutRunning(
+              new AgentResult(OperationResult.exited(code), "busy", Duration.ZERO), whenEnded);
+        };
+
+    assertThat(run(task, Duration.ofMinutes(2), agents)).containsExactly(7);
+    assertThat(now).isEqualTo(exitTime);
+  }
+
+  /** Runs an operation to its end, and returns the exit codes that it has reported. */
+  private List<Integer> run(Task task, Duration timeout, ResourceAgent agents) {
     Map<String, String> options =
         Stream.of(RoleCommand.values())
             .collect(Collectors.toMap(RoleCommand::option, RoleCommand::name));
@@ -84,7 +107,7 @@ class RoleOperationTest implements TaskTimer {
             "signer",
             task,
             Duration.ZERO,
-            Duration.ofMillis(1200),
+            timeout,
             Map.of(),
             options);
     List<Integer> results = new ArrayList<>();
@@ -94,8 +117,6 @@ class RoleOperationTest implements TaskTimer {
     while (!tasks.isEmpty()) {
       tasks.remove().run();
     }
-
-    assertThat(results).containsExactly(expected);
-    assertThat(String.join(" ", steps)).isEqualTo(expectedSteps);
+    return results;
   }
 }

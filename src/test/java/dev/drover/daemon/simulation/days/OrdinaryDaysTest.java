@@ -76,6 +76,8 @@ class OrdinaryDaysTest {
         "no-lagging-backup:bystander-cannot-start+48+lost-database-active",
         // The spare's maintenance ends during the slow start of the other instance.
         "role-commands:maintenance-backup+3+crash-and-slow-start",
+        // The signer exits while it is demoted.
+        "role-commands:reboot-active+1+crash-and-slow-start",
         // The preferred node returns while its data directory is full.
         "quarantine:full-disk-active+3+standby-active"
       })
