@@ -8,6 +8,7 @@ import dev.drover.raft.log.RatisLogFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects the state machine to one Ratis group. */
 public final class RatisStateMachine extends BaseStateMachine {
+  /** A disk that takes longer has stalled, and the member must not be blocked with it. */
+  private static final Duration MAX_WAIT_FOR_WRITES = Duration.ofSeconds(30);
 
   private final IndexedStateMachine stateMachine;
   private final RaftNode.Listener groupListener;
@@ -92,6 +95,12 @@ public final class RatisStateMachine extends BaseStateMachine {
   /** Pauses before Ratis installs the leader's snapshot, and calls {@link #reinitialize}. */
   @Override
   public void pause() {
+    try {
+      RaftLog log = getServer().join().getDivision(getGroupId()).getRaftLog();
+      PendingWrites.await(log, MAX_WAIT_FOR_WRITES);
+    } catch (IOException groupIsClosed) {
+      // Nothing writes the log any more.
+    }
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
