@@ -9,7 +9,7 @@ cluster:
   nodes:
     n1: {attributes: {master-c-db: 1001}, utilization: {cpu: 6}}
     n2: {attributes: {master-c-db: 1000}, utilization: {cpu: 6}}
-    n3: {attributes: {}, utilization: {cpu: 6}}
+    n3: {utilization: {cpu: 6}}
     n4: {attributes: {master-c-db: 1001}, utilization: {cpu: 6}}
   resources:
     - {primitive: fence, agent: "stonith:fence_ipmilan"}

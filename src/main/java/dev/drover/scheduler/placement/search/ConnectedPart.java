@@ -190,6 +190,7 @@ public final class ConnectedPart {
   public boolean choosePlaces(
       Function<Primitive, Place> proposal, ToIntFunction<Primitive> rankOf, TryBudget budget) {
     GoalSearch search = new GoalSearch(layout, goals, budget);
+    List<Primitive> atHome = layout.primitives.stream().filter(Primitive::isAtHome).toList();
     if (accepts(proposal)) {
       layout.putAll(proposal);
     } else {
@@ -205,6 +206,10 @@ public final class ConnectedPart {
     }
     layout.sets.forEach(set -> set.required = set.count(Primitive::place));
     search.fillFreePlaces();
+    // What the scores move is no longer in the way of a goal that had no right to move it.
+    if (atHome.stream().anyMatch(Primitive::isDisplaced) && search.reachByRearranging()) {
+      search.promoteBestInstances(rankOf);
+    }
     suspendOrders();
     search.fillFreePlaces();
     return layout.primitives.stream().allMatch(each -> each.place.equals(proposal.apply(each)));

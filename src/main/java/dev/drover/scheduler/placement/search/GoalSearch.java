@@ -118,6 +118,25 @@ final class GoalSearch {
     return isChanged;
   }
 
+  /**
+   * Reaches the goals that fit if what starts or moves anyway takes other places, and returns
+   * whether there were any.
+   */
+  boolean reachByRearranging() {
+    missed.clear();
+    boolean isChanged = false;
+    for (Goal goal : goals) {
+      if (goal.isNext()) {
+        boolean isReached = !needsMissedPrimary(goal) && reachWithoutMoves(goal);
+        isChanged |= isReached;
+        if (!isReached) {
+          missed.add(goal.set());
+        }
+      }
+    }
+    return isChanged;
+  }
+
   /** Gives a primitive a place with a higher score, if no goal is lost and the sum rises. */
   void improve(Primitive primitive, Place place) {
     if (budget.isSpent()

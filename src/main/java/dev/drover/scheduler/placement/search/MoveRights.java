@@ -111,13 +111,18 @@ final class MoveRights {
         }
       }
       for (Relation relation : primitive.needs) {
-        if (relation.isMandatory() && relation.mayMovePrimary) {
+        if (relation.isMandatory() && mayPullPrimary(relation, ground)) {
           Ground further = relation.kind == Kind.APART ? ground.weakenedTo(Ground.APART) : ground;
           relation.primaries.stream()
               .filter(primary -> relation.kind != Kind.AFTER || isNewlyNeeded(primary))
               .forEach(primary -> offer(primary, further));
         }
       }
+    }
+
+    /** A dependent that frees capacity needs no influence: its primary moves for another one. */
+    private boolean mayPullPrimary(Relation relation, Ground ground) {
+      return relation.mayMovePrimary || (ground == Ground.ROOM && relation.kind == Kind.WITH);
     }
 
     /** An order is no reason to move a primary, but may be one to start or promote it. */
