@@ -33,7 +33,23 @@ final class AllowedPlaces {
     return node == primitive.node
         || (primitive.stopCause == null
             && node.canRunResources()
-            && input.allows(primitive, primitive.preferences.on(node)));
+            && (input.allows(primitive, primitive.preferences.on(node))
+                || staysWithPreferredPrimaries(input, primitive, node)));
+  }
+
+  /** Optional colocations can outweigh a negative score, for as long as their primaries stay. */
+  private static boolean staysWithPreferredPrimaries(
+      PlacementInput input, ScoredResource primitive, TargetNode node) {
+    long score = primitive.preferences.on(node);
+    if (node != primitive.currentNode || score <= NodeScores.BAN) {
+      return false;
+    }
+    for (ColocationLink link : primitive.allPrimaries()) {
+      if (!link.isMandatory() && link.affectsPlacement() && link.hasPresentPrimaryAt(node)) {
+        score += link.score(link.hasPrimaryAt(node));
+      }
+    }
+    return input.accepts((int) Math.max(NodeScores.BAN, Math.min(score, Score.LIMIT)));
   }
 
   /** Returns the score of each allowed place. */

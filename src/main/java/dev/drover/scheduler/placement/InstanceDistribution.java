@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,9 +70,29 @@ final class InstanceDistribution {
         Comparator.comparing(
             ranking -> bestRanks.getOrDefault(ranking, 0), Comparator.reverseOrder()));
     for (NodeRanking ranking : open) {
-      NodeRanking amongRest = NodeRanking.of(input, ranking.resource, this::banFullNodes);
-      assign(amongRest, chooseLeastOccupied(amongRest));
+      while (!ranking.resource.isDecided) {
+        NodeRanking amongRest = NodeRanking.of(input, ranking.resource, this::banFullNodes);
+        TargetNode chosen = chooseLeastOccupied(amongRest);
+        assign(findResident(open, amongRest, chosen).orElse(amongRest), chosen);
+      }
     }
+  }
+
+  /**
+   * Returns another anonymous instance that is active on a node, and can stay there. If a newcomer
+   * took its place, each decision would restart the instance under another number.
+   */
+  private Optional<NodeRanking> findResident(
+      List<NodeRanking> open, NodeRanking newcomer, @Nullable TargetNode node) {
+    if (node == null || options.globallyUnique() || presentNode(newcomer.resource) == node) {
+      return Optional.empty();
+    }
+    return open.stream()
+        .map(ranking -> ranking.resource)
+        .filter(instance -> !instance.isDecided && presentNode(instance) == node)
+        .map(instance -> NodeRanking.of(input, instance, this::banFullNodes))
+        .filter(ranking -> ranking.canRunOn(node))
+        .findFirst();
   }
 
   /** Of the nodes with the best score, those with the fewest instances come first. */

@@ -6,6 +6,7 @@ import dev.drover.scheduler.judge.Finding.Kind;
 import dev.drover.scheduler.judge.Trial.Variant;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -22,6 +23,23 @@ class GeneratedClustersTest {
   /** Only every fifth scenario is shuffled and interrupted, which more than doubles its cost. */
   private static final int REPEAT_INTERVAL = 5;
 
+  private static final List<Integer> SEEDS_THAT_ONCE_FAILED =
+      List.of(
+          // A group whose last member is not critical has to make room.
+          21830,
+          24868,
+          // A move for the scores leaves room for a lower priority.
+          23968,
+          // A colocation outweighs a negative score, and another resource wants the room.
+          30330,
+          // Only its dependents make a node acceptable for an instance of a clone.
+          32179,
+          // A displaced primary would return at the cost of a more important dependent.
+          32295,
+          33787,
+          // The second replica fits only if it is the promoted one.
+          33736);
+
   @TestFactory
   Stream<DynamicTest> theJudgeFindsNothing() {
     Function<Cluster, SimulatedCluster> drover = DroverCluster.withRules(Path.of("rules"));
@@ -30,6 +48,7 @@ class GeneratedClustersTest {
       boolean isRepeated = seed % REPEAT_INTERVAL == 0;
       tally.run(seed, drover, isRepeated ? EnumSet.allOf(Variant.class) : Set.of(Variant.PLAIN));
     }
+    SEEDS_THAT_ONCE_FAILED.forEach(seed -> tally.run(seed, drover, Set.of(Variant.PLAIN)));
     return Stream.of(Kind.values())
         .map(
             kind ->

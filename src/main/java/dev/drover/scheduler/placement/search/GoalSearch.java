@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -38,9 +39,6 @@ final class GoalSearch {
   private final List<Goal> goals;
   private final TryBudget budget;
   private final Dependents dependents;
-
-  /** The goals that were lost to a primary. They displace no others, which could go on for ever. */
-  private final Set<Goal> lostToPrimary = new HashSet<>();
 
   private final Set<Goal> undecided = new LinkedHashSet<>();
 
@@ -291,15 +289,55 @@ final class GoalSearch {
     return false;
   }
 
-  /** Reaches a goal without those that must give way to it, and then as many of these as it can. */
+  /**
+   * Reaches a goal at the cost of those that must give way to it. It spares a primary that would
+   * return at the cost of a dependent which need not give way to this goal.
+   */
   private boolean displace(Goal goal, MoveRights rights) {
-    List<Goal> yielding =
-        lostToPrimary.contains(goal)
-            ? List.of()
-            : goals.stream().filter(other -> other.isKept() && givesWay(other, goal)).toList();
-    if (yielding.isEmpty()) {
-      return false;
+    List<Goal> kept = goals.stream().filter(Goal::isKept).toList();
+    List<Goal> yielding = new ArrayList<>(findYielding(goal));
+    List<Goal> entitled = kept.stream().filter(other -> !yielding.contains(other)).toList();
+    while (!yielding.isEmpty()) {
+      Layout.Checkpoint before = layout.checkpoint();
+      if (!takePlaceOf(yielding, goal, rights)) {
+        return false;
+      }
+      Optional<Goal> spared = findPrimaryThatPassesLossOn(yielding, entitled);
+      if (spared.isEmpty()) {
+        needsAnotherRound = true;
+        hasLostGoals = true;
+        return true;
+      }
+      layout.restore(before);
+      Goal primary = spared.get();
+      yielding.removeIf(other -> other.set() == primary.set() && other.count() <= primary.count());
     }
+    return false;
+  }
+
+  private List<Goal> findYielding(Goal goal) {
+    return goals.stream().filter(other -> other.isKept() && givesWay(other, goal)).toList();
+  }
+
+  /** Returns a lost goal that would be reached again at the cost of some others. */
+  private Optional<Goal> findPrimaryThatPassesLossOn(List<Goal> yielding, List<Goal> entitled) {
+    Layout.Checkpoint before = layout.checkpoint();
+    Optional<Goal> found = Optional.empty();
+    for (Goal lost : yielding) {
+      if (found.isEmpty()
+          && lost.isNext()
+          && entitled.stream().anyMatch(other -> dependents.dependsOn(other, lost))
+          && takePlaceOf(findYielding(lost), lost, new MoveRights(layout, lost.set().members))
+          && !entitled.stream().allMatch(Goal::isKept)) {
+        found = Optional.of(lost);
+      }
+    }
+    layout.restore(before);
+    return found;
+  }
+
+  /** Reaches a goal without some others, and then as many of these as it can. */
+  private boolean takePlaceOf(List<Goal> yielding, Goal goal, MoveRights rights) {
     Map<InstanceSet, Integer> requiredBefore = new HashMap<>();
     Set<Primitive> primitives = new HashSet<>();
     for (Goal other : yielding) {
@@ -315,14 +353,10 @@ final class GoalSearch {
       return false;
     }
     for (Goal other : yielding) {
-      boolean isRegained =
-          other.isNext() && (takeFreePlace(other) || reachWithMoves(other, rights, primitives));
-      if (!isRegained && dependents.dependsOn(other, goal)) {
-        lostToPrimary.add(other);
+      if (other.isNext() && !takeFreePlace(other)) {
+        reachWithMoves(other, rights, primitives);
       }
     }
-    needsAnotherRound = true;
-    hasLostGoals = true;
     return true;
   }
 
@@ -422,15 +456,19 @@ final class GoalSearch {
   /** Returns the ways in which one more member could have the role, the proposed ones first. */
   private static List<Choice> listChoices(InstanceSet set) {
     List<Choice> choices = new ArrayList<>();
+    // A further instance may fit only if it has the role, but it is no reason for a switchover.
+    boolean isRoleVacant = set.members.stream().noneMatch(member -> member.home.isPromoted());
     for (Primitive member : set.members) {
       if (!member.isFixed && !set.roles.include(member.place)) {
         member.places.stream()
-            .filter(place -> place.isPromoted() == (set.roles == Roles.PROMOTED))
+            .filter(set.roles::include)
+            .filter(place -> set.roles == Roles.PROMOTED || isRoleVacant || !place.isPromoted())
             .forEach(place -> choices.add(new Choice(member, place)));
       }
     }
     choices.sort(
-        Comparator.comparing((Choice each) -> each.place().node() != each.primitive().home.node())
+        Comparator.comparing((Choice each) -> each.place().isPromoted())
+            .thenComparing(each -> each.place().node() != each.primitive().home.node())
             .thenComparing(each -> !each.primitive().proposed.continues(each.place()))
             .thenComparingLong(each -> -each.primitive().scoreAt(each.place())));
     return choices;

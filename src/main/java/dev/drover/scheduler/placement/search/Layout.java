@@ -12,6 +12,9 @@ import java.util.function.Predicate;
 
 /** Gives places to the primitives of a connected part, and keeps count of the room that is left. */
 final class Layout {
+  /** The places, and the goals that are kept, at one moment. */
+  record Checkpoint(Map<Primitive, Place> places, Map<InstanceSet, Integer> required) {}
+
   final List<Primitive> primitives;
   final List<InstanceSet> sets;
   final Room room;
@@ -45,6 +48,17 @@ final class Layout {
 
   void restore(Map<Primitive, Place> places) {
     places.forEach(this::put);
+  }
+
+  Checkpoint checkpoint() {
+    Map<InstanceSet, Integer> required = new LinkedHashMap<>();
+    sets.forEach(set -> required.put(set, set.required));
+    return new Checkpoint(save(), required);
+  }
+
+  void restore(Checkpoint checkpoint) {
+    restore(checkpoint.places());
+    checkpoint.required().forEach((set, count) -> set.required = count);
   }
 
   /** Returns whether all constraints hold, and all goals that are kept. */
