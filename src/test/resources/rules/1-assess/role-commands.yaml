@@ -19,3 +19,14 @@
   silent:
     - changed: {Resource: {options: {}}}
     - changed: {Operation: {options: {role: Promoted, on-fail: ignore}}}
+
+"A service with role commands that has exited is restarted, because a demotion cannot recover it":
+  fires:
+    given:
+      - ClassifiedResult: [&e {resource: db, node: n1, operation: monitor, intervalMs: 10000, rc: 7}, FAILURE]
+      - Resource: {id: db, options: {drover-role.query: role}}
+      - Operation: {resource: db, name: monitor, intervalMs: 10000, options: {role: Promoted, on-fail: demote}}
+    concludes: [{ToleratedFailure: [*e]}]
+  silent:
+    - changed: {Resource: {options: {}}}
+    - changed: {Operation: {options: {role: Promoted, on-fail: fence}}}

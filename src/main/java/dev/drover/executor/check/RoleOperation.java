@@ -22,6 +22,7 @@ public final class RoleOperation {
   private static final Duration QUERY_INTERVAL = Duration.ofMillis(500);
   private static final String PROMOTED = "promoted";
   private static final String UNPROMOTED = "unpromoted";
+  private static final String EXITED = "it exited";
 
   private final ResourceAgent agents;
   private final TaskTimer timer;
@@ -54,7 +55,7 @@ public final class RoleOperation {
   private void begin() {
     AgentCall monitor = call.followUp(Task.MONITOR, elapsed());
     switch (call.task().known()) {
-      case MONITOR -> ifSuccessful(call, () -> run(RoleCommand.QUERY, this::reportRole));
+      case MONITOR -> ifSuccessful(call, () -> run(RoleCommand.QUERY, this::handleQueryOfMonitor));
       case START -> ifSuccessful(call, () -> awaitRole(UNPROMOTED));
       case PROMOTE -> ifSuccessful(monitor, () -> changeRole(RoleCommand.PROMOTE, PROMOTED));
       case DEMOTE -> ifSuccessful(monitor, () -> changeRole(RoleCommand.DEMOTE, UNPROMOTED));
@@ -68,10 +69,49 @@ public final class RoleOperation {
         result -> {
           if (RequestAgent.findProblem(result) == null) {
             then.run();
+          } else if (hasExited(result)) {
+            reportExit(result);
           } else if (isInconclusiveProbe(result.operationResult())) {
             finish(OcfExitCode.FAILED_PROMOTED, result.operationResult().reason(), result);
           } else {
             whenEnded.accept(result);
+          }
+        });
+  }
+
+  /** Whether a monitor has found that a service which should run does not. A probe cannot tell. */
+  private boolean hasExited(AgentResult monitor) {
+    OperationResult result = monitor.operationResult();
+    return call.task() != Task.START
+        && !isProbe()
+        && result.status() == OperationResult.DONE
+        && result.exitCode() == OcfExitCode.NOT_RUNNING;
+  }
+
+  /** The role has ended with the service, so a demotion has nothing left to do. */
+  private void reportExit(AgentResult monitor) {
+    if (call.task() == Task.DEMOTE) {
+      finish(OcfExitCode.OK, "", monitor);
+      return;
+    }
+    String detail = monitor.operationResult().reason();
+    finish(OcfExitCode.NOT_RUNNING, detail.isEmpty() ? EXITED : EXITED + "; " + detail, monitor);
+  }
+
+  /** If the query fails because the service has just exited, only the exit is a failure. */
+  private void handleQueryOfMonitor(AgentResult answer) {
+    boolean hasTime = elapsed().plus(QUERY_INTERVAL).compareTo(call.timeout()) < 0;
+    if (isProbe() || !hasTime || RequestAgent.findProblem(answer) == null) {
+      reportRole(answer);
+      return;
+    }
+    run(
+        call.followUp(Task.MONITOR, elapsed()),
+        monitor -> {
+          if (hasExited(monitor)) {
+            reportExit(monitor);
+          } else {
+            reportRole(answer);
           }
         });
   }
@@ -129,10 +169,13 @@ public final class RoleOperation {
 
   /** A probe that cannot tell whether the service runs cannot tell its role either. */
   private boolean isInconclusiveProbe(OperationResult result) {
-    return call.task() == Task.MONITOR
-        && call.interval().isZero()
+    return isProbe()
         && (result.status() == OperationResult.TIMEOUT
             || result.exitCode() == OcfExitCode.GENERIC_ERROR);
+  }
+
+  private boolean isProbe() {
+    return call.task() == Task.MONITOR && call.interval().isZero();
   }
 
   private static String roleIn(AgentResult answer) {

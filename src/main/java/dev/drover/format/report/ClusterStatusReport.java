@@ -4,6 +4,8 @@ import dev.drover.format.Prose;
 import dev.drover.format.report.AssessmentReport.ResourceInstanceTotals;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.InstanceName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,7 +18,7 @@ import java.util.stream.Collectors;
 public final class ClusterStatusReport {
   /** Lists the sections that appear only on request. */
   public enum Detail {
-    /** The fail counts of all resources on all nodes. */
+    /** The fail counts of all resources on all nodes, and all failed operations. */
     FAILURES,
     /** The complete fencing history. */
     FENCING,
@@ -60,9 +62,7 @@ public final class ClusterStatusReport {
     if (details.contains(Detail.FAILURES)) {
       report.writeFailCounts();
     }
-    report.writeList(
-        "Failed Resource Actions",
-        data.failedOperations().stream().map(FailedOperation::line).toList());
+    report.writeFailedOperations(details.contains(Detail.FAILURES));
     report.writeFailedFencing();
     report.writeFencing(details.contains(Detail.FENCING));
     if (details.contains(Detail.CHANGES)) {
@@ -161,6 +161,19 @@ public final class ClusterStatusReport {
           out.closeList();
         });
     writeSection(out);
+  }
+
+  /** Writes the failed operations. The short status does not repeat those among its problems. */
+  private void writeFailedOperations(boolean isComplete) {
+    Set<String> reported =
+        data.problems().stream().map(ClusterProblem::subject).collect(Collectors.toSet());
+    writeList(
+        "Failed Resource Actions",
+        data.failedOperations().stream()
+            .filter(
+                each -> isComplete || !reported.contains(InstanceName.primitiveOf(each.resource())))
+            .map(FailedOperation::line)
+            .toList());
   }
 
   private void writeFailedFencing() {

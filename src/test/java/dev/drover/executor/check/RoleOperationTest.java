@@ -55,7 +55,9 @@ class RoleOperationTest implements TaskTimer {
       DEMOTE,  0, 7, 0, unpromoted, 1, monitor DEMOTE
       DEMOTE,  0, 0, 0, promoted,   1, monitor DEMOTE QUERY QUERY
       DEMOTE,  0, 0, 1, unpromoted, 1, monitor DEMOTE QUERY QUERY
-      DEMOTE,  7, 0, 0, unpromoted, 7, monitor
+      PROMOTE, 7, 0, 0, unpromoted, 7, monitor
+      DEMOTE,  7, 0, 0, unpromoted, 0, monitor
+      DEMOTE,  1, 0, 0, unpromoted, 1, monitor
       STOP,    0, 1, 1, '',         0, stop
       """)
   void roleCountsOnlyIfTheQueryConfirmsIt(
@@ -97,5 +99,33 @@ class RoleOperationTest implements TaskTimer {
 
     assertThat(results).containsExactly(expected);
     assertThat(String.join(" ", steps)).isEqualTo(expectedSteps);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, 7, it exited", "0, 1, the role query failed"})
+  void failedQueryIsReportedOnlyIfTheServiceStillRuns(int unitAfter, int expected, String reason) {
+    ArrayDeque<Integer> exitCodes = new ArrayDeque<>(List.of(0, 1, unitAfter));
+    ResourceAgent agents =
+        (call, whenEnded) ->
+            ResourceAgent.completeWithoutRunning(
+                AgentResult.completed(exitCodes.remove(), "", Duration.ZERO), whenEnded);
+    AgentCall monitor =
+        new AgentCall(
+            AgentId.parse("systemd:signer"),
+            "signer",
+            Task.MONITOR,
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(20),
+            Map.of(),
+            Map.of(RoleCommand.QUERY.option(), "role"));
+    List<OperationResult> results = new ArrayList<>();
+
+    new RoleOperation(agents, this, monitor, end -> results.add(end.operationResult())).start();
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+    }
+
+    assertThat(results).extracting(OperationResult::exitCode).containsExactly(expected);
+    assertThat(results.get(0).reason()).startsWith(reason);
   }
 }
