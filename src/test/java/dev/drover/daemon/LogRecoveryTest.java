@@ -169,7 +169,7 @@ class LogRecoveryTest {
       cluster.network().dropReplicationTo(follower);
       cluster.waitUntil(
           "the follower works for the leader",
-          () -> cluster.isLogged("` is the leader and is reachable, but its log does not arrive"));
+          () -> cluster.isLogged("` is the leader and is reachable, but its log has not arrived"));
       long monitored = cluster.agentCalls().stream().filter("monitor web a"::equals).count();
       cluster.waitUntil(
           "web is still monitored",

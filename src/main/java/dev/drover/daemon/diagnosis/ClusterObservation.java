@@ -14,6 +14,7 @@ import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,14 @@ public record ClusterObservation(
   public record OtherNode(String name, List<String> addresses, List<LinkState> links) {
     boolean isMissing() {
       return links.stream().noneMatch(LinkState::isUp);
+    }
+
+    /** Returns when a link last went up or down. */
+    Instant lastChange() {
+      return links.stream()
+          .map(LinkState::since)
+          .max(Comparator.naturalOrder())
+          .orElse(Instant.EPOCH);
     }
 
     boolean isWorkerNode() {
@@ -122,6 +131,15 @@ public record ClusterObservation(
         : minutes < 48 * 60
             ? Prose.count(minutes / 60, "hour")
             : Prose.count(minutes / (24 * 60), "day");
+  }
+
+  /** Returns the members to which a link has come up or gone down recently, and one is up. */
+  List<String> membersReachedWithin(Duration time) {
+    return otherNodes.stream()
+        .filter(node -> !node.isWorkerNode() && !node.isMissing())
+        .filter(node -> node.lastChange().plus(time).isAfter(now))
+        .map(OtherNode::name)
+        .toList();
   }
 
   /** Returns the other nodes whose daemons should be reachable. */

@@ -6,6 +6,7 @@ import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.transport.peer.Address;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -16,6 +17,9 @@ final class LeadershipProblems extends ProblemSearch {
   private static final String NOTHING_HAPPENS = "no service is started, moved or recovered";
   private static final String ONLY_RESTARTS = "services are at most restarted in place";
   private static final String NO_QUORUM = "There is no quorum (%s): %s until ";
+
+  /** Members that reach each other elect a leader within this time. */
+  private static final Duration ELECTION_TIME = Duration.ofSeconds(10);
 
   private final ReplicationState replication;
 
@@ -161,7 +165,12 @@ final class LeadershipProblems extends ProblemSearch {
             .flatMap(other -> Stream.ofNullable(replication.addresses().get(other.name())))
             .findFirst()
             .orElse(null);
-    if (blocked == null) {
+    if (!observation.membersReachedWithin(ELECTION_TIME).isEmpty()) {
+      addError(
+          "The cluster has no leader, because its members have only just reached each other: %s until they have elected one."
+              .formatted(NOTHING_HAPPENS),
+          null);
+    } else if (blocked == null) {
       addError("The cluster has no leader: " + NOTHING_HAPPENS + ".", null);
     } else {
       addError(

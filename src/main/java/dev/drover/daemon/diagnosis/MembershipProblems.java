@@ -14,7 +14,6 @@ import dev.drover.transport.peer.Address;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -98,31 +97,28 @@ final class MembershipProblems extends ProblemSearch {
     // A daemon does not start on a disk that has failed.
     boolean hasOtherCause =
         observation.otherProblems().stream().anyMatch(other -> other.subject().equals(node));
-    String firewallHint =
-        address == null
-            ? ""
-            : " If its disk works and this persists, check whether a firewall blocks %s."
-                .formatted(address);
-    String waiting = text + ": it regains it when its daemon rejoins." + firewallHint;
+    String waiting = text + ": it regains it when its daemon rejoins.";
     if (hasOtherCause) {
       warning(node, waiting, null);
-    } else if (isInContactOnlyBriefly(node)) {
+    } else if (hasJustReturned(node)) {
       warning(node, text + ": it has just returned, and is catching up.", null);
-    } else if (replication.joiningMembers().contains(node)) {
-      // A restart would begin the transfer again.
+    } else if (address != null && replication.joiningMembers().contains(node)) {
       warning(
           node,
-          text + ": it has not received the whole cluster state yet." + firewallHint,
-          address == null ? null : LeadershipProblems.connectCommand(address));
+          "%s: it has not received the whole cluster state yet. If its disk works and this persists, check whether a firewall blocks %s."
+              .formatted(text, address),
+          LeadershipProblems.connectCommand(address));
     } else {
-      warning(node, waiting, ShellCommand.onNode(node, "systemctl restart drover"));
+      // The daemon restarts by itself if it must. Any other restart begins the transfer again.
+      warning(node, waiting, ShellCommand.onNode(node, "journalctl -u drover"));
     }
   }
 
-  private boolean isInContactOnlyBriefly(String node) {
-    return observation.otherNodes().stream()
-        .filter(other -> other.name().equals(node))
-        .anyMatch(other -> lastChange(other).plus(CATCH_UP_TIME).isAfter(observation.now()));
+  private boolean hasJustReturned(String node) {
+    List<String> reached = observation.membersReachedWithin(CATCH_UP_TIME);
+    return node.equals(observation.replication().node())
+        ? !reached.isEmpty()
+        : reached.contains(node);
   }
 
   private static boolean isMissing(OtherNode other, String node) {
@@ -131,7 +127,7 @@ final class MembershipProblems extends ProblemSearch {
 
   private void addMissingNode(OtherNode node) {
     String name = node.name();
-    Instant since = lastChange(node);
+    Instant since = node.lastChange();
     boolean isDown =
         observation.state().status().findNode(name).stream().anyMatch(NodeState::wentOffline);
     Fencing fencing = observation.state().status().memory().fencings().get(name);
@@ -165,13 +161,6 @@ final class MembershipProblems extends ProblemSearch {
                 fencing.target().equals(node)
                     && fencing.state() == FencingReportEntry.State.SUCCESSFUL
                     && !fencing.at().isBefore(time));
-  }
-
-  private static Instant lastChange(OtherNode node) {
-    return node.links().stream()
-        .map(LinkState::since)
-        .max(Comparator.naturalOrder())
-        .orElse(Instant.EPOCH);
   }
 
   private void addMissingWorkerNodes(List<OtherNode> missing) {

@@ -33,6 +33,9 @@ public final class LeaderLossHandler {
 
   private static final Duration ANNOUNCEMENT_TIMEOUT = ANNOUNCEMENT_INTERVAL.multipliedBy(3);
 
+  /** A member that returns receives the log within this time, even on a busy machine. */
+  private static final Duration CATCH_UP_TIME = Duration.ofSeconds(30);
+
   /** A node that shuts down waits this long for a leader; an election takes far less. */
   private static final Duration SHUTDOWN_WAIT = Duration.ofSeconds(10);
 
@@ -54,6 +57,9 @@ public final class LeaderLossHandler {
   private String announcedLeader = "";
 
   private long announcementCount;
+
+  /** Counts the waits for the log of a reachable leader, so that only a long one is warned of. */
+  private long logWaitCount;
 
   /**
    * When the log lost its leader, or when the next announcement of a leader is due, whichever was
@@ -156,14 +162,7 @@ public final class LeaderLossHandler {
       return;
     }
     if (announcementCount > before && state.localController() == null) {
-      if (state instanceof FollowerState.Leaderless) {
-        context
-            .logger()
-            .warn(
-                "`%s` is the leader and is reachable, but its log does not arrive: this node acts as a worker node%nhint: check whether a firewall blocks port %d"
-                    .formatted(announcedLeader, replicationPort()));
-      }
-      state = new FollowerState.LedWithoutLog(announcedLeader);
+      followWithoutLog();
     } else if (state.localController() == null) {
       state = new FollowerState.Leaderless();
       replicatedState.assumeEntriesOf(log.replica(), context.logger());
@@ -175,6 +174,29 @@ public final class LeaderLossHandler {
     }
     long announcements = announcementCount;
     context.loop().schedule(ANNOUNCEMENT_TIMEOUT, () -> checkLeaderless(count, announcements));
+  }
+
+  private void followWithoutLog() {
+    if (state instanceof FollowerState.Leaderless) {
+      context
+          .logger()
+          .log(
+              "`%s` is the leader and is reachable, but its log has not arrived yet: this node acts as a worker node"
+                  .formatted(announcedLeader));
+      long wait = ++logWaitCount;
+      context.loop().schedule(CATCH_UP_TIME, () -> warnIfLogIsStillMissing(wait));
+    }
+    state = new FollowerState.LedWithoutLog(announcedLeader);
+  }
+
+  private void warnIfLogIsStillMissing(long wait) {
+    if (wait == logWaitCount && leaderWithoutLog() != null && !isClosed.getAsBoolean()) {
+      context
+          .logger()
+          .warn(
+              "the log of `%s` has not arrived for %d s%nhint: if the disk of this node works, check whether a firewall blocks port %d"
+                  .formatted(announcedLeader, CATCH_UP_TIME.toSeconds(), replicationPort()));
+    }
   }
 
   /** Returns the reachable leader whose log does not arrive here; null if there is none. */

@@ -402,7 +402,7 @@ class ClusterProblemFinderTest {
     votes = new Votes(3, 3, List.of("c"), List.of("w"));
     assertProblems(
         "WARNING c: c has a vote, but is missing from the site file: add it there, or remove its vote if it is permanently off. $ drover stonith confirm --it-is-off c",
-        "WARNING w: w currently has no vote: it regains it when its daemon rejoins. If its disk works and this persists, check whether a firewall blocks 10.0.0.3:7801. $ ssh w systemctl restart drover");
+        "WARNING w: w currently has no vote: it regains it when its daemon rejoins. $ ssh w journalctl -u drover");
   }
 
   @Test

@@ -96,7 +96,9 @@ final class Remedies {
     if (status.contains(" is being fenced, because ")) {
       return FENCING_ATTEMPT_TIME;
     }
-    return status.contains("If this persists") ? ELECTION_TIME : Duration.ZERO;
+    boolean mayElect =
+        status.contains("If this persists") || status.contains("until they have elected one");
+    return mayElect ? ELECTION_TIME : Duration.ZERO;
   }
 
   private void follow(OperatorWaits.Wait wait, String member, List<String> commands) {

@@ -7,6 +7,8 @@ import dev.drover.daemon.simulation.Step;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the time in which the backup of a pair is online again, but has no vote yet. */
 class ReturningBackupTest {
@@ -47,12 +49,33 @@ class ReturningBackupTest {
       assertThat(statusOn(cluster, "n1"))
           .contains("n2 currently has no vote, so no failover is possible", "is catching up")
           .doesNotContain("systemctl restart", "firewall");
+      assertThat(cluster.isLogged("firewall")).as(cluster::log).isFalse();
 
       cluster.runFor(Duration.ofSeconds(30));
 
       assertThat(statusOn(cluster, "n1"))
           .contains("so no failover is possible", "firewall", "$ nc -zv 10.0.0.2 7801")
           .doesNotContain("systemctl restart");
+      cluster.awaitLog("check whether a firewall blocks port 7801");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"WIPE_DISK, 0", "FILL_DISK, 15", "POWER_LOSS, 15"})
+  void returnBringsNoAdviceAboutARestartOrAFirewall(Step.Kind fault, int seconds) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      Runnable repair = cluster.begin(fault, "n2");
+      cluster.runFor(Duration.ofSeconds(seconds));
+      repair.run();
+
+      Duration end = cluster.now().plusSeconds(25);
+      while (cluster.now().compareTo(end) < 0) {
+        assertThat(statusOn(cluster, "n1")).doesNotContain("systemctl restart", "firewall");
+        cluster.runFor(Duration.ofMillis(300));
+      }
+      cluster.runFor(Duration.ofSeconds(40));
+      assertThat(cluster.status()).contains("2 of 2 votes");
+      assertThat(cluster.isLogged("firewall")).as(cluster::log).isFalse();
     }
   }
 

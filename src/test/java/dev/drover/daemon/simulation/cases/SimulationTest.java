@@ -84,7 +84,7 @@ class SimulationTest {
         Story.parse("seed 1, members 2, workers 0, witness\n30s block-replication q for 20s\n");
 
     assertEquals(Optional.empty(), story.run(trace::add));
-    assertTrue(trace.stream().anyMatch(line -> line.contains("its log does not arrive")));
+    assertTrue(trace.stream().anyMatch(line -> line.contains("its log has not arrived")));
     assertEquals(List.of(), trace.stream().filter(line -> line.contains("may not send")).toList());
   }
 
