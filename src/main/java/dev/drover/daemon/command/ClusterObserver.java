@@ -152,6 +152,12 @@ public final class ClusterObserver {
     dependencies.membership().nodeTimeout().advice().ifPresent(otherProblems::add);
     otherProblems.addAll(
         HealthProblems.find(context.site(), dependencies.health(), activeLeader != null));
+    if (activeLeader != null) {
+      activeLeader.nodesWithoutReport().stream()
+          .filter(node -> dependencies.health().problemOf(node) == null)
+          .map(HealthProblems::ofMissingReport)
+          .forEach(otherProblems::add);
+    }
     return decision -> {
       Map<String, NodeCondition> nodeConditions = new HashMap<>(otherConditions);
       nodeConditions.put(context.node(), conditions.own());

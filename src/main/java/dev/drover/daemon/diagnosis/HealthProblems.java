@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Describes disks that have failed, a log that commits nothing, and daemons that keep restarting.
+ * Describes disks that have failed, a log that commits nothing, and daemons that keep restarting or
+ * do not report.
  */
 public final class HealthProblems {
   /** Far longer than a commit or an election takes. */
@@ -48,6 +49,15 @@ public final class HealthProblems {
             problem.error() == null
                 ? "dmesg"
                 : "findmnt -o +AVAIL -T " + ShellCommand.quote(problem.folder())));
+  }
+
+  /** Returns the problem of a reachable node that has sent no report to the leader. */
+  public static ClusterProblem ofMissingReport(String node) {
+    return ClusterProblem.error(
+        node,
+        "%s is reachable, but its daemon does not report to the leader: its services are shown as they were last known, and are not recovered if they fail. Its disk may hang."
+            .formatted(node),
+        ShellCommand.onNode(node, "journalctl -u drover"));
   }
 
   private static ClusterProblem ofRestarts(String node) {

@@ -283,6 +283,11 @@ public final class ActiveLeader
     return operationDeadlines.slow(dependencies.pauses().runningTime());
   }
 
+  /** Returns the reachable nodes that have not reported to this leader in time. */
+  public List<String> nodesWithoutReport() {
+    return reportCollector.nodesWithoutReport();
+  }
+
   /** Reports whether all changes so far are committed, as soon as that is known. */
   public void whenCommitted(Consumer<Boolean> callback) {
     stateReplicator.whenCommitted(callback);

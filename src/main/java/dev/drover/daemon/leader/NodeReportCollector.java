@@ -6,6 +6,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -37,6 +38,10 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   private final ActiveLeader.Dependencies dependencies;
   private final Leader leader;
   private final ReportDeadlines deadlines;
+
+  /** The nodes that were reachable at their deadline, and have not reported since. */
+  private final Set<String> overdueNodes = new TreeSet<>();
+
   private boolean isCheckScheduled;
   private boolean isClosed;
 
@@ -86,6 +91,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
 
   /** Handles that a node is unreachable, and that its daemon did not return in time. */
   void nodeLost(String node) {
+    overdueNodes.remove(node);
     expect(node);
     if (deadlines.isAwaiting(node)) {
       dependencies
@@ -99,6 +105,12 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   /** Handles a node's report. */
   void reported(String node) {
     deadlines.reported(node);
+    overdueNodes.remove(node);
+  }
+
+  /** Returns the reachable nodes without whose reports the leader decides. */
+  List<String> nodesWithoutReport() {
+    return overdueNodes.stream().filter(this::isReachable).toList();
   }
 
   /**
@@ -126,6 +138,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     }
     ReportDeadlines.Outcome outcome = deadlines.check(now());
     outcome.lost().forEach(leader::declareLost);
+    overdueNodes.addAll(outcome.withoutReport());
     if (!outcome.withoutReport().isEmpty()) {
       dependencies
           .daemonLogger()

@@ -12,6 +12,7 @@ import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerIdentity;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +141,12 @@ public final class HealthExchange implements AutoCloseable {
     boolean holdsOperation = hasOverdueOperation && problem != null && problem.error() == null;
     boolean isBlocked = hasFailed && (!isLoopResponsive || isVoteStuck || holdsOperation);
     MemberHealth health = new MemberHealth(daemonId, isExitPlanned, problem, isBlocked);
-    messaging.connections().sendFromAnyThread(view.recipients(), health);
+    // A blocked event loop does not learn of a member that connects for the first time.
+    List<String> recipients = new ArrayList<>(view.recipients());
+    messaging.connections().nodesThatAnnounced(NodeProtocolVersions.HEALTH_VERSION).stream()
+        .filter(name -> context.site().member(name).isPresent())
+        .forEach(recipients::add);
+    messaging.connections().sendFromAnyThread(recipients, health);
     if (hasFailed) {
       resign();
     }

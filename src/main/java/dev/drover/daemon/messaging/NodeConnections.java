@@ -88,6 +88,9 @@ public final class NodeConnections implements ConnectionListener {
   /** Includes those that the event loop has not seen yet. */
   private final List<Connection> open = new CopyOnWriteArrayList<>();
 
+  /** The protocol version that the member at the other end has announced, by connection. */
+  private final Map<String, Integer> announcedVersions = new ConcurrentHashMap<>();
+
   /** Changed on the event loop only. */
   private final Map<PeerIdentity, List<Connection>> connections = new LinkedHashMap<>();
 
@@ -143,6 +146,18 @@ public final class NodeConnections implements ConnectionListener {
         .forEach(connection -> send(connection, message));
   }
 
+  /**
+   * Returns the connected nodes that have announced at least this version, even if a blocked event
+   * loop has not seen that. Called on any thread.
+   */
+  public List<String> nodesThatAnnounced(int version) {
+    return open.stream()
+        .filter(each -> announcedVersions.getOrDefault(each.id(), 0) >= version)
+        .map(each -> each.peer().name())
+        .distinct()
+        .toList();
+  }
+
   /** Returns the connections to a node, the oldest first. */
   private List<Connection> to(String node) {
     return connections.entrySet().stream()
@@ -174,6 +189,9 @@ public final class NodeConnections implements ConnectionListener {
       warnOnLoop(connection.peer().uri() + " sent an invalid message: " + reason(e));
       connection.close();
       return;
+    }
+    if (message instanceof ClusterMessage.LogStatus status && status.protocolVersion() != null) {
+      announcedVersions.put(connection.id(), status.protocolVersion());
     }
     ReceiveFlowControl flowControl =
         unread.computeIfAbsent(connection.id(), id -> new ReceiveFlowControl(connection));
@@ -208,6 +226,7 @@ public final class NodeConnections implements ConnectionListener {
   public void closed(Connection connection, Disconnection disconnection) {
     open.remove(connection);
     unread.remove(connection.id());
+    announcedVersions.remove(connection.id());
     if (LOGGED_DISCONNECT_REASONS.contains(disconnection.reason())) {
       warnOnLoop(
           "%s: %s (%s)"

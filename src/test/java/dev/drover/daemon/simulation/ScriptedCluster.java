@@ -81,9 +81,17 @@ public final class ScriptedCluster implements AutoCloseable {
 
   /** The same for a step with an argument. */
   public Runnable begin(Step.Kind kind, String node, String argument) {
-    Step step = new Step(simulation.time.millis(), Step.Trigger.NOW, kind, node, argument, 0);
+    return begin(new Step(simulation.time.millis(), Step.Trigger.NOW, kind, node, argument, 0));
+  }
+
+  /** Begins a step that ends by itself, such as a pause. */
+  public void beginFor(Step.Kind kind, String node, Duration time) {
+    begin(new Step(simulation.time.millis(), Step.Trigger.NOW, kind, node, "", time.toMillis()));
+  }
+
+  private Runnable begin(Step step) {
     simulation.log("test", step.toString());
-    return simulation.faults.begin(step, machine(node));
+    return simulation.faults.begin(step, machine(step.node()));
   }
 
   /** Cuts the power supply of a machine, and returns what restores it. */
