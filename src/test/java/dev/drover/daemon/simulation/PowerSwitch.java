@@ -88,6 +88,9 @@ public final class PowerSwitch {
     private final long startMillis = time.millis();
     private Behaviour behaviour = Behaviour.WORKS;
 
+    /** Whether a command has not reached the device. The timeout may end the retries. */
+    private boolean isRetrying;
+
     Call(DaemonProcess caller, FenceAgentCall call) {
       this.caller = caller;
       this.call = call;
@@ -117,12 +120,7 @@ public final class PowerSwitch {
       if (behaviour != Behaviour.WORKS) {
         cluster.failedServices.add("power");
       }
-      time.after(
-          call.timeout(),
-          () ->
-              result.complete(
-                  new FenceAgentResult(
-                      EndKind.TIMED_OUT, -1, "the switch does not answer", "", call.timeout())));
+      time.after(call.timeout(), this::timeOut);
       if (retries) {
         send(this::continueAfterStatus);
       } else {
@@ -131,6 +129,15 @@ public final class PowerSwitch {
             this::actAtOnce);
       }
       return result;
+    }
+
+    private void timeOut() {
+      if (isRetrying && isRunning()) {
+        cluster.failedServices.add("power");
+      }
+      result.complete(
+          new FenceAgentResult(
+              EndKind.TIMED_OUT, -1, "the switch does not answer", "", call.timeout()));
     }
 
     private boolean reachesDevice() {
@@ -171,6 +178,7 @@ public final class PowerSwitch {
         cluster.failedServices.add("power");
         fail("the switch cannot be reached");
       } else {
+        isRetrying = true;
         time.after(time.between(1_000, 3_000), () -> send(whenCarriedOut, deadline));
       }
     }
