@@ -37,12 +37,21 @@ groups:
           description: "It was shut down, lost or fenced: `drover events`"
 
       - alert: DroverResourceDown
-        expr: max by (job, subject) (drover_problems{kind="resource", severity="error"}) > 0
+        expr: >-
+          max by (job, subject) (drover_problems{kind="resource", severity="error"}) > 0
+          unless on (job, subject) label_replace(drover_resource_unhealthy > 0, "subject", "$1", "resource", "(.*)")
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: The resource {{ $labels.subject }} should be running, but is not
           description: "`drover status` says why, and what to do."
+
+      - alert: DroverResourceUnhealthy
+        expr: max by (job, resource) (drover_resource_unhealthy) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: The health checks of {{ $labels.resource }} have failed, and have not passed since
+          description: "`drover status` says where, and `drover events` why."
 
       - alert: DroverResourceFailed
         expr: max by (job, node, resource) (ha_cluster_pacemaker_fail_count) > 0

@@ -37,6 +37,23 @@ tests:
       - {eval_time: 4m, alertname: DroverNoQuorum, exp_alerts: []}
       - {eval_time: 4m, alertname: DroverNodeLost, exp_alerts: []}
 
+  - name: a service that fails its checks raises one critical alert at once, until they pass
+    interval: 15s
+    input_series:
+      - {series: 'drover_resource_unhealthy{job="drover", instance="a", resource="web"}', values: 0 1x7 0x10}
+      - {series: 'drover_problems{job="drover", instance="a", kind="resource", severity="error", subject="web"}', values: _ 1x7 stale}
+    alert_rule_test:
+      - {eval_time: 0s, alertname: DroverResourceUnhealthy, exp_alerts: []}
+      - eval_time: 15s
+        alertname: DroverResourceUnhealthy
+        exp_alerts:
+          - exp_labels: {job: drover, resource: web, severity: critical}
+            exp_annotations:
+              summary: The health checks of web have failed, and have not passed since
+              description: "`drover status` says where, and `drover events` why."
+      - {eval_time: 2m, alertname: DroverResourceDown, exp_alerts: []}
+      - {eval_time: 3m, alertname: DroverResourceUnhealthy, exp_alerts: []}
+
   - name: each trouble raises its alert
     interval: 15s
     input_series:

@@ -265,12 +265,17 @@ final class TransientAttributeUpdates {
                         pendingValue.value == null
                             ? "removed"
                             : "`" + Secrets.maskValue(name.attribute, pendingValue.value) + "`")));
+    List<NodeState> nodes = leader.state().status().nodes();
     leader.change(
         status ->
             changes.forEach(
-                (name, pendingValue) ->
-                    setValue(
-                        status.node(name.node).attributes(), name.attribute, pendingValue.value)),
+                (name, pendingValue) -> {
+                  String value = pendingValue.value;
+                  setValue(status.node(name.node).attributes(), name.attribute, value);
+                  if (value != null) {
+                    CheckFailureMarks.update(status, nodes, name.node, name.attribute, value);
+                  }
+                }),
         String.join("; ", lines));
   }
 

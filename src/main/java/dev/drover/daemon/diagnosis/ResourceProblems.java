@@ -24,6 +24,8 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +48,17 @@ final class ResourceProblems extends ProblemSearch {
   /** The names of resources with a reported failure, without instance number. */
   private final Set<String> failedResources = new HashSet<>();
 
+  /** The failed checks that no pass has followed, of the resources that are not reported yet. */
+  private final Map<String, SortedMap<String, Instant>> checkFailures;
+
   /** Null until it is needed, because it takes a further decision. */
   private @Nullable Map<String, String> stopReasons;
 
   ResourceProblems(ClusterObservation observation) {
     super(observation);
     this.decision = observation.decision();
+    this.checkFailures = ServiceHealth.findFailures(observation);
+    checkFailures.values().removeIf(Map::isEmpty);
   }
 
   List<ClusterProblem> find() {
@@ -59,6 +67,7 @@ final class ResourceProblems extends ProblemSearch {
         .collect(Grouping.by(ResourceProblems::failureKey))
         .values()
         .forEach(this::addFailure);
+    checkFailures.forEach(this::addUnhealthy);
     observation.overdueOperations().forEach(this::addOverdue);
     observation.slowOperations().forEach(slow -> addWaitForProbe(slow.operation()));
     addWaitForGuests();
@@ -184,9 +193,11 @@ final class ResourceProblems extends ProblemSearch {
             .max(Comparator.naturalOrder())
             .map(latest -> " at " + AssessmentReport.date(latest))
             .orElse("");
+    boolean isUnhealthy = failed.intervalMs() > 0 && checkFailures.remove(name) != null;
     String text =
         "%s %s on %s%s: %s."
                 .formatted(consequence, whatFailed(failed), nodes, time, reason(failed.result()))
+            + (isUnhealthy ? " Its health checks have not passed since." : "")
             + describeFailCount(name);
     // A cleanup would cancel the fencing, which is the recovery from that failure.
     String command =
@@ -202,9 +213,21 @@ final class ResourceProblems extends ProblemSearch {
       return;
     }
     problems.add(
-        isBlocked || isStopped
+        isBlocked || isStopped || isUnhealthy
             ? ClusterProblem.error(name, text, command)
             : ClusterProblem.warning(name, text, command));
+  }
+
+  /** Adds a service whose failed checks are not among its recorded failures any more. */
+  private void addUnhealthy(String name, SortedMap<String, Instant> failures) {
+    List<String> nodes = List.copyOf(failures.keySet());
+    var latest = Collections.max(failures.entrySet(), Map.Entry.comparingByValue());
+    error(
+        name,
+        "%s is not healthy: its health checks failed on %s, last at %s, and have not passed since."
+            .formatted(
+                name, ClusterObservation.join(nodes), AssessmentReport.date(latest.getValue())),
+        ShellCommand.onNode(latest.getKey(), "journalctl -u drover"));
   }
 
   /** Counts repeated failures on all nodes. An infinite fail count is a ban, not a number. */

@@ -5,6 +5,7 @@ import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
 import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterProblemFinder;
+import dev.drover.daemon.diagnosis.ServiceHealth;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.NodeKind;
 import dev.drover.model.ResourceKind;
@@ -100,6 +101,7 @@ final class ClusterMetrics {
         undecided.get().lastChange());
     setVotesAndLinks(observation);
     setProblems(observation);
+    setUnhealthyResources(observation);
   }
 
   /** Decides again only if something has changed, or may have expired. */
@@ -389,6 +391,18 @@ final class ClusterMetrics {
             .flatMap(node -> node.links().stream())
             .filter(link -> !link.isUp())
             .count());
+  }
+
+  private void setUnhealthyResources(ClusterObservation observation) {
+    Map<Tags, Double> values = new LinkedHashMap<>();
+    ServiceHealth.findFailures(observation)
+        .forEach(
+            (name, failures) ->
+                values.put(Tags.of("resource", name), toNumber(!failures.isEmpty())));
+    set(
+        "drover_resource_unhealthy",
+        "Whether the health checks of a resource have failed, and have not passed since",
+        values);
   }
 
   private void setProblems(ClusterObservation observation) {

@@ -37,6 +37,9 @@ public record CheckConfig(String name, Map<String, String> settings) {
    */
   public static final String OUTDATED_PASS = "#check-outdated-";
 
+  /** Likewise, the private attribute for the time of a failure that no pass has followed. */
+  public static final String UNHEALTHY = "#check-unhealthy-";
+
   public static final List<String> KINDS = List.of("http", "tcp", "command");
   private static final List<String> RUN_KEYS =
       List.of("post", "token", "interval", "timeout", "startup", "failures", "role");

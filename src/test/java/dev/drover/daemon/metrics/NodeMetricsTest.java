@@ -173,6 +173,21 @@ class NodeMetricsTest {
   }
 
   @Test
+  void reportsFailedChecksUntilTheyPass() {
+    String name = "drover_resource_unhealthy";
+    assertTrue(sample.scrape().contains(name + "{resource=\"logger\"} 0.0"));
+
+    sample.markUnhealthy("a", "logger");
+    assertTrue(values(sample.scrape(), name).contains("{resource=\"logger\"} 1.0"));
+    String problems = values(sample.scrape(), "drover_problems");
+    assertTrue(problems.contains("severity=\"error\",subject=\"logger\"} 1.0"), problems);
+
+    String later = Long.toString(SampleMetrics.NOW.toEpochMilli() + 1);
+    sample.setTransientAttribute("a", "#check-passed-logger", later);
+    assertTrue(sample.scrape().contains(name + "{resource=\"logger\"} 0.0"));
+  }
+
+  @Test
   void forgetsTheClusterWhileTheDaemonHangs() {
     sample.scrape();
     String text = sample.scrapeWhileHanging();

@@ -55,7 +55,7 @@ final class SampleMetrics implements AutoCloseable {
             - {primitive: db, agent: 'ocf:acme:db'}
             - {primitive: web, agent: 'ocf:acme:web', options: {migration-threshold: 5}}
         - clone: log
-          of: {primitive: logger, agent: 'systemd:logger'}
+          of: {primitive: logger, agent: 'systemd:logger', checks: {up: {tcp: '127.0.0.1:514'}}}
       constraints:
         - {locate: shop, on: a, score: 50}
         - {locate: log, on: b, score: -INFINITY}
@@ -97,6 +97,13 @@ final class SampleMetrics implements AutoCloseable {
   void setTransientAttribute(String node, String name, String value) {
     StatusDraft draft = new StatusDraft(state);
     draft.node(node).attributes().put(name, value);
+    state = draft.toState();
+  }
+
+  void markUnhealthy(String node, String resource) {
+    StatusDraft draft = new StatusDraft(state);
+    String now = Long.toString(NOW.toEpochMilli());
+    draft.node(node).privateAttributes().put("#check-unhealthy-" + resource, now);
     state = draft.toState();
   }
 
