@@ -155,7 +155,9 @@ class LiveOperatorCommandsTest {
     assertRun(0, "", "ann", "attribute set --transient a dsn postgres://u:secret-transient@db");
     cluster.waitUntil(
         "the start has failed",
-        () -> run("rita", "status").contains("no access to postgres://u:***@db/shop with ***"));
+        () ->
+            run("rita", "status --full")
+                .contains("no access to postgres://u:***@db/shop with ***"));
     assertRun(0, "<failure op_key=\"db_start_0\"", "rita", "status xml");
     assertRun(64, "`--check` with XML", "rita", "status xml --check");
     for (String command :

@@ -208,6 +208,13 @@ public final class ScriptedCluster implements AutoCloseable {
     awaitStatus("Online: [ " + String.join(" ", simulation.setup.nodeNames()) + " ]");
   }
 
+  /** Waits until a problem contains a text, wherever its lines are broken. */
+  public void awaitProblem(String text) {
+    await(
+        "a problem contains `" + text + "`",
+        () -> send("status", Map.of("check", "")).text().replaceAll("\\s+", " ").contains(text));
+  }
+
   public void awaitLog(String text) {
     awaitLog(text, 1);
   }

@@ -60,7 +60,7 @@ class HealthChecksTest {
       cluster.machine("n1").services.kill("web");
       cluster.runFor(Duration.ofSeconds(9));
       assertCalls(cluster, "start web", 2);
-      cluster.awaitStatus("check `renamed` failed: Connection refused");
+      cluster.awaitProblem("check `renamed` failed: Connection refused");
     }
   }
 
@@ -98,7 +98,7 @@ class HealthChecksTest {
     try (ScriptedCluster cluster = pair()) {
       cluster.start(cluster.configuration());
       requests(cluster, "n1").height = () -> 5000;
-      cluster.awaitStatus("the value has stopped at 5000");
+      cluster.awaitProblem("the value has stopped at 5000");
     }
   }
 
@@ -143,7 +143,8 @@ class HealthChecksTest {
       cluster.awaitLog("check `height` failed");
       assertThat(cluster.status()).doesNotContain("keeps failing");
       cluster.awaitStatus("web keeps failing: at least 6 times in 15 minutes");
-      assertThat(cluster.status()).contains("set `migration-threshold`", "Its fail count is 6.");
+      assertThat(cluster.status())
+          .containsIgnoringWhitespaces("set `migration-threshold`", "Its fail count is 6.");
     }
   }
 
