@@ -55,7 +55,9 @@ class RoleOperationTest implements TaskTimer {
       DEMOTE,  0, 7, 0, unpromoted, 1, monitor DEMOTE
       DEMOTE,  0, 0, 0, promoted,   1, monitor DEMOTE QUERY monitor QUERY
       DEMOTE,  0, 0, 1, unpromoted, 1, monitor DEMOTE QUERY monitor QUERY
-      DEMOTE,  7, 0, 0, unpromoted, 7, monitor
+      PROMOTE, 7, 0, 0, unpromoted, 7, monitor
+      DEMOTE,  7, 0, 0, unpromoted, 0, monitor
+      DEMOTE,  1, 0, 0, unpromoted, 1, monitor
       STOP,    0, 1, 1, '',         0, stop
       """)
   void roleCountsOnlyIfTheQueryConfirmsIt(
@@ -81,8 +83,8 @@ class RoleOperationTest implements TaskTimer {
   }
 
   @ParameterizedTest
-  @CsvSource({"START", "PROMOTE", "DEMOTE"})
-  void waitForTheRoleEndsWhenTheServiceExits(Task task) {
+  @CsvSource({"START, 7", "PROMOTE, 7", "DEMOTE, 0"})
+  void waitForTheRoleEndsWhenTheServiceExits(Task task, int expected) {
     Duration exitTime = Duration.ofSeconds(3);
     ResourceAgent agents =
         (call, whenEnded) -> {
@@ -92,7 +94,7 @@ class RoleOperationTest implements TaskTimer {
               new AgentResult(OperationResult.exited(code), "busy", Duration.ZERO), whenEnded);
         };
 
-    assertThat(run(task, Duration.ofMinutes(2), agents)).containsExactly(7);
+    assertThat(run(task, Duration.ofMinutes(2), agents)).containsExactly(expected);
     assertThat(now).isEqualTo(exitTime);
   }
 
@@ -118,5 +120,33 @@ class RoleOperationTest implements TaskTimer {
       tasks.remove().run();
     }
     return results;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, 7, it exited", "0, 1, the role query failed"})
+  void failedQueryIsReportedOnlyIfTheServiceStillRuns(int unitAfter, int expected, String reason) {
+    ArrayDeque<Integer> exitCodes = new ArrayDeque<>(List.of(0, 1, unitAfter));
+    ResourceAgent agents =
+        (call, whenEnded) ->
+            ResourceAgent.completeWithoutRunning(
+                AgentResult.completed(exitCodes.remove(), "", Duration.ZERO), whenEnded);
+    AgentCall monitor =
+        new AgentCall(
+            AgentId.parse("systemd:signer"),
+            "signer",
+            Task.MONITOR,
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(20),
+            Map.of(),
+            Map.of(RoleCommand.QUERY.option(), "role"));
+    List<OperationResult> results = new ArrayList<>();
+
+    new RoleOperation(agents, this, monitor, end -> results.add(end.operationResult())).start();
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+    }
+
+    assertThat(results).extracting(OperationResult::exitCode).containsExactly(expected);
+    assertThat(results.get(0).reason()).startsWith(reason);
   }
 }
