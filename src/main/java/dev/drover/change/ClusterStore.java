@@ -154,6 +154,12 @@ public final class ClusterStore implements ConfigurationStore {
             toFile(configuration), removals(removedOverrides), isForAdministrators));
   }
 
+  @Override
+  public ChangedChecks tryChangedChecks(ConfigurationText configuration)
+      throws IOException, InputException {
+    return ChangedChecks.tryIn(this, configuration);
+  }
+
   /** Returns the overrides as they were read last. An older leader omits their values. */
   public List<ConfigurationOverride> overrides() {
     return shown.overrides();

@@ -179,6 +179,11 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
     if (mode.isSafe && (effect.succeeded() || effect.result().isUnknownCommand())) {
       verdict = store.checkSafety(target.configuration, effect, target.subjects).orElse(effect);
     }
+    if (needsPreview && verdict.succeeded()) {
+      ChangedChecks checks = store.tryChangedChecks(target.configuration);
+      effect = checks.addTo(effect);
+      verdict = checks.findRejection().filter(rejection -> mode.isSafe).orElse(verdict);
+    }
     if (!verdict.succeeded()) {
       return target.toResult(verdict, false, effect);
     } else if (commit == null) {

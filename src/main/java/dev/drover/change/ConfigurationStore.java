@@ -95,6 +95,12 @@ public interface ConfigurationStore extends AutoCloseable {
     return new DisturbanceCheck(subjects).check(preview);
   }
 
+  /** Runs the health checks that a configuration adds or changes. Nothing runs in a file. */
+  default ChangedChecks tryChangedChecks(ConfigurationText configuration)
+      throws IOException, InputException {
+    return ChangedChecks.NONE;
+  }
+
   /** Replaces the configuration and removes overrides, unless it has changed since it was read. */
   CommandResponse replace(ConfigurationText configuration, List<ConfigurationOverride> removed)
       throws IOException, InputException;

@@ -56,6 +56,12 @@ public record AgentResult(
         result, output, errorOutput, duration, nonReloadableParameters, startRecord);
   }
 
+  /** Returns this result with other output. */
+  public AgentResult withOutput(String newOutput, String newErrorOutput) {
+    return new AgentResult(
+        operationResult, newOutput, newErrorOutput, duration, nonReloadableParameters, startRecord);
+  }
+
   /** Returns this result with the parameters that take effect only after a restart. */
   AgentResult withNonReloadable(NonReloadableParameters parameters) {
     return new AgentResult(operationResult, output, errorOutput, duration, parameters, startRecord);

@@ -7,6 +7,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,22 +16,22 @@ import org.jspecify.annotations.Nullable;
  * @param problem why a parameter is left out; null if none is
  */
 public record SecretFiles(Map<String, String> parameters, @Nullable String problem) {
-  public static final String PREFIX = "secret-file:";
   private static final int MAX_BYTES = 16_384;
-
-  /** Whether a parameter refers to a file. With another name, its value would not be masked. */
-  public static boolean isReference(String name, String value) {
-    return value.startsWith(PREFIX + "/") && Secrets.isSecretName(name);
-  }
 
   /** Reads the files for one call. Nothing may store the result. */
   public static SecretFiles read(Map<String, String> configured) {
+    return read(configured, Secrets::isFileReference);
+  }
+
+  /** Reads the files of those parameters whose name and value pass a test. */
+  public static SecretFiles read(
+      Map<String, String> configured, BiPredicate<String, String> isReference) {
     Map<String, String> parameters = new LinkedHashMap<>(configured);
     String problem = null;
     for (var parameter : configured.entrySet()) {
       String name = parameter.getKey();
-      if (isReference(name, parameter.getValue())) {
-        String path = parameter.getValue().substring(PREFIX.length());
+      if (isReference.test(name, parameter.getValue())) {
+        String path = parameter.getValue().substring(Secrets.FILE_PREFIX.length());
         if (parameters.compute(name, (key, reference) -> readLine(path)) == null) {
           problem =
               "cannot read `%s` from `%s`: expected a readable file with one line of at most %d bytes"
@@ -43,7 +44,8 @@ public record SecretFiles(Map<String, String> parameters, @Nullable String probl
 
   /** Whether the file of a reference contains a valid value. */
   public static boolean isReadable(String reference) {
-    return reference.startsWith(PREFIX) && readLine(reference.substring(PREFIX.length())) != null;
+    return reference.startsWith(Secrets.FILE_PREFIX)
+        && readLine(reference.substring(Secrets.FILE_PREFIX.length())) != null;
   }
 
   private static @Nullable String readLine(String path) {

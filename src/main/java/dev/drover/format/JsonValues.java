@@ -1,6 +1,10 @@
 package dev.drover.format;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
+import com.fasterxml.jackson.core.filter.JsonPointerBasedFilter;
+import com.fasterxml.jackson.core.filter.TokenFilter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,22 +28,39 @@ public final class JsonValues {
     return selected.toPrettyString();
   }
 
-  /** Returns the text, number or boolean at a JSON pointer; empty if there is none, or no JSON. */
+  /**
+   * Returns the text, number or boolean at a JSON pointer; empty if there is none, or no JSON. A
+   * number keeps its digits.
+   */
   public static Optional<String> find(String json, String pointer) {
-    return findNode(json, pointer).filter(JsonNode::isValueNode).map(JsonNode::asText);
+    return findToken(json, pointer).filter(token -> token.type.isScalarValue()).map(Token::text);
+  }
+
+  /** Returns whether a number is at a JSON pointer. */
+  public static boolean containsNumber(String json, String pointer) {
+    return findToken(json, pointer).filter(token -> token.type.isNumeric()).isPresent();
   }
 
   /** Returns whether anything but null is at a JSON pointer. */
   public static boolean contains(String json, String pointer) {
-    return findNode(json, pointer).isPresent();
+    return findToken(json, pointer).isPresent();
   }
 
+  private record Token(JsonToken type, String text) {}
+
   /** Skips everything else, which can be megabytes of transactions. */
-  private static Optional<JsonNode> findNode(String json, String pointer) {
-    try {
-      JsonNode value = JSON.reader().at(pointer).readTree(json);
-      return value.isMissingNode() || value.isNull() ? Optional.empty() : Optional.of(value);
-    } catch (JsonProcessingException invalid) {
+  private static Optional<Token> findToken(String json, String pointer) {
+    try (JsonParser parser =
+        new FilteringParserDelegate(
+            JSON.createParser(json),
+            new JsonPointerBasedFilter(pointer),
+            TokenFilter.Inclusion.ONLY_INCLUDE_ALL,
+            false)) {
+      JsonToken type = parser.nextToken();
+      return type == null || type == JsonToken.VALUE_NULL
+          ? Optional.empty()
+          : Optional.of(new Token(type, parser.getText()));
+    } catch (IOException invalid) {
       return Optional.empty();
     }
   }

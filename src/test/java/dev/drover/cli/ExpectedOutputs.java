@@ -60,6 +60,7 @@ final class ExpectedOutputs {
       quorum status: with quorum
       resource agents: ocf:heartbeat:IPaddr2
       resource ban: done
+      resource check: web has no health checks
       resource cleanup: clean
       resource clear: nothing to change
       resource config: ip: 192.0.2.1

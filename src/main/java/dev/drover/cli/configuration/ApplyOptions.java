@@ -32,7 +32,10 @@ public final class ApplyOptions {
       description = "Only print what would change.")
   private boolean isDryRun;
 
-  @Option(names = "--safe", description = "Reject the file if any resource would stop or move.")
+  @Option(
+      names = "--safe",
+      description =
+          "Reject the file if any resource would stop or move, or a new or changed health check fails.")
   private boolean isSafe;
 
   @Option(

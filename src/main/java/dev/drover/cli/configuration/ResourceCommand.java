@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
     name = "resource",
     description = "Create, change, move, clean up or debug resources.",
     subcommands = {
+      ResourceCheckCommand.class,
       ResourceDebugCommand.class,
       ResourceUnguardCommand.class,
       LocationCommands.MoveCommand.class,

@@ -763,6 +763,20 @@ public sealed interface OperatorRequest {
     public static final String VERB = "fence-test";
   }
 
+  /**
+   * Runs the configured health checks of a resource once. The response is a batch of trials.
+   *
+   * @param check null for all checks
+   * @param node null for each node on which the resource runs
+   */
+  @Verb("checks-run")
+  record RunChecks(String resource, @Nullable String check, @Nullable String node)
+      implements OperatorRequest {}
+
+  /** Runs the health checks once that a configuration file would add or change. */
+  @Verb("checks-try")
+  record TryChangedChecks(String name, String text) implements OperatorRequest {}
+
   /** Returns a line for each removed override: its kind, target and name. */
   private static @Nullable String writeRemovals(List<ConfigurationOverride> changes) {
     List<String> lines = new ArrayList<>();

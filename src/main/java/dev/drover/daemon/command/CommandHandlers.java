@@ -34,6 +34,7 @@ final class CommandHandlers {
   final LocationCommandHandler locations;
   final RulesUpdateHandler rulesUpdate;
   final CleanupHandler cleanup;
+  final CheckTrialHandler checkTrials;
   final SkipWaitHandler waits;
   final MigrationHandler migration;
   final AttributeCommandHandler attributes;
@@ -93,6 +94,7 @@ final class CommandHandlers {
             dependencies.messaging().pendingRequests(),
             appender);
     cleanup = new CleanupHandler(context.clock(), rules);
+    checkTrials = new CheckTrialHandler(context, stored, rules, survey);
     waits = new SkipWaitHandler(context.clock(), rules);
     attributes = new AttributeCommandHandler(context, leadership);
     tickets = new TicketCommandHandler(context);

@@ -25,6 +25,7 @@ import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
+import dev.drover.controller.protocol.OperatorRequest.RunChecks;
 import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
 import dev.drover.controller.protocol.OperatorRequest.SetTicket;
 import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
@@ -42,6 +43,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.controller.protocol.OperatorRequest.SkipWaits;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.controller.protocol.OperatorRequest.TestDevice;
+import dev.drover.controller.protocol.OperatorRequest.TryChangedChecks;
 import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.diagnosis.NodeCondition;
@@ -150,6 +152,9 @@ final class CommandTable {
         OPERATE,
         ChangeLocation::readClear,
         all -> all.locations::change);
+    onLeader(RunChecks.class, OPERATE, all -> all.checkTrials::runConfigured);
+    // The file can contain any command, and name any secret file.
+    onLeader(TryChangedChecks.class, ADMINISTER, all -> all.checkTrials::tryChanged);
     onLeader(CleanUpResource.class, OPERATE, all -> all.cleanup::cleanUp);
     onLeader(
         SetAttribute.VERB,

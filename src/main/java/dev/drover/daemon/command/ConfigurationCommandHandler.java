@@ -157,6 +157,7 @@ record ConfigurationCommandHandler(
     }
     checkLevels(file, configuration);
     compatibilityCheck.checkAddedAliases(file.name(), file.text(), present.snapshot());
+    compatibilityCheck.checkAddedBodies(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedOptions(
         file.name(),
         configuration,

@@ -61,6 +61,15 @@ final class NodeSurvey {
       List<Question> questions,
       String requestedBy,
       Consumer<Map<Question, CommandResponse>> onFinished) {
+    ask(questions, requestedBy, TIMEOUT, onFinished);
+  }
+
+  /** Asks all questions, and waits for another time than usual. */
+  void ask(
+      List<Question> questions,
+      String requestedBy,
+      Duration timeout,
+      Consumer<Map<Question, CommandResponse>> onFinished) {
     Map<Question, CommandResponse> responses = new LinkedHashMap<>();
     Set<Question> unanswered = new HashSet<>(questions);
     Runnable finish =
@@ -97,7 +106,7 @@ final class NodeSurvey {
           });
     }
     loop.schedule(
-        TIMEOUT,
+        timeout,
         () -> {
           if (!unanswered.isEmpty()) {
             finish.run();

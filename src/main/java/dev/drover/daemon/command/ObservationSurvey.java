@@ -9,7 +9,6 @@ import dev.drover.daemon.diagnosis.SingleNodeServices;
 import dev.drover.daemon.diagnosis.UnitStarters;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.InstalledAgentInventory;
-import dev.drover.executor.SecretFiles;
 import dev.drover.executor.UnitName;
 import dev.drover.executor.systemd.UnitDefinitions;
 import dev.drover.model.AgentId;
@@ -17,6 +16,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Setting;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.FindingText;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -95,7 +95,7 @@ final class ObservationSurvey {
 
   private static Stream<Setting> secretFiles(Configuration configuration) {
     return ConfigurationSettings.list(configuration).stream()
-        .filter(setting -> SecretFiles.isReference(setting.name(), setting.value()));
+        .filter(setting -> Secrets.isFileReference(setting.name(), setting.value()));
   }
 
   void askAboutMetadata(List<String> agents) {

@@ -29,6 +29,7 @@ import dev.drover.format.report.ProblemReport;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.status.CheckState;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -85,17 +86,28 @@ final class StatusReporter {
         activeLeader == null
             ? observer.stateWithoutLeader()
             : activeLeader.clusterController().state();
-    Function<RunningMachines, ClusterStatusData> data = statusData(command, state, activeLeader);
+    CompletableFuture<List<CheckState>> checks = findCheckStates(command, state);
+    Function<RunningMachines, ClusterStatusData> data =
+        statusData(command, state, activeLeader, checks::join);
     context
         .loop()
         .whenComplete(
-            findRunningMachines(state),
+            findRunningMachines(state).thenCombine(checks, (machines, states) -> machines),
             machines ->
                 queryThread.answer(
                     () ->
                         format(command, () -> data.apply(machines), state)
                             .withData(ResponseData.EMPTY),
                     respond));
+  }
+
+  private CompletableFuture<List<CheckState>> findCheckStates(
+      ShowStatus command, ClusterState state) {
+    boolean showsChecks =
+        !command.isXml() && !command.showsOnlyProblems() && command.part() == null;
+    return showsChecks
+        ? new CheckStateSurvey(dependencies).ask(state)
+        : CompletableFuture.completedFuture(List.of());
   }
 
   /** Probes the unreachable nodes, beginning with those on which services may run. */
@@ -168,7 +180,10 @@ final class StatusReporter {
    * Returns the status, which any thread may complete: to find the reasons takes another decision.
    */
   private Function<RunningMachines, ClusterStatusData> statusData(
-      ShowStatus command, ClusterState state, @Nullable ActiveLeader activeLeader) {
+      ShowStatus command,
+      ClusterState state,
+      @Nullable ActiveLeader activeLeader,
+      Supplier<List<CheckState>> checks) {
     String leader = activeLeader == null ? null : context.node();
     Instant now = context.clock().instant();
     Supplier<ExecutableDecision> decide = dependencies.rules().decideForStatus(state, now);
@@ -192,6 +207,7 @@ final class StatusReporter {
           lastChange == null ? null : lastChange.author(),
           FailedOperation.of(state.status()),
           FailCountEntry.of(state.status()),
+          checks.get(),
           observation.fencingHistory(),
           snapshot.overrides().stream().map(ConfigurationOverride::describe).toList(),
           snapshot.overrides().stream()

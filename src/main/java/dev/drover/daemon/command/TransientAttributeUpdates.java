@@ -250,11 +250,15 @@ final class TransientAttributeUpdates {
 
   private static void change(StatusWriter leader, Map<Name, PendingValue> changes) {
     List<String> lines = new ArrayList<>();
-    // The values of checks change all the time, and would displace all other events.
+    // The values and times of checks change all the time, and would displace all other events.
     List<String> measured =
         CheckConfig.in(leader.state().configuration()).map(CheckConfig::attribute).toList();
     Map<Name, PendingValue> logged = new LinkedHashMap<>(changes);
-    logged.keySet().removeIf(name -> measured.contains(name.attribute));
+    logged
+        .keySet()
+        .removeIf(
+            name ->
+                measured.contains(name.attribute) || CheckConfig.isTimeAttribute(name.attribute));
     logged.forEach(
         (name, pendingValue) ->
             lines.add(

@@ -2,6 +2,7 @@ package dev.drover.daemon.core;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.state.LogEntry;
+import dev.drover.executor.check.RunningChecks;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ public final class DaemonStatistics {
   private final LongAdder successfulFencingCount = new LongAdder();
   private final LongAdder failedFencingCount = new LongAdder();
   private final Map<String, LongAdder> heartbeatLossCounts = new ConcurrentHashMap<>();
+  private final RunningChecks checks = new RunningChecks();
   private volatile @Nullable Instant lastDecisionTime;
 
   /**
@@ -71,6 +73,11 @@ public final class DaemonStatistics {
   /** Counts a decision that could not be recorded. */
   public void recordingLost() {
     lostRecordingCount.increment();
+  }
+
+  /** Returns the health checks of this node, which know their latest results. */
+  public RunningChecks checks() {
+    return checks;
   }
 
   public long lostRecordingCount() {

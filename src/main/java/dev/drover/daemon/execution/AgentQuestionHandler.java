@@ -67,6 +67,8 @@ public final class AgentQuestionHandler {
           UNITS_COMMAND,
           UPTIME_COMMAND,
           SECRETS_COMMAND,
+          CheckQuestionHandler.STATES_COMMAND,
+          CheckQuestionHandler.TRIAL_COMMAND,
           GUARD_COMMAND);
 
   /** The argument with the name of an agent. */
@@ -85,6 +87,7 @@ public final class AgentQuestionHandler {
   private final ResourceAgent resourceAgent;
   private final @Nullable AutostartFinder autostartFinder;
   private final StartGuards startGuards;
+  private final CheckQuestionHandler checks;
 
   /**
    * Creates a handler.
@@ -107,6 +110,7 @@ public final class AgentQuestionHandler {
     this.resourceAgent = resourceAgent;
     this.autostartFinder = autostartFinder;
     this.startGuards = startGuards;
+    this.checks = new CheckQuestionHandler(context, resourceAgent, fileReader);
   }
 
   /**
@@ -129,6 +133,8 @@ public final class AgentQuestionHandler {
       case UPTIME_COMMAND ->
           respond.accept(CommandResponse.ok(Long.toString(machine.uptime().toMillis())));
       case SECRETS_COMMAND -> fileReader.execute(() -> listReadableSecrets(request, respond));
+      case CheckQuestionHandler.STATES_COMMAND -> respond.accept(checks.listStates());
+      case CheckQuestionHandler.TRIAL_COMMAND -> checks.tryCheck(request.arguments(), respond);
       case GUARD_COMMAND -> guardUnits(request.arguments(), respond);
       case METADATA_COMMAND ->
           requestMetadata(request.arguments().getOrDefault(AGENT, ""), respond);

@@ -10,6 +10,7 @@ import dev.drover.executor.check.CheckReading;
 import dev.drover.executor.check.OtherNodes;
 import dev.drover.executor.check.ResourceChecks;
 import dev.drover.executor.check.RoleOperation;
+import dev.drover.executor.check.RunningChecks;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
@@ -82,7 +83,14 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
     checks.start(monitor.parameters(), monitor.expectsPromoted(), monitor.startDelay());
     // A value from the other role would hide a stall on other nodes.
     replaceAttributes(monitor.resource(), checks.attributes());
-    return new Started(checks::applyTo, checks::cancel);
+    RunningChecks running = context.statistics().checks();
+    running.add(checks);
+    return new Started(
+        checks::applyTo,
+        () -> {
+          running.remove(checks);
+          checks.cancel();
+        });
   }
 
   private static Set<String> attributesOf(AgentCall call) {
@@ -164,6 +172,11 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
 
   private <T> Consumer<T> onTimer(Consumer<T> then) {
     return result -> timer.schedule(Duration.ZERO, () -> then.accept(result));
+  }
+
+  @Override
+  public void log(String line) {
+    context.logger().log(line);
   }
 
   @Override

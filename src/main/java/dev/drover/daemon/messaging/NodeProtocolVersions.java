@@ -31,6 +31,11 @@ public final class NodeProtocolVersions {
   /** The version since which nodes run health checks and role commands. */
   public static final int CHECKS_VERSION = 3;
 
+  /**
+   * The version since which nodes try checks, report their states, and know their HTTP settings.
+   */
+  public static final int CHECK_DETAILS_VERSION = 5;
+
   /** The version since which members know watchdog levels and operators' requests for fencing. */
   public static final int FENCING_VERSION = 4;
 

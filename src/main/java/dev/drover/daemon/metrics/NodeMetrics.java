@@ -28,6 +28,7 @@ final class NodeMetrics {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final @Nullable ClusterMetrics clusterMetrics;
+  private final CheckMetrics checkMetrics;
   private final Set<String> countedNodes = ConcurrentHashMap.newKeySet();
   private Optional<NodeHealth> health = Optional.empty();
 
@@ -39,6 +40,7 @@ final class NodeMetrics {
    */
   NodeMetrics(NodeContext context, Supplier<NodeCondition> condition, boolean hasClusterState) {
     this.clusterMetrics = hasClusterState ? new ClusterMetrics(registry, context.clock()) : null;
+    this.checkMetrics = new CheckMetrics(registry, context);
     registerState(context, condition);
     registerHeartbeatLosses(context.statistics(), context.site());
     context.nodes().onChange(list -> registerHeartbeatLosses(context.statistics(), context.site()));
@@ -137,6 +139,7 @@ final class NodeMetrics {
    */
   String scrape(Optional<NodeHealth> newHealth, Optional<UndecidedObservation> observation) {
     health = newHealth;
+    checkMetrics.update();
     if (clusterMetrics != null) {
       clusterMetrics.update(observation);
     }

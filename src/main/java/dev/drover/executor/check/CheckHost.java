@@ -21,4 +21,7 @@ public interface CheckHost {
   void readOtherNodes(String attribute, Consumer<Optional<OtherNodes>> then);
 
   long currentTimeMillis();
+
+  /** Writes a line to the journal of the node, if it has one. */
+  default void log(String line) {}
 }

@@ -5,6 +5,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.format.JsonRpc;
 import dev.drover.format.JsonValues;
+import dev.drover.format.PrintableText;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.task.Task;
 import java.math.BigDecimal;
@@ -18,13 +19,20 @@ import org.jspecify.annotations.Nullable;
  * The result of one run of a check. Of a response, only a number is ever passed on.
  *
  * @param problem null if the run has succeeded
+ * @param detail more about the result in one line, such as a command's error output; may be empty
  */
-public record CheckReading(@Nullable String problem, @Nullable BigDecimal value) {
+public record CheckReading(@Nullable String problem, @Nullable BigDecimal value, String detail) {
   public static final CheckReading PASSED = new CheckReading(null, null);
 
   private static final Pattern DECIMAL =
       Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?([eE][-+]?\\d\\d?)?");
   private static final Pattern HEXADECIMAL = Pattern.compile("0[xX]\\p{XDigit}{1,64}");
+
+  private static final int MAX_DETAIL_LENGTH = 500;
+
+  public CheckReading(@Nullable String problem, @Nullable BigDecimal value) {
+    this(problem, value, "");
+  }
 
   public static CheckReading failed(String problem) {
     return new CheckReading(problem, null);
@@ -39,9 +47,20 @@ public record CheckReading(@Nullable String problem, @Nullable BigDecimal value)
     return agents.start(call, result -> then.accept(of(check, result)));
   }
 
-  private static CheckReading of(CheckConfig check, AgentResult result) {
+  static CheckReading of(CheckConfig check, AgentResult result) {
     String problem = RequestAgent.findProblem(result);
-    return problem != null ? failed(problem) : ofResponse(check, result.output());
+    CheckReading reading = problem != null ? failed(problem) : ofResponse(check, result.output());
+    String detail = excerpt(result.errorOutput(), MAX_DETAIL_LENGTH);
+    return new CheckReading(
+        reading.problem, reading.value, String.join("; ", detail.lines().toList()));
+  }
+
+  /** Returns the beginning of a text, without control characters other than line feeds. */
+  static String excerpt(String text, int maxLength) {
+    String stripped = text.strip();
+    String start =
+        stripped.length() <= maxLength ? stripped : stripped.substring(0, maxLength) + "…";
+    return PrintableText.of(start.replace("\r\n", "\n"));
   }
 
   private static CheckReading ofResponse(CheckConfig check, String response) {
@@ -53,10 +72,21 @@ public record CheckReading(@Nullable String problem, @Nullable BigDecimal value)
     }
     Optional<String> value = JsonValues.find(response, pointer);
     if (value.isPresent()) {
-      return ofValue(check, value.get());
+      String expected = check.settings().get("expect");
+      boolean isSameNumber =
+          expected != null
+              && isSameNumber(expected, value.get())
+              && JsonValues.containsNumber(response, pointer);
+      return ofValue(check, isSameNumber ? expected : value.get());
     }
     return failed(
         JsonRpc.findError(response).orElse("the response has no JSON value at " + pointer));
+  }
+
+  private static boolean isSameNumber(String text, String otherText) {
+    BigDecimal number = parseNumber(text);
+    BigDecimal other = parseNumber(otherText);
+    return number != null && other != null && number.compareTo(other) == 0;
   }
 
   /** Evaluates the value that was taken from a response. */

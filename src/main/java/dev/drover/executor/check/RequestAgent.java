@@ -7,6 +7,7 @@ import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.TaskName;
 import dev.drover.transport.http.EndpointClient;
@@ -16,7 +17,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one HTTP request, TCP connection or shell command. The response is the result's output. */
+/**
+ * Runs one HTTP request, TCP connection or shell command. The response is the result's output, and
+ * the details of a request are its error output.
+ */
 public record RequestAgent(ProgramRunner programs, EndpointClient endpoints)
     implements ResourceAgent {
   public static final AgentId ID = new AgentId("check", null, "request");
@@ -39,17 +43,34 @@ public record RequestAgent(ProgramRunner programs, EndpointClient endpoints)
       Map<String, String> environment = Map.of("PATH", Program.PATH, "DROVER_COMMAND", command);
       Program program = new Program(shell, environment, "", call.timeout());
       return programs.start(
-              program, end -> whenEnded.accept(AgentResult.fromProgramResult(call, end)))
+              program,
+              end ->
+                  whenEnded.accept(
+                      maskArguments(AgentResult.fromProgramResult(call, end), command)))
           ::cancel;
     }
-    CheckConfig check = new CheckConfig(call.resource(), call.parameters());
-    return endpoints.send(check, outcome -> whenEnded.accept(toResult(outcome)))::run;
+    CheckSecrets secrets = CheckSecrets.read(call.parameters());
+    if (secrets.problem() != null) {
+      return ResourceAgent.completeWithoutRunning(
+          AgentResult.error(secrets.problem(), Duration.ZERO), whenEnded);
+    }
+    CheckConfig check = new CheckConfig(call.resource(), secrets.settings());
+    return endpoints.send(check, outcome -> whenEnded.accept(toResult(outcome, secrets)))::run;
   }
 
-  private static AgentResult toResult(EndpointClient.Outcome outcome) {
-    return outcome.isSuccess()
-        ? new AgentResult(OperationResult.exited(0), outcome.text(), Duration.ZERO)
-        : AgentResult.error(outcome.text(), Duration.ZERO);
+  private static AgentResult maskArguments(AgentResult result, String command) {
+    return result.errorOutput().isEmpty()
+        ? result
+        : result.withOutput(
+            result.output(), Secrets.ofCommand(command).maskKnown(result.errorOutput()));
+  }
+
+  private static AgentResult toResult(EndpointClient.Outcome outcome, CheckSecrets secrets) {
+    String problem = outcome.problem();
+    return problem == null
+        ? AgentResult.completed(0, "", Duration.ZERO).withOutput(outcome.body(), outcome.detail())
+        : AgentResult.error(problem, Duration.ZERO)
+            .withOutput(outcome.body(), secrets.mask(outcome.detail()));
   }
 
   /** Returns why a call has failed; null if it has succeeded. */

@@ -5,18 +5,20 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.format.configuration.CheckMistake;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.status.CheckState;
+import dev.drover.model.status.CheckState.Verdict;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,7 @@ public final class ResourceChecks {
   private final boolean isAboutNode;
   private final Runnable onChange;
   private final Duration startTime;
-  private final List<RepeatedCheck> checks = new ArrayList<>();
+  private final List<RepeatedCheck> checks = new CopyOnWriteArrayList<>();
   private final Map<String, Published> published = new HashMap<>();
   private @Nullable String failure;
   private @Nullable String passedAt;
@@ -45,6 +47,13 @@ public final class ResourceChecks {
   private boolean isCancelled;
 
   private record Published(String value, Duration time) {}
+
+  private record LatestRun(Verdict verdict, @Nullable BigDecimal value, @Nullable String problem) {
+    CheckState toState(String resource, CheckConfig check, String node) {
+      String number = value == null ? null : value.toPlainString();
+      return new CheckState(resource, check.name(), node, verdict, number, problem);
+    }
+  }
 
   /** Creates an instance that calls back whenever {@link #applyTo} gives another result. */
   public ResourceChecks(
@@ -77,6 +86,11 @@ public final class ResourceChecks {
   /** Returns the attributes that the checks of the present role set. */
   public Set<String> attributes() {
     return attributesOf(checks.stream().map(each -> each.check), isAboutNode);
+  }
+
+  /** Returns the state of each check of the present role. Called on any thread. */
+  public List<CheckState> states(String node) {
+    return checks.stream().map(each -> each.latest.toState(resource, each.check, node)).toList();
   }
 
   private static Set<String> attributesOf(Stream<CheckConfig> configured, boolean isAboutNode) {
@@ -136,6 +150,10 @@ public final class ResourceChecks {
     private Stall stall = new Stall();
     private int failures;
     private int failuresInStartup;
+    private int successes;
+    private final CheckJournal journal;
+    private String detail = "";
+    private volatile LatestRun latest = new LatestRun(Verdict.PENDING, null, null);
 
     /**
      * Whether it has passed since it began, or last failed. A value must have advanced for that.
@@ -144,6 +162,7 @@ public final class ResourceChecks {
 
     RepeatedCheck(CheckConfig check) {
       this.check = check;
+      this.journal = new CheckJournal(host, resource, check.name());
     }
 
     void run() {
@@ -153,6 +172,7 @@ public final class ResourceChecks {
     }
 
     private void evaluate(CheckReading reading) {
+      detail = reading.detail();
       BigDecimal value = reading.value();
       if (value == null || isCancelled) {
         finishRun(reading.problem(), reading.problem() == null);
@@ -194,16 +214,20 @@ public final class ResourceChecks {
       if (isCancelled) {
         return;
       }
-      hasPassed |= passes;
+      successes = problem == null ? Math.min(successes + 1, check.passes()) : 0;
+      boolean isStable = successes == check.passes();
+      hasPassed |= passes && isStable;
       if (problem == null) {
-        failures = 0;
+        failures = hasFailed() && !isStable ? failures : 0;
       } else if (!hasFailed() && (hasPassed || hasElapsed(startTime, check.startup()))) {
         failures++;
       }
       hasPassed &= !hasFailed();
+      journal.runEnded(problem, detail);
+      latest = new LatestRun(verdict(), lastValue, problem);
       countRunsInStartup(problem);
       if (isAboutNode) {
-        if (problem == null || hasFailed()) {
+        if (isStable || hasFailed()) {
           publish(healthAttribute(check), hasFailed() ? "red" : "green", Duration.ZERO);
         }
       } else if (hasFailed() && failure == null) {
@@ -219,6 +243,13 @@ public final class ResourceChecks {
         }
       }
       scheduleNextRun();
+    }
+
+    private Verdict verdict() {
+      if (failures > 0) {
+        return hasFailed() ? Verdict.FAILED : Verdict.FAILING;
+      }
+      return hasPassed ? Verdict.PASSING : Verdict.PENDING;
     }
 
     /** A check of only the promoted role says nothing about which instance is better. */

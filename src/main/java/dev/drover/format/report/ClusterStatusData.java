@@ -3,6 +3,7 @@ package dev.drover.format.report;
 import dev.drover.model.Score;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.StoppedResource;
+import dev.drover.model.status.CheckState;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.NodeState;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param changedBy the author of that change; null if unknown
  * @param failedOperations failed operations that were not cleaned up yet
  * @param failCounts the fail counts of all resources on all nodes
+ * @param checks the states of the health checks
  * @param fencingHistory the fencing requests, oldest first
  * @param changedByCommands changes that commands made in addition to the configuration file, one
  *     line each
@@ -43,6 +45,7 @@ public record ClusterStatusData(
     @Nullable String changedBy,
     List<FailedOperation> failedOperations,
     List<FailCountEntry> failCounts,
+    List<CheckState> checks,
     List<FencingReportEntry> fencingHistory,
     List<String> changedByCommands,
     List<String> temporaryChanges,
@@ -53,6 +56,7 @@ public record ClusterStatusData(
   public ClusterStatusData {
     failedOperations = List.copyOf(failedOperations);
     failCounts = List.copyOf(failCounts);
+    checks = List.copyOf(checks);
     fencingHistory = List.copyOf(fencingHistory);
     changedByCommands = List.copyOf(changedByCommands);
     temporaryChanges = List.copyOf(temporaryChanges);

@@ -58,6 +58,7 @@ public final class ClusterStatusJson {
     json.endObject();
     json.writeList("failedOperations", data.failedOperations(), this::write);
     json.writeList("failures", data.failCounts(), this::write);
+    CheckStateReport.writeMember(json, data.checks());
     json.writeList("fencing", data.fencingHistory(), this::write);
     json.writeTexts("changes", data.changedByCommands());
     json.writeList("daemons", data.daemons(), this::write);

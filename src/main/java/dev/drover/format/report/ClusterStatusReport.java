@@ -18,6 +18,8 @@ public final class ClusterStatusReport {
   public enum Detail {
     /** The fail counts of all resources on all nodes. */
     FAILURES,
+    /** All health checks, however many there are. */
+    CHECKS,
     /** The complete fencing history. */
     FENCING,
     /** The changes that commands made in addition to the configuration file. */
@@ -56,6 +58,8 @@ public final class ClusterStatusReport {
     report.writeSection(nodes);
     report.writeResources(queries);
     report.writeSection(StoppedResourceReport.of(data.stoppedResources()));
+    report.writeList(
+        "Health Checks", CheckStateReport.lines(data.checks(), details.contains(Detail.CHECKS)));
     report.writeList("Left Running", LeftRunningReport.lines(data.assessment()));
     if (details.contains(Detail.FAILURES)) {
       report.writeFailCounts();

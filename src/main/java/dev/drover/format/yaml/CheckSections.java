@@ -7,11 +7,13 @@ import dev.drover.model.config.SettingSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Converts the sections {@code checks} and {@code roles} to resource options, and back. */
-final class CheckSections {
+public final class CheckSections {
   private CheckSections() {}
 
   /** Returns the options of a primitive, with one more set if it has these sections. */
@@ -39,12 +41,56 @@ final class CheckSections {
       return;
     }
     MapReader check = MapReader.open(entry.value(), "a check", CheckConfig.KEYS, problems);
-    Map<String, String> settings = MapReader.texts(check);
-    settings.keySet().retainAll(CheckConfig.KEYS);
-    for (CheckMistake each : CheckMistake.findAll(new CheckConfig(name, settings))) {
-      check.reject(each.key(), each.found(), each.expected());
+    Map<String, String> settings = new LinkedHashMap<>();
+    for (String key : check.entries().keySet()) {
+      if (key.equals(CheckConfig.HEADERS)) {
+        check
+            .map(key)
+            .forEach((header, value) -> settings.put(CheckConfig.HEADER_PREFIX + header, value));
+      } else {
+        readSetting(check, key)
+            .filter(value -> CheckConfig.KEYS.contains(key))
+            .ifPresent(value -> settings.put(key, value));
+      }
     }
-    settings.forEach((key, value) -> values.put(CheckConfig.PREFIX + name + "." + key, value));
+    CheckConfig read = new CheckConfig(name, settings);
+    for (CheckMistake each : CheckMistake.findAll(read)) {
+      boolean isHeader = each.key().startsWith(CheckConfig.HEADER_PREFIX);
+      check.reject(isHeader ? CheckConfig.HEADERS : each.key(), each.found(), each.expected());
+    }
+    values.putAll(read.toOptions());
+  }
+
+  private static Optional<String> readSetting(MapReader check, String key) {
+    YamlNode value = check.requiredNode(key);
+    if (key.equals("post") && !(value instanceof YamlNode.Scalar)) {
+      return Optional.of(JsonConversion.toJson(value));
+    } else if (key.equals("status") && value instanceof YamlNode.Sequence) {
+      return Optional.of(
+          check.texts(key).stream().map(YamlNode.Scalar::value).collect(Collectors.joining(", ")));
+    }
+    return Optional.ofNullable(check.text(key));
+  }
+
+  /** Whether a check in a file has a map or list as {@code post}, which 0.4.0 cannot read. */
+  public static boolean hasStructuredBody(YamlNode node) {
+    if (node instanceof YamlNode.Mapping map) {
+      return YamlNodes.asMap(YamlNodes.get(map, "checks")).entries().values().stream()
+              .map(check -> YamlNodes.get(YamlNodes.asMap(check.value()), "post"))
+              .anyMatch(body -> body != null && !(body instanceof YamlNode.Scalar))
+          || map.entries().values().stream().anyMatch(entry -> hasStructuredBody(entry.value()));
+    }
+    return node instanceof YamlNode.Sequence list
+        && list.items().stream().anyMatch(CheckSections::hasStructuredBody);
+  }
+
+  private static YamlNode writeCheck(CheckConfig check) {
+    Map<String, String> settings = new LinkedHashMap<>(check.settings());
+    settings.keySet().removeIf(key -> key.startsWith(CheckConfig.HEADER_PREFIX));
+    YamlNode.Mapping written = YamlNodes.texts(settings);
+    return check.headers().isEmpty()
+        ? written
+        : YamlNodes.with(written, CheckConfig.HEADERS, YamlNodes.texts(check.headers()));
   }
 
   /** Returns the clone that the checks at the top of a file stand for. */
@@ -62,8 +108,7 @@ final class CheckSections {
   static MapBuilder write(List<SettingSet> options) {
     Map<String, String> values = new TreeMap<>(SettingSet.combine(options));
     MapBuilder checks = new MapBuilder();
-    CheckConfig.in(values)
-        .forEach(each -> checks.put(each.name(), YamlNodes.texts(each.settings())));
+    CheckConfig.in(values).forEach(each -> checks.put(each.name(), writeCheck(each)));
     MapBuilder roles = new MapBuilder();
     Stream.of(RoleCommand.values())
         .forEach(each -> roles.put(each.key(), values.get(each.option())));

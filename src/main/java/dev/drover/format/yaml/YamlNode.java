@@ -16,9 +16,15 @@ public sealed interface YamlNode {
    *
    * @param isMissing whether the file contains no value here, which differs from an empty text in
    *     quotes
+   * @param isQuoted whether the file marks the value as a text, by quotes or as a block
    */
-  record Scalar(String value, boolean isMissing, TextPosition position) implements YamlNode {
+  record Scalar(String value, boolean isMissing, boolean isQuoted, TextPosition position)
+      implements YamlNode {
     private static final int MAX_SHOWN = 60;
+
+    public Scalar(String value, boolean isMissing, TextPosition position) {
+      this(value, isMissing, false, position);
+    }
 
     public Scalar(String value, TextPosition position) {
       this(value, value.isEmpty(), position);

@@ -94,11 +94,16 @@ final class YamlRenderer {
 
   /** Writes a node for a place inside of brackets, even if it is an alias in the source. */
   String inlineContent(YamlNode node) {
-    return source.equals(YamlSource.NONE)
-            && node instanceof YamlNode.Scalar text
-            && isAmbiguous(text.value())
+    return node instanceof YamlNode.Scalar text && needsQuotes(text)
         ? quoted(text.value())
         : onOneLine(node, this::inline);
+  }
+
+  /** An edit keeps the quotes around a number, because they matter in the body of a check. */
+  private boolean needsQuotes(YamlNode.Scalar text) {
+    return source.equals(YamlSource.NONE)
+        ? isAmbiguous(text.value())
+        : text.isQuoted() && JsonConversion.isLiteral(text.value());
   }
 
   /** Returns whether other YAML parsers change a text without quotes, such as {@code 010}. */

@@ -314,7 +314,8 @@ public final class YamlTreeReader {
       rejectInvisibleSpaces(scalar);
       boolean isMissing = isNull(scalar);
       YamlNode text =
-          new YamlNode.Scalar(isMissing ? "" : scalar.getValue(), isMissing, position());
+          new YamlNode.Scalar(
+              isMissing ? "" : scalar.getValue(), isMissing, !scalar.isPlain(), position());
       listener.scalarRead(text, scalar);
       if (scalar.getAnchor() != null) {
         // Each character counts as a value, so that aliases cannot multiply the size of a file.
@@ -338,7 +339,7 @@ public final class YamlTreeReader {
       return new YamlNode.Mapping(map.entries(), map.position());
     }
     if (node instanceof YamlNode.Scalar text) {
-      return new YamlNode.Scalar(text.value(), text.isMissing(), text.position());
+      return new YamlNode.Scalar(text.value(), text.isMissing(), text.isQuoted(), text.position());
     }
     return new YamlNode.Sequence(((YamlNode.Sequence) node).items(), node.position());
   }

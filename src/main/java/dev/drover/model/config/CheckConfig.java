@@ -38,12 +38,22 @@ public record CheckConfig(String name, Map<String, String> settings) {
   public static final String OUTDATED_PASS = "#check-outdated-";
 
   public static final List<String> KINDS = List.of("http", "tcp", "command");
+
+  /** The key of the map of headers in a file. Each is stored under {@link #HEADER_PREFIX}. */
+  public static final String HEADERS = "headers";
+
+  public static final String HEADER_PREFIX = "header.";
+
+  /** The keys that only a check with {@code http} can have. */
+  public static final List<String> HTTP_KEYS =
+      List.of("post", HEADERS, "token", "user", "password", "status", "ca-file", "server-name");
+
   private static final List<String> RUN_KEYS =
-      List.of("post", "token", "interval", "timeout", "startup", "failures", "role");
+      List.of("interval", "timeout", "startup", "failures", "passes", "role");
   private static final List<String> VALUE_KEYS =
       List.of("value", "expect", "attribute", "advances-within", "publish-interval");
   public static final List<String> KEYS =
-      Stream.of(KINDS, RUN_KEYS, VALUE_KEYS).flatMap(List::stream).toList();
+      Stream.of(KINDS, HTTP_KEYS, RUN_KEYS, VALUE_KEYS).flatMap(List::stream).toList();
 
   /** Returns the checks among the options of a resource, sorted by name. */
   public static List<CheckConfig> in(Map<String, String> options) {
@@ -93,6 +103,52 @@ public record CheckConfig(String name, Map<String, String> settings) {
         .anyMatch(setting -> isCheckOrRoleOption(setting.name()));
   }
 
+  /** Whether a node attribute holds the time of a result of checks, which only rules need. */
+  public static boolean isTimeAttribute(String name) {
+    return Stream.of(FAILED_AT, PASSED_AT, FAILING_AT, OUTDATED_PASS).anyMatch(name::startsWith);
+  }
+
+  /** Returns the name of the resource option for a setting. */
+  public String option(String key) {
+    return PREFIX + name + "." + key;
+  }
+
+  /** Returns the settings as resource options. */
+  public Map<String, String> toOptions() {
+    Map<String, String> options = new LinkedHashMap<>();
+    settings.forEach((key, value) -> options.put(option(key), value));
+    return options;
+  }
+
+  /** Returns a copy with another value for a setting. */
+  public CheckConfig with(String key, String value) {
+    Map<String, String> changed = new LinkedHashMap<>(settings);
+    changed.put(key, value);
+    return new CheckConfig(name, changed);
+  }
+
+  /** Returns the headers that an HTTP check adds to its request, sorted by name. */
+  public Map<String, String> headers() {
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    settings.forEach(
+        (key, value) -> {
+          if (key.startsWith(HEADER_PREFIX)) {
+            headers.put(key.substring(HEADER_PREFIX.length()), value);
+          }
+        });
+    return headers;
+  }
+
+  /** Whether an HTTP status is among those of {@code status}, such as {@code 200-299, 401}. */
+  public boolean acceptsStatus(int status) {
+    return Stream.of(settings.getOrDefault("status", "200-299").split(",", -1))
+        .map(range -> range.strip().split("-", -1))
+        .anyMatch(
+            ends ->
+                Integer.parseInt(ends[0]) <= status
+                    && status <= Integer.parseInt(ends[ends.length - 1]));
+  }
+
   public Duration interval() {
     return duration("interval", 10);
   }
@@ -116,6 +172,11 @@ public record CheckConfig(String name, Map<String, String> settings) {
 
   public int failures() {
     return Integer.parseInt(settings.getOrDefault("failures", "3"));
+  }
+
+  /** Returns how many runs in a row must pass at first, and after the check has failed. */
+  public int passes() {
+    return Integer.parseInt(settings.getOrDefault("passes", "1"));
   }
 
   public @Nullable String attribute() {

@@ -24,6 +24,9 @@ import java.util.regex.Pattern;
 public final class Secrets {
   public static final String MASK = "***";
 
+  /** Precedes the path of a file that contains a secret. */
+  public static final String FILE_PREFIX = "secret-file:";
+
   /** Knows no values, and masks only what looks like a secret. */
   public static final Secrets NONE = new Secrets(List.of());
 
@@ -39,9 +42,18 @@ public final class Secrets {
   /** Matches the names of secrets, but not of files or scripts with one, nor of failure records. */
   private static final Pattern SECRET_NAME =
       Pattern.compile(
-          "(?is)(?!fail-count-|last-failure-|#check-|drover-check\\.(?!.*\\.token$)|.*(script|file)$).*("
+          "(?is)(?!fail-count-|last-failure-|#check-|drover-check\\.|.*(script|file)$).*("
               + SECRET_WORD
               + "|(api|private|access)_?key|key$).*");
+
+  /** Matches the secret settings of checks. Any header but the most common ones may be a key. */
+  private static final Pattern SECRET_OF_CHECK =
+      Pattern.compile(
+          "(?is)drover-check\\.[^.]*\\.(token|password|header\\.(?!(host|accept|content-type|user-agent)$).*)");
+
+  /** Matches the shell commands of checks and roles, in which any word may be a password. */
+  private static final Pattern COMMAND_NAME =
+      Pattern.compile("(?s)drover-check\\.[^.]*\\.command|drover-role\\..*");
 
   /**
    * Matches {@code NAME=VALUE}, {@code "NAME": "VALUE"}, {@code --NAME VALUE}, and the {@code
@@ -87,6 +99,12 @@ public final class Secrets {
         settings(parameters).stream()
             .flatMap(each -> find(each, WITHOUT_METADATA).stream())
             .toList());
+  }
+
+  /** Returns the arguments of a shell command that may be secrets, which its errors may repeat. */
+  public static Secrets ofCommand(String command) {
+    return new Secrets(
+        SecretArguments.in(command).filter(word -> word.length() >= MIN_LENGTH).toList());
   }
 
   /**
@@ -137,7 +155,12 @@ public final class Secrets {
 
   /** Returns whether the whole value of a setting with this name is secret. */
   public static boolean isSecretName(String name) {
-    return SECRET_NAME.matcher(name).matches();
+    return SECRET_NAME.matcher(name).matches() || SECRET_OF_CHECK.matcher(name).matches();
+  }
+
+  /** Whether a setting refers to a file. With another name, its value would not be masked. */
+  public static boolean isFileReference(String name, String value) {
+    return value.startsWith(FILE_PREFIX + "/") && isSecretName(name);
   }
 
   /** Masks the value of a setting, or its secret parts. */
@@ -167,14 +190,25 @@ public final class Secrets {
 
   private static List<String> find(Setting setting, BiPredicate<AgentId, String> isPrivate) {
     List<String> found = new ArrayList<>();
-    replace(
-        setting,
-        isPrivate,
+    UnaryOperator<String> collect =
         secret -> {
           found.add(secret);
           return secret;
-        });
+        };
+    if (isCommand(setting.name())) {
+      replaceParts(setting.value(), false, collect);
+      // A command of one word has no argument, and may be an ordinary word of other texts.
+      if (setting.value().strip().contains(" ")) {
+        found.add(setting.value());
+      }
+    } else {
+      replace(setting, isPrivate, collect);
+    }
     return found;
+  }
+
+  private static boolean isCommand(String name) {
+    return COMMAND_NAME.matcher(name).matches();
   }
 
   /** Replaces the value of a setting if it is secret, or else its secret parts. */
@@ -182,6 +216,7 @@ public final class Secrets {
       Setting setting, BiPredicate<AgentId, String> isPrivate, UnaryOperator<String> replacement) {
     String name = setting.name();
     if (isSecretName(name)
+        || isCommand(name)
         || setting.owner().agents().stream().anyMatch(agent -> isPrivate.test(agent, name))) {
       return replacement.apply(setting.value());
     }

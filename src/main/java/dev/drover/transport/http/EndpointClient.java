@@ -1,81 +1,122 @@
 package dev.drover.transport.http;
 
 import dev.drover.format.DaemonThreads;
-import dev.drover.format.JsonRpc;
+import dev.drover.format.configuration.CheckEndpoint;
+import dev.drover.format.configuration.CheckEndpoint.Protocol;
 import dev.drover.model.config.CheckConfig;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.HttpClientCodec;
-import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpResponse;
-import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.io.ByteArrayOutputStream;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Sends each request over a new connection, with limits on time and size. Follows no redirect. */
 public final class EndpointClient implements AutoCloseable {
-  /** A block with a megabyte of transactions takes several as JSON. */
-  private static final int MAX_BODY_BYTES = 8 << 20;
-
   private static final int MAX_WAITING_LOOKUPS = 1000;
+
+  /** Port: looks up the addresses of a host, and may block. */
+  @FunctionalInterface
+  public interface NameLookup {
+    List<InetAddress> addressesOf(String host) throws UnknownHostException;
+  }
+
+  /**
+   * The result of a request.
+   *
+   * @param problem what went wrong, without any text of the server; null if nothing did
+   * @param detail more about the result, which may quote a certificate or a header; may be empty
+   * @param body only its beginning, unless the check reads a value from it
+   */
+  public record Outcome(@Nullable String problem, String detail, String body) {}
 
   private final EventLoopGroup loop =
       new MultiThreadIoEventLoopGroup(
           1, new DefaultThreadFactory("drover-checks", true), NioIoHandler.newFactory());
 
-  /** A lookup blocks, and must not delay the checks of other hosts. */
+  /** A lookup or a file may block, and must not delay the checks of other hosts. */
   private final Map<String, ExecutorService> resolvers = new ConcurrentHashMap<>();
 
-  private @Nullable SslContext tls;
+  private final ClientTls tls = new ClientTls();
+  private final NameLookup names;
 
-  /** Holds the body of a response with a status from 200 to 299, or else what went wrong. */
-  public record Outcome(boolean isSuccess, String text) {}
+  public EndpointClient() {
+    this(host -> List.of(InetAddress.getAllByName(host)));
+  }
+
+  public EndpointClient(NameLookup names) {
+    this.names = names;
+  }
 
   /** Runs an HTTP or TCP check once, and returns what cancels it. */
   public Runnable send(CheckConfig check, Consumer<Outcome> then) {
+    CheckEndpoint endpoint = CheckEndpoint.of(check);
     Exchange exchange = new Exchange(check);
-    Duration timeout = check.timeout();
-    Runnable expire = () -> exchange.fail("no response within " + timeout.toMillis() + " ms");
-    Future<?> deadline = loop.schedule(expire, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    Future<?> deadline =
+        loop.schedule(exchange::expire, check.timeout().toMillis(), TimeUnit.MILLISECONDS);
     var unused =
         exchange.result.whenComplete((end, error) -> deadline.cancel(false)).thenAccept(then);
-    String host = exchange.url.getHost();
-    (NetUtil.isValidIpV4Address(host)
-            ? loop
-            : resolvers.computeIfAbsent(host, any -> newResolver()))
-        .execute(exchange::connect);
-    return () -> exchange.fail("cancelled");
+    boolean mayBlock =
+        endpoint.protocol() == Protocol.HTTPS || !NetUtil.isValidIpV4Address(endpoint.host());
+    Executor executor =
+        mayBlock ? resolvers.computeIfAbsent(endpoint.host(), any -> newResolver()) : loop;
+    executor.execute(() -> prepare(check, endpoint, exchange));
+    return () -> exchange.fail(new CheckFailure("cancelled", ""));
+  }
+
+  private void prepare(CheckConfig check, CheckEndpoint endpoint, Exchange exchange) {
+    if (exchange.result.isDone()) {
+      return;
+    }
+    try {
+      List<InetAddress> addresses = names.addressesOf(endpoint.host());
+      AddressRace race =
+          new AddressRace(
+              loop,
+              addresses,
+              endpoint.port(),
+              conversation(check, endpoint, exchange),
+              exchange::fail);
+      exchange.connecting();
+      loop.execute(race::start);
+      var unused = exchange.result.thenRunAsync(race::close, loop);
+    } catch (UnknownHostException unknown) {
+      exchange.fail(
+          new CheckFailure(
+              "unknown host `" + endpoint.host() + "`", String.valueOf(unknown.getMessage())));
+    } catch (CheckFailure failure) {
+      exchange.fail(failure);
+    } catch (IllegalArgumentException invalid) {
+      exchange.fail(
+          new CheckFailure("the request is not valid", String.valueOf(invalid.getMessage())));
+    }
+  }
+
+  /** Returns what a check does once it is connected. */
+  private Consumer<Channel> conversation(
+      CheckConfig check, CheckEndpoint endpoint, Exchange exchange) throws CheckFailure {
+    if (endpoint.protocol() == Protocol.TCP) {
+      return channel -> exchange.result.complete(new Outcome(null, "connected", ""));
+    }
+    HttpRequest request = CheckRequest.create(check, endpoint);
+    SslHandler handler =
+        endpoint.protocol() == Protocol.HTTPS ? tls.createHandler(check, endpoint) : null;
+    return channel -> exchange.send(channel, request, handler);
   }
 
   /** Its thread ends when it is idle. A discarded check fails at its deadline. */
@@ -90,117 +131,9 @@ public final class EndpointClient implements AutoCloseable {
         new ThreadPoolExecutor.DiscardOldestPolicy());
   }
 
-  private synchronized SslContext tls() throws SSLException {
-    if (tls == null) {
-      tls = SslContextBuilder.forClient().endpointIdentificationAlgorithm("HTTPS").build();
-    }
-    return tls;
-  }
-
   @Override
   public void close() {
     resolvers.values().forEach(ExecutorService::shutdownNow);
     var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-  }
-
-  @SuppressWarnings("FutureReturnValueIgnored") // Failures arrive as events of the channel.
-  private final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
-    private final CheckConfig check;
-    private final URI url;
-    private final CompletableFuture<Outcome> result = new CompletableFuture<>();
-    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
-    private final boolean needsBody;
-    private int status;
-
-    Exchange(CheckConfig check) {
-      this.check = check;
-      needsBody = check.readsResponse() || JsonRpc.isRequest(check.requestBody());
-      url =
-          URI.create(check.settings().getOrDefault("http", "tcp://" + check.settings().get("tcp")));
-    }
-
-    private int port() {
-      return url.getPort() >= 0 ? url.getPort() : url.getScheme().equals("https") ? 443 : 80;
-    }
-
-    void connect() {
-      if (!result.isDone()) {
-        Bootstrap bootstrap = new Bootstrap().group(loop).channelFactory(NioSocketChannel::new);
-        bootstrap.disableResolver().handler(this);
-        ChannelFuture connection = bootstrap.connect(new InetSocketAddress(url.getHost(), port()));
-        result.whenComplete((text, error) -> connection.channel().close());
-        connection.addListener(
-            done -> {
-              if (!done.isSuccess()) {
-                fail(Objects.requireNonNullElse(done.cause().getMessage(), "unknown host"));
-              }
-            });
-      }
-    }
-
-    @Override
-    public void channelActive(ChannelHandlerContext context) throws SSLException {
-      if (url.getScheme().equals("tcp")) {
-        result.complete(new Outcome(true, ""));
-        return;
-      }
-      context.pipeline().addFirst(new HttpClientCodec());
-      if (url.getScheme().equals("https")) {
-        context.pipeline().addFirst(tls().newHandler(context.alloc(), url.getHost(), port()));
-      }
-      context.writeAndFlush(encode());
-    }
-
-    private HttpRequest encode() {
-      String path = url.getRawPath().isEmpty() ? "/" : url.getRawPath();
-      String target = url.getRawQuery() == null ? path : path + "?" + url.getRawQuery();
-      var message = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, target);
-      message.headers().set("Host", url.getRawAuthority()).set("Connection", "close");
-      String json = check.settings().get("post");
-      if (json != null) {
-        int length = message.content().writeCharSequence(json, StandardCharsets.UTF_8);
-        message.setMethod(HttpMethod.POST);
-        message.headers().set("Content-Type", "application/json").set("Content-Length", length);
-      }
-      String token = check.settings().get("token");
-      if (token != null) {
-        message.headers().set("Authorization", "Bearer " + token);
-      }
-      return message;
-    }
-
-    @Override
-    protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
-      if (part instanceof HttpResponse response) {
-        status = response.status().code();
-      }
-      if (part instanceof HttpContent content) {
-        body.writeBytes(ByteBufUtil.getBytes(content.content()));
-      }
-      if (part.decoderResult().isFailure()) {
-        fail("the response is not valid HTTP");
-      } else if (status >= 300) {
-        fail("HTTP status " + status);
-      } else if (body.size() > MAX_BODY_BYTES) {
-        fail("the response exceeds " + MAX_BODY_BYTES + " bytes");
-      } else if (status >= 200 && (!needsBody || part instanceof LastHttpContent)) {
-        result.complete(new Outcome(true, body.toString(StandardCharsets.UTF_8)));
-      }
-    }
-
-    @Override
-    public void channelInactive(ChannelHandlerContext context) {
-      fail("the connection ended without a complete response");
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      // The messages of TLS errors may quote the response.
-      fail(cause.getCause() instanceof SSLException ? "TLS failed" : "the connection was lost");
-    }
-
-    void fail(String reason) {
-      result.complete(new Outcome(false, reason));
-    }
   }
 }

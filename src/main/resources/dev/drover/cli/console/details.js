@@ -16,6 +16,19 @@ export function failureTable(failures) {
   }));
 }
 
+/** Returns the states of the health checks of a resource and its members. */
+export function checksOf(resource) {
+  const names = new Set(withMembers(resource).flatMap((each) => [each.name, stableName(each)]));
+  return (cluster.status.checks ?? []).filter((each) => names.has(each.resource));
+}
+
+export function checkTable(checks) {
+  return table(['Health check', 'State', 'Value'], checks.map(({resource, check, node, state, value, reason}) => [
+    `${check} of ${resource} on ${node}`,
+    box('span', ['failing', 'failed'].includes(state) ? 'failed' : '', reason ? `${state}: ${reason}` : state),
+    value ?? '']));
+}
+
 /** Returns the fencings of some nodes: pending ones, and then the newest. */
 export function fencingsOf(matches) {
   const timeOf = ({at}) => (at === undefined ? Number.MAX_VALUE : Date.parse(at));

@@ -1,7 +1,7 @@
 // The panel about one resource or node: its operations, and the answer of `drover why`.
 
 import {box, button, byId, cluster, errorNotice, fill, latestOnly, showWhy, sleep, stableName, waiting, withMembers} from './common.js';
-import {failureTable, failuresOf, fencingTable, fencingsOf, loadSettings} from './details.js';
+import {checkTable, checksOf, failureTable, failuresOf, fencingTable, fencingsOf, loadSettings} from './details.js';
 import {openOperation} from './operation.js';
 
 const requestWhy = latestOnly();
@@ -60,7 +60,7 @@ function resourceOperations(resource, root) {
   ].filter((each) => each);
 }
 
-/** Returns what the selected subject is, its operations, its failures, and whose settings apply. */
+/** Returns what the selected subject is, its operations, its failures, whose settings apply, and its health checks. */
 function describeSelected() {
   const {nodes, resources} = cluster.status.status;
   const {kind, name} = selected;
@@ -70,10 +70,11 @@ function describeSelected() {
   if (root) {
     const resource = withMembers(root).find(isSelected);
     return [`${resource.agent ?? resource.kind}${root === resource ? '' : ` in the ${root.kind} ${root.name}`}`,
-      resourceOperations(resource, root), failuresOf(resource), root.flags?.includes('orphan') ? undefined : root.name];
+      resourceOperations(resource, root), failuresOf(resource), root.flags?.includes('orphan') ? undefined : root.name, checksOf(resource)];
   }
   return node
-    ? [`node, ${node.state.toLowerCase()}`, nodeOperations(node), cluster.status.failures.filter((each) => each.node === name), name]
+    ? [`node, ${node.state.toLowerCase()}`, nodeOperations(node), cluster.status.failures.filter((each) => each.node === name), name,
+      (cluster.status.checks ?? []).filter((each) => each.node === name)]
     : ['no longer in the cluster', [], []];
 }
 
@@ -81,9 +82,9 @@ export function updateInspector() {
   if (selected === undefined) {
     return;
   }
-  const [description, operations, failures, owner] = describeSelected();
+  const [description, operations, failures, owner, checks = []] = describeSelected();
   const isTarget = (name) => selected.kind === 'node' && name === selected.name;
-  fill(byId('past'), failures.length > 0 && failureTable(failures),
+  fill(byId('past'), checks.length > 0 && checkTable(checks), failures.length > 0 && failureTable(failures),
     fencingsOf(isTarget).length > 0 && [box('h3', '', 'Fencing history'), fencingTable(selected.name, isTarget, updateInspector)]);
   updateSettings(selected, owner);
   byId('subject-kind').textContent = description;

@@ -24,6 +24,7 @@ import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
+import dev.drover.controller.protocol.OperatorRequest.RunChecks;
 import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
 import dev.drover.controller.protocol.OperatorRequest.SetTicket;
 import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
@@ -40,6 +41,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.controller.protocol.OperatorRequest.SkipWaits;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.controller.protocol.OperatorRequest.TestDevice;
+import dev.drover.controller.protocol.OperatorRequest.TryChangedChecks;
 import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
@@ -121,6 +123,8 @@ class OperatorRequestTest {
               "nodes-change {force=yes, leaving=a, skip-offline=yes}",
               new ChangeNodes("a", null, true, true)),
           entry("nodes-cancel {force=yes}", new CancelNodeChange(true)),
+          entry("checks-run {check=up, node=a, resource=web}", new RunChecks("web", "up", "a")),
+          entry("checks-try {name=c.yaml, text=x}", new TryChangedChecks("c.yaml", "x")),
           entry("nodes-show {}", new ShowNodes()),
           entry("state-show {}", new ShowState()),
           entry("state-export {}", new ExportState()),

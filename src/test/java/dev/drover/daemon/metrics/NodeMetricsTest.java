@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.executor.check.CheckReading;
 import dev.drover.format.InputException;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.NodeFlag;
+import java.math.BigDecimal;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +80,20 @@ class NodeMetricsTest {
     assertThat(sample.scrape())
         .contains("nodes{node=\"far\",status=\"online\",type=\"remote\"} 1.0")
         .doesNotContain("nodes{node=\"guest\"");
+  }
+
+  @Test
+  void describesTheChecksOfThisNode() {
+    Map<String, String> settings = Map.of("command", "a", "attribute", "height", "startup", "0");
+    sample.runCheck(new CheckConfig("height", settings), new CheckReading(null, BigDecimal.TEN));
+    sample.runCheck(new CheckConfig("up", settings), CheckReading.failed("exit code 1"));
+    assertValues(
+        "drover_check_state",
+        """
+        {check="height",node="a",resource="web",state="passing"} 1.0
+        {check="up",node="a",resource="web",state="failing"} 1.0
+        """);
+    assertValues("drover_check_value", "{check=\"height\",node=\"a\",resource=\"web\"} 10.0\n");
   }
 
   @Test

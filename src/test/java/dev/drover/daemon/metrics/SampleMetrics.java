@@ -16,11 +16,18 @@ import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.diagnosis.ReplicationState;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.check.CheckHost;
+import dev.drover.executor.check.CheckReading;
+import dev.drover.executor.check.OtherNodes;
+import dev.drover.executor.check.ResourceChecks;
+import dev.drover.executor.process.TaskTimer;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.preview.TransitionPreview;
@@ -34,6 +41,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Writes the metrics of a member without a daemon. Its cluster has all that a metric describes. */
 final class SampleMetrics implements AutoCloseable {
@@ -208,6 +216,54 @@ final class SampleMetrics implements AutoCloseable {
                         Map.of(),
                         null,
                         List.of()))));
+  }
+
+  /** Starts a health check on this node, whose first run has a result at once. */
+  void runCheck(CheckConfig check, CheckReading reading) {
+    ResourceChecks checks = new ResourceChecks(new SingleRunHost(reading), "web", null, () -> {});
+    checks.start(check.toOptions(), false, Duration.ZERO);
+    context.statistics().checks().add(checks);
+  }
+
+  private record SingleRunHost(CheckReading reading) implements CheckHost, TaskTimer {
+    @Override
+    public TaskTimer timer() {
+      return this;
+    }
+
+    @Override
+    public void schedule(Duration delay, Runnable task) {
+      if (delay.isZero()) {
+        task.run();
+      }
+    }
+
+    @Override
+    public Duration now() {
+      return Duration.ZERO;
+    }
+
+    @Override
+    public ResourceAgent.RunningCall read(
+        String resource, CheckConfig check, Consumer<CheckReading> then) {
+      then.accept(reading);
+      return () -> {};
+    }
+
+    @Override
+    public void publish(String attribute, String value, Runnable then) {
+      then.run();
+    }
+
+    @Override
+    public void readOtherNodes(String attribute, Consumer<Optional<OtherNodes>> then) {
+      then.accept(Optional.empty());
+    }
+
+    @Override
+    public long currentTimeMillis() {
+      return NOW.toEpochMilli();
+    }
   }
 
   /** Returns the metrics of a daemon that hangs. */

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Scanner;
@@ -99,6 +100,45 @@ class CheckReadingTest {
     assertThat(answer("HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{\"result\": 1}"))
         .contains("without a complete response");
     assertThat(answer("one two three\r\n")).isEqualTo("the response is not valid HTTP");
+  }
+
+  @Test
+  void numbersKeepTheirDigits() throws IOException {
+    for (String number : List.of("1.10", "12345678.5", "0.00001", "1234567890123456789.25")) {
+      String response = OK + "{\"a\": " + number + "}";
+      assertThat(answer(response, "post", "{}", "value", "/a", "expect", number, "attribute", "a"))
+          .isEqualTo(number);
+    }
+    assertThat(answer(OK + "{\"a\": 1.10}", "post", "{}", "value", "/a", "expect", "1.1"))
+        .isEqualTo("passed");
+    assertThat(answer(OK + "{\"a\": \"1.10\"}", "post", "{}", "value", "/a", "expect", "1.1"))
+        .isEqualTo("the value is not `1.1`");
+  }
+
+  @Test
+  void acceptsUnusualButValidResponses() throws IOException {
+    String body = "{\"result\": 7}";
+    for (String head :
+        List.of(
+            "HTTP/1.1 200 OK\nContent-Length: 13\n\n",
+            "HTTP/1.1 200 OK\r\nContent-Length: 13\r\nContent-Length: 13\r\n\r\n",
+            "HTTP/1.1 200 OK\r\nContent-Length: 13, 13\r\n\r\n",
+            "HTTP/1.1 200 OK\r\nSet-Cookie: " + "a".repeat(100_000) + "\r\n\r\n",
+            "HTTP/1.0 200\r\n\r\n")) {
+      assertThat(answer(head + body)).as("%.60s", head).isEqualTo("7");
+    }
+    assertThat(answer("HTTP/1.1 200 OK\nTransfer-Encoding: chunked\n\nd\n" + body + "\n0\n\n"))
+        .isEqualTo("7");
+    assertThat(answer("HTTP/1.1 200 OK\r\nContent-Length: 13\r\nContent-Length: 5\r\n\r\n" + body))
+        .isEqualTo("the response is not valid HTTP");
+  }
+
+  @Test
+  void statusDecidesWhichResponsesPass() throws IOException {
+    String denied = "HTTP/1.1 401 Unauthorized\r\n\r\n";
+    assertThat(answer(denied, "post", "{}", "status", "200-299, 401")).isEqualTo("passed");
+    assertThat(answer(OK, "post", "{}", "status", "204")).isEqualTo("HTTP status 200");
+    assertThat(answer(OK + " ".repeat((8 << 20) + 1), "post", "{}")).isEqualTo("passed");
   }
 
   /** The node lists all transactions of the block before its height. */

@@ -89,6 +89,7 @@ class MonitoringStatusXmlTest {
             "ann",
             List.of(),
             List.of(),
+            List.of(),
             List.of(fencing),
             List.of(),
             List.of(),

@@ -3,7 +3,6 @@ package dev.drover.daemon.command.check;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
-import dev.drover.executor.SecretFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.configuration.CheckMistake;
 import dev.drover.format.yaml.ProblemCollector;
@@ -15,6 +14,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.Secrets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +69,7 @@ public record ClusterFileCompatibilityCheck(
   public void checkAddedOptions(
       String name, Configuration configuration, String presentName, Configuration present) {
     checkHealthChecks(name, configuration, present);
+    checkNewCheckSettings(name, configuration, present);
     checkSecretFiles(name, configuration, present);
     for (var since : NEW_OPTIONS.entrySet()) {
       String option = since.getKey();
@@ -103,6 +104,48 @@ public record ClusterFileCompatibilityCheck(
   }
 
   /**
+   * Checks request bodies that are written as maps, unless the present file has one.
+   *
+   * @throws IllegalArgumentException if a member may not be able to read them
+   */
+  public void checkAddedBodies(String name, String text, ClusterStateSnapshot present) {
+    List<String> older = membersBefore(NodeProtocolVersions.CHECK_DETAILS_VERSION);
+    if (!older.isEmpty()
+        && NewCheckSettings.hasStructuredBody(name, text)
+        && !NewCheckSettings.hasStructuredBody(
+            present.configurationName(), present.configurationText())) {
+      rejectOlder(
+          older,
+          name + ": found a map or list as `post`",
+          "write it as JSON in quotes, or " + UPGRADE);
+    }
+  }
+
+  /** An older node would report such a check as invalid, and so restart its service. */
+  private void checkNewCheckSettings(
+      String name, Configuration configuration, Configuration present) {
+    Optional<String> found = NewCheckSettings.findIn(configuration);
+    if (found.isPresent()) {
+      boolean isInUse = NewCheckSettings.findIn(present).isPresent();
+      rejectOlder(
+          olderNodes(NodeProtocolVersions.CHECK_DETAILS_VERSION, configuration, isInUse),
+          name + ": found " + found.get(),
+          "start or upgrade every node first");
+    }
+  }
+
+  /**
+   * Returns the nodes that may not know a feature. If it is in use, members that are down knew it.
+   */
+  private List<String> olderNodes(int version, Configuration configuration, boolean isInUse) {
+    Set<String> older = new TreeSet<>(isInUse ? List.of() : membersBefore(version));
+    Stream.concat(configuration.nodes().stream().map(NodeConfig::name), members.get().stream())
+        .filter(node -> protocolVersions.hasReportedOlder(node, version))
+        .forEach(older::add);
+    return List.copyOf(older);
+  }
+
+  /**
    * Older nodes would disregard checks and role commands, and no reader validates those of a CIB.
    */
   private void checkHealthChecks(String name, Configuration configuration, Configuration present) {
@@ -113,12 +156,11 @@ public record ClusterFileCompatibilityCheck(
       throw new IllegalArgumentException(
           "%s: found `%s`, expected %s".formatted(name, mistake.found(), mistake.expected()));
     }
-    int version = NodeProtocolVersions.CHECKS_VERSION;
-    Set<String> older =
-        new TreeSet<>(CheckConfig.hasChecksOrRoles(present) ? List.of() : membersBefore(version));
-    Stream.concat(configuration.nodes().stream().map(NodeConfig::name), members.get().stream())
-        .filter(node -> protocolVersions.hasReportedOlder(node, version))
-        .forEach(older::add);
+    List<String> older =
+        olderNodes(
+            NodeProtocolVersions.CHECKS_VERSION,
+            configuration,
+            CheckConfig.hasChecksOrRoles(present));
     if (!older.isEmpty() && CheckConfig.hasChecksOrRoles(configuration)) {
       throw new IllegalArgumentException(
           "%s: found `checks` or `roles`, but %s runs an older release that cannot run them, or has not reported its release yet%nhint: start or upgrade every node first"
@@ -129,31 +171,35 @@ public record ClusterFileCompatibilityCheck(
   /** Rejects a new reference to a file that would be used as the password itself. */
   private void checkSecretFiles(String name, Configuration configuration, Configuration present) {
     var added = ConfigurationSettings.list(configuration);
-    added.removeIf(setting -> !setting.value().startsWith(SecretFiles.PREFIX));
+    added.removeIf(setting -> !setting.value().startsWith(Secrets.FILE_PREFIX));
+    added.removeIf(setting -> isReadByCheck(setting, configuration));
     added.removeAll(ConfigurationSettings.list(present));
     for (var setting : added) {
       String found =
           "%s: found `secret-file:` in `%s` of `%s`"
               .formatted(name, setting.name(), setting.owner().name());
-      if (!SecretFiles.isReference(setting.name(), setting.value())
+      if (!Secrets.isFileReference(setting.name(), setting.value())
           || CheckConfig.isCheckOrRoleOption(setting.name())
           || setting.owner().agents().stream()
               .noneMatch(agent -> agent.isFenceDevice() || agent.standard().equals("ocf"))) {
         throw new IllegalArgumentException(
             found
-                + ", expected it before an absolute path, in a password of an OCF or fence agent");
+                + ", expected it before an absolute path, in a password of a check, or of an OCF or fence agent");
       }
-      Set<String> older = new TreeSet<>(membersBefore(SECRET_FILES_PROTOCOL_VERSION));
-      configuration.nodes().stream()
-          .map(NodeConfig::name)
-          .filter(node -> protocolVersions.hasReportedOlder(node, SECRET_FILES_PROTOCOL_VERSION))
-          .forEach(older::add);
+      List<String> older = olderNodes(SECRET_FILES_PROTOCOL_VERSION, configuration, false);
       if (!older.isEmpty()) {
         throw new IllegalArgumentException(
             "%s, but %s runs an older release, or has not reported its release yet%nhint: start or upgrade every node first"
                 .formatted(found, String.join(", ", older)));
       }
     }
+  }
+
+  /** Whether a setting belongs to a check, whose references were examined with its other keys. */
+  private static boolean isReadByCheck(
+      ConfigurationSettings.Setting setting, Configuration configuration) {
+    return setting.name().startsWith(CheckConfig.PREFIX)
+        && configuration.findResource(setting.owner().name()).isPresent();
   }
 
   /** Rejects the section that only simulations read, and that earlier releases do not know. */

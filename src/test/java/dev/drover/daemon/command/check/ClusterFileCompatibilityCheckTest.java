@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.ClusterMessage.LogStatus;
 import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
@@ -105,6 +106,41 @@ class ClusterFileCompatibilityCheckTest {
       assertThatThrownBy(() -> checkParameter(4, "ocf:a:b", parameter))
           .hasMessageContaining("expected it before an absolute path");
     }
+  }
+
+  @Test
+  void rejectsNewSettingsOfChecksUntilAllMembersKnowThem() throws Exception {
+    checkHealthCheck(4, "http: 'https://a', token: t, post: '{}'");
+    for (String settings :
+        List.of(
+            "http: 'http://my_host/'",
+            "tcp: 'my_db:1'",
+            "command: a, passes: 2",
+            "http: 'https://a', ca-file: /a",
+            "http: 'https://a', server-name: b",
+            "http: 'http://a', status: 401",
+            "http: 'http://a', post: {id: 1}",
+            "http: 'http://a', headers: {X-Key: 'secret-file:/a'}",
+            "http: 'http://a', user: a, password: 'secret-file:/a'",
+            "http: 'http://a', token: 'secret-file:/a'")) {
+      checkHealthCheck(5, settings);
+      assertThatThrownBy(() -> checkHealthCheck(4, settings))
+          .as(settings)
+          .hasMessageContaining("b runs an older release");
+    }
+  }
+
+  private static void checkHealthCheck(int version, String settings) throws Exception {
+    String text = "{nodes: [a, b], checks: {up: {%s}}}".formatted(settings);
+    NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, version, true));
+    var check = new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
+    check.checkAddedBodies("c.yaml", text, ClusterStateSnapshot.empty());
+    check.checkAddedOptions(
+        "c.yaml",
+        ClusterFileReader.read(text, "test").configuration(),
+        "c.yaml",
+        Configuration.EMPTY);
   }
 
   private static void checkParameter(int version, String agent, String parameter) throws Exception {

@@ -2,12 +2,18 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.controller.protocol.JsonResponse;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedRequests;
+import dev.drover.executor.check.CheckTrial;
 import dev.drover.policy.RecipePolicies;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -184,6 +190,86 @@ class HealthChecksTest {
       assertCalls(cluster, "start web", 2);
       cluster.apply(plain);
       cluster.awaitRunning("web", "n1");
+    }
+  }
+
+  @Test
+  void statusShowsEachStateAndTheJournalTheCauseOnce() {
+    try (ScriptedCluster cluster = pair()) {
+      cluster.start(cluster.configuration().replace("failures: 2", "failures: 9"));
+      cluster.awaitStatus("web on n1: `height` passing, value 50");
+      assertThat(cluster.succeed("status", Map.of("as", "json")))
+          .containsIgnoringWhitespaces(
+              "\"resource\": \"web\", \"check\": \"height\", \"node\": \"n1\", \"state\": \"passing\"");
+      requests(cluster, "n1").isRefusing = true;
+      cluster.awaitStatus("`height` failing");
+      cluster.runFor(Duration.ofSeconds(8));
+      requests(cluster, "n1").isRefusing = false;
+      cluster.awaitStatus("`height` passing");
+      assertThat(cluster.countLogLines("web: check `height` does not pass: Connection refused"))
+          .isOne();
+      cluster.assertLogged("does not pass", "web: check `height` passes");
+      assertThat(cluster.events()).doesNotContain("#check-");
+
+      cluster.succeed("amend", Operator.nodeAttribute("n1", "maintenance", "true"));
+      cluster.await("the check pauses", () -> !cluster.status().contains("Health Checks"));
+    }
+  }
+
+  @Test
+  void flappingNodeStaysRedUntilItsCheckPassesSeveralTimesInARow() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0))) {
+      cluster.start(
+          cluster
+                  .configuration()
+                  .replaceFirst("options: \\{", "$0node-health-strategy: migrate-on-red, ")
+              + "checks: {uplink: {tcp: \"192.0.2.1:22\", interval: 1s, failures: 2, passes: 5, startup: 0}}\n");
+      for (int i = 0; i < 6; i++) {
+        requests(cluster, "n1").isRefusing = true;
+        cluster.runFor(Duration.ofSeconds(4));
+        requests(cluster, "n1").isRefusing = false;
+        cluster.runFor(Duration.ofSeconds(3));
+      }
+      assertCalls(cluster, "start web", 2);
+      assertThat(cluster.isRunning("web", "n2")).isTrue();
+      cluster.awaitRunning("web", "n1");
+    }
+  }
+
+  @Test
+  void exampleOfTheManualMovesASickServiceWithinThirtySeconds() throws IOException {
+    String example =
+        Files.readAllLines(Path.of("docs/health-checks.md")).stream()
+            .filter(line -> line.strip().startsWith("up: {http:"))
+            .findFirst()
+            .orElseThrow();
+    try (ScriptedCluster cluster = pair()) {
+      cluster.start(
+          cluster
+              .configuration()
+              .replace(SimulatedRequests.CHECKS, ", checks: {" + example + "}")
+              .replace("priority: 10", "migration-threshold: 2"));
+      cluster.runFor(MINUTE);
+      Duration start = cluster.now();
+      requests(cluster, "n1").isRefusing = true;
+      cluster.awaitRunning("web", "n2");
+      assertThat(cluster.now().minus(start)).isLessThan(Duration.ofSeconds(30));
+    }
+  }
+
+  @Test
+  void checksAreTriedOnWorkerNodesBeforeTheyExist() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 1))) {
+      cluster.start(cluster.configuration());
+      cluster.awaitAllOnline();
+      List<String> nodes = cluster.simulation.setup.nodeNames();
+      String worker = nodes.get(nodes.size() - 1);
+      requests(cluster, worker).isRefusing = true;
+      String text = cluster.configuration() + "checks: {uplink: {tcp: \"192.0.2.1:22\"}}\n";
+      var response = cluster.send("checks-try", Map.of("name", "cluster.yaml", "text", text));
+      assertThat(JsonResponse.read(response, CheckTrial.Batch.class).orElseThrow().trials())
+          .extracting(trial -> trial.node() + " " + trial.result().label())
+          .containsExactlyInAnyOrder("n1 passed", "n2 passed", worker + " failed");
     }
   }
 

@@ -1,0 +1,70 @@
+package dev.drover.daemon.execution;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.JsonResponse;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.check.CheckTrial;
+import dev.drover.format.configuration.CheckMistake;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.status.CheckState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** Answers the leader's questions about the health checks of this node. On the event loop only. */
+public final class CheckQuestionHandler {
+  /** Asks for the {@link States} of all running checks. */
+  public static final String STATES_COMMAND = "member-check-states";
+
+  /** Asks for a {@link CheckTrial}; the arguments are its options, and {@link #RESOURCE}. */
+  public static final String TRIAL_COMMAND = "member-try-check";
+
+  /** The argument with the resource of a check. */
+  public static final String RESOURCE = "#resource";
+
+  /** Keeps the response far below the size of a message. */
+  private static final int MAX_STATES = 2000;
+
+  /** The states of the checks of one node, as they are sent. */
+  public record States(List<CheckState> states) {}
+
+  private final NodeContext context;
+  private final ResourceAgent agents;
+  private final Executor fileReader;
+
+  CheckQuestionHandler(NodeContext context, ResourceAgent agents, Executor fileReader) {
+    this.context = context;
+    this.agents = agents;
+    this.fileReader = fileReader;
+  }
+
+  CommandResponse listStates() {
+    List<CheckState> worstFirst =
+        context.statistics().checks().states(context.node()).stream()
+            .sorted(Comparator.comparing(CheckState::verdict))
+            .limit(MAX_STATES)
+            .toList();
+    return JsonResponse.of(new States(worstFirst));
+  }
+
+  void tryCheck(Map<String, String> arguments, Consumer<CommandResponse> respond) {
+    List<CheckConfig> checks = CheckConfig.in(arguments);
+    String resource = arguments.get(RESOURCE);
+    if (resource == null || checks.size() != 1 || !CheckMistake.findAll(checks.get(0)).isEmpty()) {
+      respond.accept(CommandResponse.invalid("expected a resource and one valid check"));
+      return;
+    }
+    fileReader.execute(
+        () ->
+            CheckTrial.run(
+                agents,
+                context.machine().monotonicClock(),
+                resource,
+                checks.get(0),
+                context.node(),
+                trial -> context.loop().execute(() -> respond.accept(JsonResponse.of(trial)))));
+  }
+}
