@@ -72,9 +72,9 @@ public record CheckReading(@Nullable String problem, @Nullable BigDecimal value,
     }
     Optional<String> value = JsonValues.find(response, pointer);
     if (value.isPresent()) {
-      String expected = check.settings().get("expect");
+      String expected = check.settings().getOrDefault("expect", value.get());
       boolean isSameNumber =
-          expected != null
+          !expected.equals(value.get())
               && isSameNumber(expected, value.get())
               && JsonValues.containsNumber(response, pointer);
       return ofValue(check, isSameNumber ? expected : value.get());

@@ -127,7 +127,7 @@ class CheckReadingTest {
             "HTTP/1.0 200\r\n\r\n")) {
       assertThat(answer(head + body)).as("%.60s", head).isEqualTo("7");
     }
-    assertThat(answer("HTTP/1.1 200 OK\nTransfer-Encoding: chunked\n\nd\n" + body + "\n0\n\n"))
+    assertThat(answer("HTTP/1.1 200 OK\nTransfer-Encoding: chunked\n\nd\r\n" + body + "\r\n0\r\n\r\n"))
         .isEqualTo("7");
     assertThat(answer("HTTP/1.1 200 OK\r\nContent-Length: 13\r\nContent-Length: 5\r\n\r\n" + body))
         .isEqualTo("the response is not valid HTTP");
