@@ -9,6 +9,8 @@ options:
   fencing-action: "off"
   x-suppress-fencing-shares-power:
     The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
+  x-suppress-failures-never-expire:
+    After repeated failures on a node, an operator checks its data, and then runs `drover resource cleanup`.
 
 defaults:
   resource: {resource-stickiness: 10, migration-threshold: 5}

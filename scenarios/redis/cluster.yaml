@@ -7,6 +7,8 @@ options:
   fencing-action: "off"
   x-suppress-fencing-shares-power:
     The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
+  x-suppress-failures-never-expire:
+    After repeated failures on a node, an operator checks its data, and then runs `drover resource cleanup`.
 
 defaults:
   # The agent's promotion scores differ by the number of clients. Stickiness keeps that from moving the primary.

@@ -10,6 +10,8 @@ options:
   x-suppress-fencing-shares-power:
     The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
   x-suppress-stop-timeout-too-short: A service that does not stop within 20 s is fenced, so that the backup signs sooner.
+  x-suppress-failures-never-expire:
+    A machine on which a service has failed three times gets it back only after an operator has run `drover resource cleanup`.
 
 defaults:
   resource:

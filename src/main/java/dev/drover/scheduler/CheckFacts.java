@@ -3,9 +3,11 @@ package dev.drover.scheduler;
 import dev.drover.fencing.FencingTopology;
 import dev.drover.fencing.device.FencingDevice.DeviceDelay;
 import dev.drover.fencing.device.FencingDeviceReader;
+import dev.drover.format.configuration.CheckMistake;
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Score;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.FencingTargetOptions;
@@ -14,6 +16,7 @@ import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.ConfiguredAgent;
+import dev.drover.model.fact.ConfiguredCheck;
 import dev.drover.model.fact.DeviceForNode;
 import dev.drover.model.fact.LocationCondition;
 import dev.drover.model.fact.LocationPreference;
@@ -30,8 +33,10 @@ import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
 import dev.drover.scheduler.facts.PrimitiveDefinition;
 import dev.drover.scheduler.resources.ScheduledResource;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -42,6 +47,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the facts about a configuration that checks need, but decisions do not. */
 final class CheckFacts {
@@ -54,6 +60,7 @@ final class CheckFacts {
   private final Instant now;
   private final LocationRuleContext context;
   private final Set<Object> facts = new LinkedHashSet<>();
+  private final Map<String, Boolean> sharedAttributes = new HashMap<>();
 
   private CheckFacts(ClusterState state, DecisionInput input, Instant now) {
     this.state = state;
@@ -116,7 +123,29 @@ final class CheckFacts {
                 context.resourceValues().parameters(primitive.name(), node.id())));
       }
       STATE_CHANGES.forEach(task -> facts.add(input.operations().findOrCreate(primitive, task, 0)));
+      CheckConfig.in(primitive.options()).stream()
+          .filter(check -> CheckMistake.findAll(check).isEmpty())
+          .forEach(check -> addHealthCheck(primitive, check));
     }
+  }
+
+  private void addHealthCheck(PrimitiveDefinition primitive, CheckConfig check) {
+    Duration grace = Collections.max(List.of(check.startup(), check.advancesWithin()));
+    Duration failingRuns = check.interval().plus(check.timeout()).multipliedBy(check.failures());
+    facts.add(
+        new ConfiguredCheck(
+            primitive.name(),
+            check.name(),
+            CheckConfig.NODE_AGENT.equals(primitive.agent()),
+            !check.appliesTo(false),
+            grace.plus(failingRuns).toMillis(),
+            !check.advancesWithin().isZero() && !isShared(check.attribute())));
+  }
+
+  private boolean isShared(@Nullable String attribute) {
+    return attribute != null
+        && sharedAttributes.computeIfAbsent(
+            attribute, name -> CheckConfig.isShared(name, configuration));
   }
 
   private void addDevices() {

@@ -50,6 +50,15 @@ class BuiltInChecksTest {
   private static final String MOVES_IMPORTANT = "moves-important-service";
   private static final String HELPER =
       "resource: {primitive: helper, agent: \"lsb:p\", options: {priority: 1}, operations: {monitor: 5s}}";
+  private static final String WITH_PROMOTED =
+      "{colocate: helper, with: db-clone, with-role: Promoted, score: INFINITY}";
+  private static final String IMPORTANT_DB = "promotable: true => promotable: true, priority: 10";
+  private static final String ROLE_COMMANDS =
+      "resource: {clone: signers, options: {promotable: true}, of: {primitive: signer, agent: \"systemd:s\", roles: {promote: p, demote: d, query: q}}}";
+  private static final String NO_EXPIRY = ", failure-timeout: 2h => ";
+  private static final String NODE_CHECK = "checks: {uplink: {command: \"true\"}}";
+  private static final String RED_BANS = "option: node-health-strategy: migrate-on-red";
+  private static final String PROGRESSIVE = "option: node-health-strategy: progressive";
   private static final String ORDER = "{order: [promote db-clone, start site]} => ";
   private static final String NO_ORDER = ORDER + "{order: [db-clone, site]}";
   private static final String PROXY =
@@ -100,6 +109,14 @@ class BuiltInChecksTest {
 
   private static String ofWeb(String options) {
     return "critical: true => " + options;
+  }
+
+  private static String checkOfWeb(String settings) {
+    return "monitor: 30s} => monitor: 30s}, checks: {up: {command: x, " + settings + "}}";
+  }
+
+  private static String checkOfDb(String settings) {
+    return "primitive: db => primitive: db\n      checks: {up: {command: x, " + settings + "}}";
   }
 
   private static String stopOfWeb(String options) {
@@ -278,6 +295,104 @@ class BuiltInChecksTest {
               .fixed()
               .unless("score: 500 => score: 50")
               .unless("with: web => with: db-clone"),
+          reports(MOVES_IMPORTANT, "helper", HELPER, WITH_PROMOTED, IMPORTANT_DB)
+              .fixed()
+              .butNot(HELPER, WITH_PROMOTED)
+              .unless("score: INFINITY} => score: INFINITY, influence: false}")
+              .unless("score: INFINITY => score: 5000")
+              .unless("lsb:p => ocf:heartbeat:IPaddr2")
+              .unless("ocf:test:database => ocf:linbit:drbd"),
+          reports(
+                  MOVES_IMPORTANT,
+                  "helper",
+                  HELPER,
+                  "{colocate: helper, with: db-clone, with-role: Promoted, score: -INFINITY}",
+                  "primitive: db => primitive: db\n      options: {priority: 10}",
+                  "resource-stickiness: 100 => resource-stickiness: INFINITY")
+              .fixed()
+              .unless("score: -INFINITY => score: -5000"),
+          reports(
+                  MOVES_IMPORTANT,
+                  "helper",
+                  HELPER,
+                  "{colocate: helper, with: web, score: INFINITY}",
+                  "options: {priority: 10} => options: {priority: 0}",
+                  "ocf:test:address => ocf:heartbeat:IPaddr2",
+                  IMPORTANT_DB)
+              .fixed()
+              .unless("Promoted, score: INFINITY => Promoted, score: INFINITY, influence: false"),
+          reports(
+                  "moves-back",
+                  "signers",
+                  ROLE_COMMANDS,
+                  "{locate: signers, on: a, role: Promoted, score: 50}")
+              .unless("{locate: signers, on: b, role: Promoted, score: 50}")
+              .unless(
+                  HELPER, "{colocate: helper, with: signers, with-role: Promoted, score: INFINITY}")
+              .butNot(ROLE_COMMANDS, "{locate: signers, on: a, score: 50}"),
+          reports("failures-never-expire", "site", NO_EXPIRY)
+              .fixed()
+              .unless("migration-threshold: 5 => migration-threshold: INFINITY")
+              .unless("migration-threshold: 5 => migration-threshold: 0"),
+          reports("failures-never-expire", "site", ofWeb("failure-timeout: 0"))
+              .fixed()
+              .unless("monitor: 30s => monitor: {interval: 30s, on-fail: ignore}"),
+          reports("failures-never-expire", "db-clone", NO_EXPIRY).fixed(),
+          reports(
+                  "failures-never-expire",
+                  "node-checks",
+                  NO_EXPIRY,
+                  "resource: {clone: node-checks, of: {primitive: p, agent: \"lsb:p\", operations: {monitor: 5s}}}")
+              .butNot(NO_EXPIRY, NODE_CHECK),
+          reports("check-never-runs", "web", checkOfWeb("role: Promoted"))
+              .butNot(checkOfWeb("role: Unpromoted")),
+          reports(
+                  "check-never-runs",
+                  "db",
+                  checkOfDb("role: Promoted"),
+                  "promotable: true => promotable: false")
+              .butNot(checkOfDb("role: Promoted")),
+          reports(
+                  "check-failures-expire",
+                  "web",
+                  checkOfWeb("startup: 10min"),
+                  ofWeb("failure-timeout: 10min"))
+              .fixed()
+              .unless("startup: 10min => startup: 5min")
+              .unless("migration-threshold: 5 => migration-threshold: 1")
+              .unless(ban("site", "b", "")),
+          reports("check-failures-expire", "db", checkOfDb("interval: 40min")).fixed(),
+          reports("check-failures-expire", "db", checkOfDb("advances-within: 2h")).fixed(),
+          reports("progress-not-compared", "web", checkOfWeb("advances-within: 30s"))
+              .butNot(checkOfWeb("attribute: height")),
+          reports(
+                  "progress-not-compared",
+                  "web",
+                  checkOfWeb("advances-within: 30s, attribute: height"))
+              .unless(checkOfDb("attribute: height")),
+          reports("progress-not-compared", "db", checkOfDb("advances-within: 30s"))
+              .butNot(checkOfDb("advances-within: 30s, attribute: height")),
+          reports("all-nodes-red", "", NODE_CHECK, RED_BANS)
+              .butNot(
+                  NODE_CHECK,
+                  PROGRESSIVE,
+                  "option: node-health-red: -10000",
+                  "option: node-health-base: 10000")
+              .butNot(NODE_CHECK)
+              .butNot(RED_BANS)
+              .butNot(ban("node-checks", "b", ""), NODE_CHECK, RED_BANS),
+          reports("all-nodes-red", "", NODE_CHECK, "option: node-health-strategy: only-green")
+              .butNot(),
+          reports("all-nodes-red", "", NODE_CHECK, PROGRESSIVE, "option: node-health-red: -500")
+              .unless("option: node-health-base: 500")
+              .unless("red: -500 => red: -50"),
+          reports(
+                  "all-nodes-red",
+                  "",
+                  RED_BANS,
+                  "resource: {clone: cpus, of: {primitive: cpu, agent: \"ocf:pacemaker:HealthCPU\"}}")
+              .butNot(RED_BANS, "resource: {primitive: cpu, agent: \"ocf:pacemaker:HealthCPU\"}"),
+          reports("health-ignored", "", NODE_CHECK).fixed(),
           reports(MOVES_IMPORTANT, "web", ofWeb("priority: 1"))
               .fixed()
               .butNot(ofWeb("priority: 10")),

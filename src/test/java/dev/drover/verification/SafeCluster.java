@@ -29,7 +29,7 @@ final class SafeCluster {
       options:
         priority-fencing-delay: 15s
       defaults:
-        resource: {resource-stickiness: 100, migration-threshold: 5}
+        resource: {resource-stickiness: 100, migration-threshold: 5, failure-timeout: 2h}
       nodes:
         a:
         b:

@@ -4,6 +4,7 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Names the agent of a configured primitive, for checks. Parameters that differ between nodes give
@@ -17,6 +18,31 @@ import java.util.Map;
 @InputFact(from = Stage.VERIFY)
 public record ConfiguredAgent(
     String resource, String name, String type, Map<String, String> parameters) {
+  private static final Set<String> ADDRESS_AGENTS =
+      Set.of(
+          "IPaddr",
+          "IPaddr2",
+          "IPv6addr",
+          "IPsrcaddr",
+          "SendArp",
+          "Route",
+          "azure-lb",
+          "awseip",
+          "awsvip",
+          "aws-vpc-move-ip",
+          "gcp-ilb",
+          "gcp-vpc-move-vip",
+          "gcp-vpc-move-route");
+
+  /** Whether it only leads clients to a node, as an IP address or a route does. */
+  public boolean isAddress() {
+    return ADDRESS_AGENTS.contains(type);
+  }
+
+  /** Whether it sets health attributes of its node, as node checks do. */
+  public boolean reportsHealth() {
+    return name.equals("check:node") || name.startsWith("ocf:pacemaker:Health");
+  }
 
   /** The value of a parameter; empty if it is not set. */
   public String parameter(String parameter) {
