@@ -594,3 +594,122 @@ cluster:
     - {primitive: san, agent: "stonith:fence_scsi", options: {provides: unfencing}, parameters: {pcmk_host_list: "n1 n2"}}
 steps:
   - when: [{fence-device-fails: san}]
+---
+scenario: check-fails-on-all-nodes
+# why app: app runs on n2: it keeps restarting, last at 2026-01-01 00:19:24Z, because its check `up` fails on n1 and n2.
+# formerly app: app runs on n2: it moved there at 2026-01-01 00:02:48Z, after it or a colocated resource failed on n1.
+cluster:
+  nodes: [n1, n2]
+  defaults: {resource: {resource-stickiness: 100, migration-threshold: 2}}
+  resources:
+    - {primitive: app, agent: "systemd:app", checks: {up: {tcp: "127.0.0.1:80"}}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [{check: {name: up, fails: true}}, {time-passes: 20min}]
+---
+scenario: check-passes-again
+# why app: app runs on n2: it moved there at 2026-01-01 00:02:48Z, after its check `up` failed on n1; it stays because of its `resource-stickiness`.
+cluster:
+  nodes: [n1, n2]
+  defaults: {resource: {resource-stickiness: 100, migration-threshold: 2}}
+  resources:
+    - {primitive: app, agent: "systemd:app", checks: {up: {tcp: "127.0.0.1:80"}}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [{check: {name: up, fails: true}}, {time-passes: 20min}]
+  - when: [{check: {name: up}}, {time-passes: 2min}]
+---
+scenario: check-of-a-member-fails-on-all-nodes
+# why site: site runs on n2: app keeps restarting, last at 2026-01-01 00:19:27Z, because its check `up` fails on n1 and n2.
+# why ip: ip runs on n2: it moved there at 2026-01-01 00:02:50Z, after the check `up` of app failed on n1.
+cluster:
+  nodes: [n1, n2]
+  defaults: {resource: {resource-stickiness: 100, migration-threshold: 2}}
+  resources:
+    - {group: site, members: [{primitive: ip, agent: "ocf:pacemaker:Dummy"}, {primitive: app, agent: "systemd:app", checks: {up: {tcp: "127.0.0.1:80"}}}]}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [{check: {name: up, fails: true}}, {time-passes: 20min}]
+---
+scenario: check-of-a-clone-fails-on-all-nodes
+# why apps: apps runs on n1 and n2: app keeps restarting, last at 2026-01-01 00:19:24Z, because its check `up` fails on n1 and n2.
+cluster:
+  nodes: [n1, n2]
+  defaults: {resource: {resource-stickiness: 100, migration-threshold: 2}}
+  resources:
+    - {clone: apps, of: {primitive: app, agent: "systemd:app", checks: {up: {tcp: "127.0.0.1:80"}}}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [{check: {name: up, fails: true}}, {time-passes: 20min}]
+---
+scenario: check-of-one-instance-keeps-failing
+# why apps: apps runs on n1 and n2: app keeps restarting, last at 2026-01-01 00:19:24Z, because a check fails on n1 (check `up` failed: no response).
+cluster:
+  nodes: [n1, n2]
+  defaults: {resource: {resource-stickiness: 100}}
+  resources:
+    - {clone: apps, of: {primitive: app, agent: "systemd:app", checks: {up: {tcp: "127.0.0.1:80"}, admin: {tcp: "127.0.0.1:81"}}}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [{check: {name: up, fails: true, on: n1}}, {time-passes: 20min}]
+---
+scenario: check-of-one-instance-has-failed-once
+# why apps: apps runs on n1 and n2: app was restarted at 2026-01-01 00:01:25Z, after a check failed on n1 (check `up` failed: no response), and has not passed since.
+cluster:
+  nodes: [n1, n2]
+  defaults: {resource: {resource-stickiness: 100}}
+  resources:
+    - {clone: apps, of: {primitive: app, agent: "systemd:app", checks: {up: {tcp: "127.0.0.1:80"}}}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [{check: {name: up, fails: true, on: n1}}, {time-passes: 100s}]
+---
+scenario: check-of-one-instance-passes-again
+# why apps: apps runs on n1 and n2: all its instances run (clone-max=2).
+cluster:
+  nodes: [n1, n2]
+  defaults: {resource: {resource-stickiness: 100}}
+  resources:
+    - {clone: apps, of: {primitive: app, agent: "systemd:app", checks: {up: {tcp: "127.0.0.1:80"}}}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [{check: {name: up, fails: true, on: n1}}, {time-passes: 20min}]
+  - when: [{check: {name: up, on: n1}}, {time-passes: 2min}]
+---
+scenario: separation-cancels-a-preference
+# why vm1: vm1 runs on n1: its score there is the highest, because of its separation from vm2 (colocation `apart`) and its `resource-stickiness`, despite the constraint `not-n1`.
+cluster:
+  nodes: [n1, n2, n3]
+  defaults: {resource: {resource-stickiness: 1}}
+  resources:
+    - {primitive: vm1, agent: "ocf:pacemaker:Dummy"}
+    - {primitive: vm2, agent: "ocf:pacemaker:Dummy"}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {id: apart, colocate: vm2, with: vm1, score: -INFINITY}
+    - {id: not-n1, locate-pattern: "vm.*", where: {attribute: "#uname", is-not: n1}, score: 100}
+steps:
+  - when: []
+---
+scenario: separation-outweighs-a-preference
+# why db: db runs on n2: its score there is the highest, because of its separation from web (colocation `apart`), despite the constraint `near`.
+# formerly db: db runs on n2: its score there is the highest, because of the constraint `home` for web, despite the constraint `near`.
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: db, agent: "ocf:pacemaker:Dummy"}
+    - {primitive: web, agent: "ocf:pacemaker:Dummy"}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {id: apart, colocate: web, with: db, score: -INFINITY}
+    - {id: home, locate: web, on: n1, score: 200}
+    - {id: near, locate: db, on: n1, score: 50}
+steps:
+  - when: []

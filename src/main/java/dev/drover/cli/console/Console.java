@@ -15,6 +15,7 @@ import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
 import dev.drover.format.PackagedText;
+import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.simulator.exploration.Explorer;
 import dev.drover.simulator.page.SimulationPage;
 import dev.drover.simulator.report.ExplorationJson;
@@ -206,7 +207,8 @@ public final class Console implements AutoCloseable {
   }
 
   private Response explain(Parameters parameters) throws IOException {
-    return Route.json(connection.query(new ExplainSubject(parameters.require("subject"), true)));
+    return Route.json(
+        connection.query(new ExplainSubject(parameters.require("subject"), ReportForm.JSON)));
   }
 
   private Response verify(Parameters unused) throws IOException {

@@ -51,7 +51,12 @@ import picocli.CommandLine.Spec;
       "For a resource: why it runs or is promoted where it is, or not at all, and what would change that. For a node: why it was or has to be fenced, or is unavailable or empty.",
       "Without a file, the command asks the running cluster. It also explains anything that `drover simulate` reads, such as a CIB, a cluster file, a scenario or a report."
     },
-    footer = {"  drover why web", "  drover why web --at now", "  drover why node1 cluster.yaml"})
+    footer = {
+      "  drover why web",
+      "  drover why web --full",
+      "  drover why web --at now",
+      "  drover why node1 cluster.yaml"
+    })
 public final class WhyCommand implements Callable<Integer> {
   public static final String SUBJECT_LABEL = "RESOURCE|NODE";
 
@@ -85,6 +90,11 @@ public final class WhyCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description = "A policy, or a copy of the rules, for a file (default: the built-in rules).")
   private @Nullable Path rulesFolder;
+
+  @Option(
+      names = "--full",
+      description = "Also show the last moves, the scores and the tree of rules; implied by JSON.")
+  private boolean isFull;
 
   @Mixin private ScenarioSelection selection = new ScenarioSelection();
 
@@ -123,7 +133,14 @@ public final class WhyCommand implements Callable<Integer> {
     if (spec.commandLine().getParseResult().hasMatchedOption("--scenario")) {
       throw new ParameterException(spec.commandLine(), "`--scenario` requires a feature file");
     }
-    return site.createSender().sendAndPrint(new ExplainSubject(subject, output.isJson()));
+    return site.createSender().sendAndPrint(new ExplainSubject(subject, form()));
+  }
+
+  private ReportForm form() {
+    if (output.isJson()) {
+      return ReportForm.JSON;
+    }
+    return isFull ? ReportForm.TEXT : ReportForm.BRIEF_TEXT;
   }
 
   private int explainPastDecision(String timeOrId) throws IOException, InputException {
@@ -175,8 +192,7 @@ public final class WhyCommand implements Callable<Integer> {
           PrintableText.of(
                   heading
                       + "\n"
-                      + SubjectExplanationReport.of(
-                          explanation, StatePositionFinder.NONE, ReportForm.TEXT)
+                      + SubjectExplanationReport.of(explanation, StatePositionFinder.NONE, form())
                       + appendix)
               .stripTrailing());
     }
@@ -280,12 +296,7 @@ public final class WhyCommand implements Callable<Integer> {
   }
 
   private void print(Decision decision, StatePositionFinder positions) {
-    print(
-        SubjectExplanationReport.of(
-                explanationOf(decision),
-                positions,
-                output.isJson() ? ReportForm.JSON : ReportForm.TEXT)
-            .stripTrailing());
+    print(SubjectExplanationReport.of(explanationOf(decision), positions, form()).stripTrailing());
   }
 
   private void print(String text) {

@@ -5,6 +5,7 @@ import static dev.drover.controller.protocol.CommandArguments.NONE;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.report.ClusterStatusReport.Part;
+import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.StoredName;
@@ -624,17 +625,29 @@ public sealed interface OperatorRequest {
   @Verb("policy-support")
   record CheckPolicySupport() implements OperatorRequest {}
 
-  /** Explains why a resource or node is as it is. */
-  record ExplainSubject(String subject, boolean isJson) implements OperatorRequest {
+  /** Explains why a resource or node is as it is. A leader of 0.4.0 has no brief text. */
+  record ExplainSubject(String subject, ReportForm form) implements OperatorRequest {
     public static final String VERB = "why";
 
     @Override
     public Encoded encode() {
-      return new Encoded(VERB, NONE.with("subject", subject).with("as", isJson ? "json" : null));
+      String name =
+          switch (form) {
+            case BRIEF_TEXT -> "brief";
+            case TEXT -> null;
+            case JSON -> "json";
+          };
+      return new Encoded(VERB, NONE.with("subject", subject).with("as", name));
     }
 
     public static ExplainSubject read(CommandArguments arguments) {
-      return new ExplainSubject(arguments.require("subject"), "json".equals(arguments.get("as")));
+      ReportForm form =
+          switch (String.valueOf(arguments.get("as"))) {
+            case "brief" -> ReportForm.BRIEF_TEXT;
+            case "json" -> ReportForm.JSON;
+            default -> ReportForm.TEXT;
+          };
+      return new ExplainSubject(arguments.require("subject"), form);
     }
   }
 

@@ -10,7 +10,6 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.report.SubjectExplanationReport;
-import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import java.time.Instant;
@@ -44,7 +43,7 @@ record ExplanationHandler(
                         explanation,
                         ConfigurationTextReader.positions(
                             snapshot.configurationName(), snapshot.configurationText()),
-                        command.isJson() ? ReportForm.JSON : ReportForm.TEXT)))
+                        command.form())))
         .orElseGet(
             () ->
                 CommandResponse.invalid(

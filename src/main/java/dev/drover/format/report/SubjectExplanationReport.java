@@ -34,6 +34,9 @@ public final class SubjectExplanationReport {
 
   /** Lists the forms in which an explanation can be written. */
   public enum ReportForm {
+    /** The answer and its remedies. */
+    BRIEF_TEXT,
+    /** The same, followed by the history, the scores and the rules. */
     TEXT,
     JSON
   }
@@ -45,9 +48,15 @@ public final class SubjectExplanationReport {
    */
   public static String of(
       SubjectExplanation explanation, StatePositionFinder positions, ReportForm form) {
-    return form == ReportForm.TEXT
-        ? toText(explanation, positions)
-        : JsonObjectWriter.toJson(json -> writeMembers(json, explanation, positions));
+    if (form == ReportForm.JSON) {
+      return JsonObjectWriter.toJson(json -> writeMembers(json, explanation, positions));
+    }
+    SubjectExplanationReport report = new SubjectExplanationReport(positions);
+    report.writeAnswer(explanation);
+    if (form == ReportForm.TEXT) {
+      report.writeDetails(explanation);
+    }
+    return report.text.toString();
   }
 
   /** Writes an explanation as members of an object. */
@@ -66,22 +75,24 @@ public final class SubjectExplanationReport {
     return "found `%s`, expected the name of a resource or node%s".formatted(name, suggestion);
   }
 
-  private static String toText(SubjectExplanation explanation, StatePositionFinder positions) {
-    SubjectExplanationReport report = new SubjectExplanationReport(positions);
-    report.text.append(explanation.sentence()).append('\n');
+  private void writeAnswer(SubjectExplanation explanation) {
+    text.append(explanation.sentence()).append('\n');
     if (explanation.detail() != null) {
-      report.text.append("\nIn full: ").append(explanation.detail()).append('\n');
+      text.append("\nIn full: ").append(explanation.detail()).append('\n');
     }
-    report.writeAdvice(explanation.advice());
-    report.writeChanges(explanation.changes(), describe(explanation.goal()));
-    report.writeProof(explanation);
-    report.writeList("History", explanation.history());
-    report.writeScores(
+    writeAdvice(explanation.advice());
+    writeChanges(explanation.changes(), describe(explanation.goal()));
+    writeProof(explanation);
+  }
+
+  private void writeDetails(SubjectExplanation explanation) {
+    writeList("History", explanation.history());
+    writeScores(
         "Nodes",
         explanation.nodes().stream()
             .flatMap(node -> rows(node.node(), node.score(), node.parts(), node.obstacle()))
             .toList());
-    report.writeScores(
+    writeScores(
         "Promotion",
         explanation.nodes().stream()
             .filter(node -> node.promotionScore() != null)
@@ -94,11 +105,10 @@ public final class SubjectExplanationReport {
                         node.promotionObstacle()))
             .toList());
     if (!explanation.causes().isEmpty()) {
-      report.text.append("\nBecause:\n");
-      report.writeCauses(explanation.causes(), 1);
+      text.append("\nBecause:\n");
+      writeCauses(explanation.causes(), 1);
     }
-    report.writeList("Also", explanation.parts());
-    return report.text.toString();
+    writeList("Also", explanation.parts());
   }
 
   private void writeAdvice(List<Advice> advice) {

@@ -102,13 +102,21 @@ public final class OnDemandExplanation implements DecisionExplanation {
                   return stopped.findAll(primitive, answer.reason()).map(answer::because);
                 });
     Stream<Answer> own =
-        answer(name).stream()
+        Stream.concat(answer(name).stream(), answerAboutPlace(name).stream())
+            .distinct()
             .flatMap(
                 answer ->
                     answer.reason() instanceof Arrived arrived
                         ? Stream.of(answer, answer.because(arrived.reason()))
                         : Stream.of(answer));
     return Stream.concat(ofParts, own).flatMap(FormerWording::sentences).distinct();
+  }
+
+  /** Returns the answer as release 0.4.0 gave it, whose words expectations may quote. */
+  private Optional<Answer> answerAboutPlace(String name) {
+    return context().primitivesNamed(name).isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ResourceExplainer(context(), name).answerAboutPlace());
   }
 
   /** Returns the first sentence about a resource or node, before it is put into words. */
@@ -125,7 +133,8 @@ public final class OnDemandExplanation implements DecisionExplanation {
         ? Optional.empty()
         : Optional.of(
             Sentences.toRemember(
-                new ResourceExplainer(known, resource).explainDeparture(role, node)));
+                known.relatedRules.addTo(
+                    new ResourceExplainer(known, resource).explainDeparture(role, node))));
   }
 
   @Override

@@ -250,6 +250,7 @@ record PastEventFinder(ExplanationContext context) {
                   .<Reason>flatMap(node -> context.facts.findFailure(primitive.id(), node.id()))
                   .or(() -> fenced.filter(wasStillAbsent))
                   .or(() -> findFailedMember(primitive, move))
+                  .or(() -> context.checks.findBefore(move, primitive))
                   .orElse(Topic.UNIT_FAILED.of(source));
           case STANDBY -> Topic.WAS_PUT_INTO_STANDBY.of(source);
           case SHUTDOWN -> Topic.WAS_SHUT_DOWN.of(source);

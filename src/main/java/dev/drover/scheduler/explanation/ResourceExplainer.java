@@ -15,9 +15,12 @@ import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.Answer.State;
 import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.Arrived;
 import dev.drover.scheduler.explanation.reason.Reason.Condition;
 import dev.drover.scheduler.explanation.reason.Reason.Each;
+import dev.drover.scheduler.explanation.reason.Reason.Joint;
 import dev.drover.scheduler.explanation.reason.Reason.Outscored;
+import dev.drover.scheduler.explanation.reason.Reason.Pair;
 import dev.drover.scheduler.explanation.reason.Reason.Tie;
 import dev.drover.scheduler.explanation.reason.Reason.Together;
 import dev.drover.scheduler.explanation.reason.Remedy;
@@ -36,6 +39,8 @@ import java.util.stream.Stream;
 /** Explains why a resource runs where it does, or why it does not run. */
 final class ResourceExplainer {
   private static final int MAX_PARTS = 20;
+  private static final Set<State> RUNNING =
+      Set.of(State.RUNS, State.RUNS_PARTLY, State.PROMOTED, State.UNPROMOTED);
 
   private final ExplanationContext context;
   private final String name;
@@ -117,11 +122,29 @@ final class ResourceExplainer {
     }
   }
 
-  /**
-   * Returns the first sentence. It is about what people most likely ask for: a primitive that runs
-   * nowhere, the promoted role, a primitive that changes, the nodes of a clone.
-   */
+  /** Returns the first sentence. That a running resource is sick matters more than its place. */
   Answer answer() {
+    Answer place = answerAboutPlace();
+    Optional<Reason> restart =
+        RUNNING.contains(place.state())
+            ? context.checks.findRestart(name, primitives)
+            : Optional.empty();
+    if (restart.isEmpty()) {
+      return place.because(context.relatedRules.addTo(place.reason()));
+    }
+    Reason present = place.reason() instanceof Arrived arrived ? arrived.reason() : place.reason();
+    Reason reason =
+        present.all().anyMatch(Condition.ALL_INSTANCES_RUN::equals)
+            ? restart.get()
+            : new Pair(restart.get(), Joint.ASIDE, present);
+    return new Answer(name, place.state(), place.names(), reason, place.needsChange());
+  }
+
+  /**
+   * Returns where the resource runs, and why. It is about what people most likely ask for: a
+   * primitive that runs nowhere, the promoted role, a primitive that changes, the nodes of a clone.
+   */
+  Answer answerAboutPlace() {
     boolean isSettledClone =
         runsAsWhole
             && context.outermost(main).kind() == ResourceKind.CLONE
@@ -144,6 +167,7 @@ final class ResourceExplainer {
             ? new RequiredChangeFinder(context, goal()).find()
             : List.of();
     boolean isPromotable = promotable.isPresent();
+    String mover = isPromotable ? name : main.id();
     return new SubjectExplanation(
         name,
         Sentences.first(answer),
@@ -176,7 +200,7 @@ final class ResourceExplainer {
         context
             .past
             .findAll(main, isPromotable ? Role.PROMOTED : Role.STARTED)
-            .map(moved -> Sentences.past(answer.subject(), moved))
+            .map(moved -> Sentences.past(mover, moved))
             .toList());
   }
 
@@ -188,7 +212,7 @@ final class ResourceExplainer {
 
   /** Returns settings and failures that together leave the resource no place. */
   List<SubjectExplanation.Cause> findProof() {
-    Answer answer = answer();
+    Answer answer = answerAboutPlace();
     return answer.needsChange() && answer.state() != State.RUNS_PARTLY
         ? new ProofFinder(context, main.id(), goal()).find()
         : List.of();
@@ -236,7 +260,7 @@ final class ResourceExplainer {
   }
 
   private Reason explainLeaving(Role role, String node) {
-    Reason reason = (role == Role.PROMOTED ? answer() : answer(main)).reason();
+    Reason reason = (role == Role.PROMOTED ? answerAboutPlace() : answer(main)).reason();
     for (Reason each : reason.all().toList()) {
       Reason onNode = each instanceof Each obstacles ? obstacles.byName().get(node) : null;
       if (onNode != null) {

@@ -89,7 +89,8 @@ record ScoreReader(ExplanationContext context) {
         one.notes(),
         one.score().plus(other.score()),
         Stream.concat(one.facts().stream(), other.facts().stream()).distinct().toList(),
-        one.behind().isEmpty() ? other.behind() : one.behind());
+        one.behind().isEmpty() ? other.behind() : one.behind(),
+        one.separation());
   }
 
   private Part own(ResourceAssessment resource, ScoreTerm term) {
@@ -169,15 +170,19 @@ record ScoreReader(ExplanationContext context) {
             && context.namesInConstraints(resource.id()).contains(colocation.dependent());
     String other = follows ? colocation.primary() : colocation.dependent();
     String key = Sentences.keyOf(colocation.score(), other);
+    String id = colocation.id().startsWith("#") ? "" : colocation.id();
+    String unit = context.outermost(resource).id();
     if (sign == 0 || origins.stream().anyMatch(origin -> origin.cause() instanceof Colocation)) {
-      String id = colocation.id().startsWith("#") ? "" : colocation.id();
-      String unit = context.outermost(resource).id();
       Factor factor = new Factor(Origin.COLOCATION, id, other, List.of(), unit);
       List<Part> behind = findStrongest(origins).stream().toList();
       List<Object> facts = new ArrayList<>(List.of(colocation));
       behind.forEach(part -> facts.addAll(part.facts()));
-      return List.of(new Part(factor, key, List.of(), term.score(), facts, behind));
+      return List.of(new Part(factor, key, List.of(), term.score(), facts, behind, null));
     }
+    Factor separation =
+        sign < 0 && colocation.score().isNegative()
+            ? new Factor(Origin.ANTI_COLOCATION, id, other, List.of(), unit)
+            : null;
     List<Part> parts = new ArrayList<>();
     for (ScoreTerm origin : origins) {
       ResourceAssessment dependent = context.resource(origin.resource()).orElseThrow();
@@ -186,7 +191,7 @@ record ScoreReader(ExplanationContext context) {
       List<String> owners = List.of(dependent.baseName());
       Factor passed = new Factor(factor.origin(), factor.name(), "", owners, factor.unit());
       Score score = new Score(sign * origin.score().value());
-      parts.add(new Part(passed, key, own.notes(), score, own.facts()));
+      parts.add(new Part(passed, key, own.notes(), score, own.facts(), List.of(), separation));
     }
     return parts;
   }

@@ -165,8 +165,8 @@ class LiveOperatorCommandsTest {
             "status --output-as=xml",
             "events",
             "attribute show a",
-            "why db",
-            "why a",
+            "why db --full",
+            "why a --full",
             "resource config",
             "alert list")) {
       String shown = assertRun(0, "", "rita", command);

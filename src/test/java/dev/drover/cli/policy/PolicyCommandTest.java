@@ -40,7 +40,7 @@ class PolicyCommandTest {
     assertThat(run(0, "test", "--rules", policy)).startsWith("3 scenarios passed");
     assertThat(run(0, "test", policy)).startsWith("3 scenarios passed");
     Path cluster = Files.writeString(temp.resolve("cluster.yaml"), CLUSTER);
-    assertThat(run(0, "why", "--rules", policy, "web", cluster))
+    assertThat(run(0, "why", "--full", "--rules", policy, "web", cluster))
         .contains("fast-disk is true (policy/3-score/fast-disk.drl:6)");
     assertThat(run(64, "policy", "init", policy)).contains("policy.yaml` already exists");
 

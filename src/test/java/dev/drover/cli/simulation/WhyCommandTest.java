@@ -53,7 +53,7 @@ class WhyCommandTest {
   @Test
   void answersBeginWithSentenceAndCitePositions() throws IOException {
     String file = writePair();
-    assertEquals(0, why("web", file), err::toString);
+    assertEquals(0, why("web", file, "--full"), err::toString);
     assertEquals(
         """
         web does not run: it is disabled (target-role=Stopped).
@@ -77,6 +77,12 @@ class WhyCommandTest {
   }
 
   @Test
+  void scoresAndRulesAreLeftOutByDefault() throws IOException {
+    assertEquals(0, why("db", writePair()), err::toString);
+    assertEquals("db runs on n2: the constraint `db-on-n1` bans it from n1.\n", out.toString());
+  }
+
+  @Test
   void commandEndsStandbyOfNode() throws IOException {
     String text = PAIR.replace("[n1, n2]", "{n1: , n2: {attributes: {standby: true}}}");
     Path file = Files.writeString(folder.resolve("pair.yaml"), text);
@@ -88,10 +94,6 @@ class WhyCommandTest {
         It would run resources:
           * without `standby` of n2 (%1$s:2)
             $ drover node unstandby n2
-
-        Because:
-          * A node whose standby attribute is true is in standby
-            * standby=true of n2 (%1$s:2)
         """
             .formatted(file),
         out.toString());

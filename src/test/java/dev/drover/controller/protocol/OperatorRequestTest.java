@@ -44,6 +44,7 @@ import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.report.ClusterStatusReport.Part;
+import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import java.time.Duration;
@@ -110,7 +111,7 @@ class OperatorRequestTest {
           entry("policy-apply {expected=3}", new ApplyRules(Map.of(), 3, false)),
           entry("policy-plan {}", new PreviewRules(Map.of(), false)),
           entry("policy-support {}", new CheckPolicySupport()),
-          entry("why {subject=web}", new ExplainSubject("web", false)),
+          entry("why {subject=web}", new ExplainSubject("web", ReportForm.TEXT)),
           entry(
               "recording-list {member=a, since=5}",
               new ListRecordings("a", Instant.ofEpochMilli(5))),
@@ -188,7 +189,14 @@ class OperatorRequestTest {
     assertSent(
         "status {part=QUORUM}", new ShowStatus(false, false, false, Part.QUORUM), ShowStatus::read);
     assertSent("events {after=7, marked=yes}", new ShowEvents(7, true), ShowEvents::read);
-    assertSent("why {as=json, subject=web}", new ExplainSubject("web", true), ExplainSubject::read);
+    assertSent(
+        "why {as=json, subject=web}",
+        new ExplainSubject("web", ReportForm.JSON),
+        ExplainSubject::read);
+    assertSent(
+        "why {as=brief, subject=web}",
+        new ExplainSubject("web", ReportForm.BRIEF_TEXT),
+        ExplainSubject::read);
     assertSent(
         "config-plan {force=yes, name=c.yaml, text=t}",
         new PreviewConfiguration(file, List.of(), false),

@@ -7,15 +7,21 @@ import dev.drover.format.InputException;
 import dev.drover.format.report.StoppedResourceReport;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.format.report.SubjectExplanationReport.ReportForm;
+import dev.drover.model.Score;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.scheduler.Scheduler;
+import dev.drover.scheduler.explanation.reason.NodeScore;
+import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
+import dev.drover.scheduler.explanation.reason.NodeScore.Origin;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Contest;
 import dev.drover.scheduler.explanation.reason.Reason.Each;
 import dev.drover.scheduler.explanation.reason.Reason.NeedsFencing;
+import dev.drover.scheduler.explanation.reason.Reason.Outscored;
 import dev.drover.scheduler.explanation.reason.Sentences;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -167,6 +173,58 @@ class FirstSentenceTest {
         """);
     assertThat(explanation.explainBriefly("frail").orElseThrow().sentence())
         .contains("bans it from n1 (one failure), because its monitor on n1 failed");
+  }
+
+  @Test
+  void namesTheRuleThatHasMovedAColocatedResource() {
+    Scheduler policy = SchedulerLoader.create(SCENARIOS.resolveSibling("policy"));
+    String overheats =
+        """
+        scenario: overheats
+        cluster:
+          nodes: [n1, n2]
+          defaults: {resource: {resource-stickiness: 100}}
+          resources:
+            - {primitive: store, agent: "ocf:pacemaker:Dummy"}
+            - {primitive: web, agent: "ocf:pacemaker:Dummy"}
+            - {primitive: pdu, agent: "stonith:fence_xvm"}
+          constraints:
+            - {locate: store, on: n1, score: 20}
+            - {id: related, colocate: web, with: store, score: %s}
+        steps:
+          - when: []
+          - when: [reports: {node: n1, name: temperature, value: 90}]
+        """;
+    String coolsDown = overheats + "  - when: [reports: {node: n1, name: temperature, value: 50}]";
+    for (String score : List.of("-INFINITY", "-500", "500")) {
+      for (String scenario : List.of(overheats, coolsDown)) {
+        assertThat(
+                run(policy, scenario.formatted(score))
+                    .explainBriefly("web")
+                    .orElseThrow()
+                    .sentence())
+            .contains(
+                "colocation `related`", "the rule \"The store leaves hot nodes\" placed store");
+      }
+    }
+  }
+
+  @Test
+  void constraintIsNeverBothForAndAgainstANode() {
+    Factor own = new Factor(Origin.CONSTRAINT, "near", "", List.of(), "db");
+    Factor ofDependent = new Factor(Origin.CONSTRAINT, "near", "", List.of("web"), "web");
+    NodeScore higher = new NodeScore("db", "n1", Score.of(20), List.of());
+    NodeScore lower = new NodeScore("db", "n2", Score.of(10), List.of());
+    assertThat(
+            Sentences.clause(
+                new Outscored(Contest.PLACEMENT, higher, lower, List.of(ofDependent), own)))
+        .isEqualTo("its score there is the highest, because of the constraint `near` for web");
+  }
+
+  @Test
+  void restartLoopComesWithARemedy() {
+    assertThat(report(explanationOf("check-fails-on-all-nodes"), "app"))
+        .contains("* repair app, or correct its check;");
   }
 
   @Test

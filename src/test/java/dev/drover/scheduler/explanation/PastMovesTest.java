@@ -76,7 +76,7 @@ class PastMovesTest {
     DecisionExplanation explanation = after(pairWithInfluence());
     assertThat(why(explanation, "peerservice"))
         .isEqualTo(
-            "peerservice runs on pcmk1: Peer as a whole scores highest there, because of its `resource-stickiness` and that of Ctz.");
+            "peerservice runs on pcmk1: Peer as a whole scores highest there, because of its separation from Ctz (colocation `Ctz-with-Peer`) and its `resource-stickiness`.");
     assertThat(explanation.explainBriefly("peerservice").orElseThrow().nodes().get(1).parts())
         .containsExactly(
             new ScorePart("apart from Ctz", "the `resource-stickiness` of Ctz", new Score(-200)));

@@ -6,6 +6,7 @@ import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
 import dev.drover.scheduler.explanation.reason.Reason.About;
 import dev.drover.scheduler.explanation.reason.Reason.AfterEvent;
 import dev.drover.scheduler.explanation.reason.Reason.Arrived;
+import dev.drover.scheduler.explanation.reason.Reason.CheckFailed;
 import dev.drover.scheduler.explanation.reason.Reason.Colocated;
 import dev.drover.scheduler.explanation.reason.Reason.Condition;
 import dev.drover.scheduler.explanation.reason.Reason.Contest;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds the words of earlier releases, which the expectations in users' scenarios quote. */
 public enum FormerWording {
+  RELEASE_0_4,
   RELEASE_0_3,
   RELEASE_0_2;
 
@@ -88,6 +90,10 @@ public enum FormerWording {
           new Row<>(RELEASE_0_2, Colocated.class, (it, words) -> words.byNode(it)),
           new Row<>(
               RELEASE_0_2, NegativeScore.class, (it, words) -> new ScoreWording(words).claim(it)),
+          new Row<>(
+              RELEASE_0_4,
+              CheckFailed.class,
+              (it, words) -> words.of(new About(Topic.UNIT_FAILED, it.nodes()))),
           new Row<>(RELEASE_0_3, AfterEvent.class, (it, words) -> words.of(it.reason())),
           new Row<>(RELEASE_0_3, HeldAfterStop.class, (it, words) -> words.of(it.reason())),
           new Row<>(RELEASE_0_3, Occupied.class, (it, words) -> words.of(it.separation())),
@@ -204,7 +210,7 @@ public enum FormerWording {
   /** Returns the sentence of an answer as it is today, in full, and in each earlier release. */
   public static Stream<String> sentences(Answer answer) {
     return Stream.concat(
-            Stream.of(Sentences.first(answer)),
+            Stream.of(Sentences.first(answer), Sentences.first(answer, RELEASE_0_4)),
             Stream.concat(
                     Stream.of(Wording.FULL),
                     Stream.of(values()).map(release -> Wording.of(Wording.Length.FULL, release)))

@@ -2,6 +2,7 @@ package dev.drover.scheduler.explanation.reason;
 
 import dev.drover.model.Score;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The score of a resource for a node, which is the sum of the parts.
@@ -24,7 +25,8 @@ public record NodeScore(String unit, String node, Score total, List<Part> parts)
     OWN_RULE,
     BUILT_IN_RULE,
     SEPARATION,
-    COLOCATION
+    COLOCATION,
+    ANTI_COLOCATION
   }
 
   /**
@@ -41,6 +43,24 @@ public record NodeScore(String unit, String node, Score total, List<Part> parts)
     public boolean isStickiness() {
       return origin == Origin.STICKINESS || origin == Origin.DEFAULT_STICKINESS;
     }
+
+    /** Whether both come from the same constraint or rule, or are the stickiness of one unit. */
+    boolean hasSameSource(Factor that) {
+      if (isStickiness()) {
+        return that.isStickiness() && unit.equals(that.unit);
+      }
+      boolean isNamedSetting =
+          origin == Origin.CONSTRAINT
+              || origin == Origin.OWN_RULE
+              || (isColocation() && !name.isEmpty());
+      return (origin == that.origin || (isColocation() && that.isColocation()))
+          && name.equals(that.name)
+          && (isNamedSetting || (unit.equals(that.unit) && other.equals(that.other)));
+    }
+
+    private boolean isColocation() {
+      return origin == Origin.COLOCATION || origin == Origin.ANTI_COLOCATION;
+    }
   }
 
   /**
@@ -50,6 +70,7 @@ public record NodeScore(String unit, String node, Score total, List<Part> parts)
    * @param notes the values on this node that led to the score
    * @param facts the facts behind it
    * @param behind the ban or rule of a dependent that a colocation has scaled; empty if none
+   * @param separation the colocation that has reversed this score of a dependent; null if none
    */
   public record Part(
       Factor factor,
@@ -57,9 +78,10 @@ public record NodeScore(String unit, String node, Score total, List<Part> parts)
       List<Reason> notes,
       Score score,
       List<Object> facts,
-      List<Part> behind) {
+      List<Part> behind,
+      @Nullable Factor separation) {
     public Part(Factor factor, String key, List<Reason> notes, Score score, List<Object> facts) {
-      this(factor, key, notes, score, facts, List.of());
+      this(factor, key, notes, score, facts, List.of(), null);
     }
   }
 

@@ -263,6 +263,10 @@ final class Phrases {
           case SEPARATION -> "apart from another resource";
           case COLOCATION ->
               factor.name().isEmpty() ? "its colocation with %2$s" : "the colocation `%s` with %s";
+          case ANTI_COLOCATION ->
+              factor.name().isEmpty()
+                  ? "its separation from %2$s"
+                  : "its separation from %2$s (colocation `%1$s`)";
         };
     return text.formatted(factor.name(), factor.other());
   }

@@ -8,6 +8,8 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
+import dev.drover.scheduler.explanation.reason.NodeScore.Part;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -317,6 +319,27 @@ public sealed interface Reason {
   record Failure(@Nullable String resource, String task, String node, String error)
       implements Reason {}
 
+  /**
+   * One of some health checks has failed on some nodes.
+   *
+   * @param resource null for the resource that is being explained
+   */
+  record CheckFailed(@Nullable String resource, List<String> checks, List<String> nodes)
+      implements Reason {}
+
+  /**
+   * A resource was restarted after a failed check, and has not passed its checks since.
+   *
+   * @param error what the monitor has reported; empty if that is no longer known
+   * @param time that of the last restart
+   * @param isLoop whether the checks have failed more than once without a pass in between
+   */
+  record RestartedByCheck(CheckFailed failure, String error, long time, boolean isLoop)
+      implements Reason {}
+
+  /** A reason that ends at a colocation, and the user's rule that has placed its other resource. */
+  record RelatedRule(Reason reason, String other, String rule) implements Derived {}
+
   /** The failures on a node. The last one is null if the history lacks it. */
   record FailureCount(String node, int count, @Nullable Failure last) implements Reason {}
 
@@ -460,6 +483,23 @@ public sealed interface Reason {
       return decisive.stream()
           .flatMap(factor -> factor.owners().stream())
           .anyMatch(names::contains);
+    }
+
+    /** Returns the decisive factors. A colocation follows the ban or rule that it passes on. */
+    public List<Factor> decisiveWithCauses() {
+      List<Factor> factors = new ArrayList<>();
+      for (Factor factor : decisive) {
+        partsOf(factor)
+            .forEach(part -> part.behind().forEach(cause -> factors.add(cause.factor())));
+        factors.add(factor);
+      }
+      return factors;
+    }
+
+    /** Returns the parts of both scores that a factor contributes. */
+    Stream<Part> partsOf(Factor factor) {
+      return Stream.concat(higher.parts().stream(), lower.parts().stream())
+          .filter(part -> part.factor().equals(factor));
     }
   }
 

@@ -20,6 +20,7 @@ public record Remedy(Kind kind, String name, String node) {
     CONFIGURE_DEVICE,
     REPAIR_DEVICE,
     CHECK_AGENT,
+    REPAIR_CHECKED_SERVICE,
     AWAIT_CONDITION,
     CHECK_DATA,
     AWAIT_DRBD,
@@ -65,6 +66,9 @@ public record Remedy(Kind kind, String name, String node) {
       case CHECK_AGENT ->
           advise(
               "check the replication and the log of the agent of %s: it sets `%s` where an instance is fit for promotion");
+      case REPAIR_CHECKED_SERVICE ->
+          advise(
+              "repair %s, or correct its check; if it only needs longer to answer after a start, raise the check's `startup`");
       case AWAIT_CONDITION ->
           advise(
               "wait until the condition of `%s` no longer holds on %s, or fix its cause; the ban may protect data");

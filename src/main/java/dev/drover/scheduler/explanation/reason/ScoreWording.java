@@ -15,7 +15,6 @@ import dev.drover.scheduler.explanation.reason.Reason.Tie;
 import dev.drover.scheduler.explanation.reason.Reason.Together;
 import dev.drover.scheduler.explanation.reason.Reason.Via;
 import dev.drover.scheduler.explanation.reason.Reason.Wins;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -52,7 +51,11 @@ record ScoreWording(Wording wording) {
       List<String> parts =
           score.parts().stream()
               .filter(part -> part.score().isNegative())
-              .map(part -> describe(part, score.unit(), List.of()))
+              .map(
+                  part ->
+                      separationOf(part)
+                          .map(Phrases::of)
+                          .orElseGet(() -> describe(part, score.unit(), List.of())))
               .distinct()
               .limit(wording.length().maxClauses)
               .toList();
@@ -105,33 +108,59 @@ record ScoreWording(Wording wording) {
         .map(
             scores ->
                 list(
-                    withCauses(scores),
+                    decisive(scores),
                     reason instanceof Together together
                         ? together.unit()
                         : scores.higher().unit()));
   }
 
   private String factors(Outscored scores, String unit) {
-    Factor against = scores.against();
-    return scores.decisive().isEmpty()
-        ? ""
-        : ", because of "
-            + list(withCauses(scores), unit)
-            + (against == null || wording.is(Wording.Length.SHORTER)
-                ? ""
-                : ", despite " + list(List.of(against), unit));
+    if (scores.decisive().isEmpty()) {
+      return "";
+    }
+    List<Factor> decisive = decisive(scores);
+    List<Factor> against =
+        Stream.ofNullable(scores.against())
+            .flatMap(factor -> withSeparation(factor, scores))
+            .filter(
+                factor ->
+                    wording.former() != null || decisive.stream().noneMatch(factor::hasSameSource))
+            .toList();
+    return ", because of "
+        + list(decisive, unit)
+        + (against.isEmpty() || wording.is(Wording.Length.SHORTER)
+            ? ""
+            : ", despite " + list(against, unit));
   }
 
-  /** Returns the decisive factors. A colocation follows the ban or rule that it passes on. */
-  private static List<Factor> withCauses(Outscored scores) {
-    List<Factor> factors = new ArrayList<>();
-    for (Factor factor : scores.decisive()) {
-      Stream.concat(scores.higher().parts().stream(), scores.lower().parts().stream())
-          .filter(part -> part.factor().equals(factor))
-          .forEach(part -> part.behind().forEach(cause -> factors.add(cause.factor())));
-      factors.add(factor);
+  private List<Factor> decisive(Outscored scores) {
+    return scores.decisiveWithCauses().stream()
+        .flatMap(factor -> withSeparation(factor, scores))
+        .toList();
+  }
+
+  /**
+   * Replaces a reversed score of a dependent with the colocation that keeps the two apart. Only a
+   * user's rule is named too.
+   */
+  private Stream<Factor> withSeparation(Factor factor, Outscored scores) {
+    Factor separation =
+        scores
+            .partsOf(factor)
+            .flatMap(part -> separationOf(part).stream())
+            .findFirst()
+            .orElse(null);
+    if (separation == null) {
+      return Stream.of(factor);
     }
-    return factors;
+    return factor.origin() == Origin.OWN_RULE
+        ? Stream.of(factor, separation)
+        : Stream.of(separation);
+  }
+
+  /** Earlier releases did not name this colocation. */
+  private Optional<Factor> separationOf(Part part) {
+    return Optional.ofNullable(part.separation()).filter(found -> wording.former() == null);
   }
 
   /** Lists factors. The members of a group count as one, and so does the stickiness of all. */

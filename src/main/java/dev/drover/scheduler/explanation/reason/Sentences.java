@@ -33,6 +33,11 @@ public final class Sentences {
     return fit(wording -> wording.sentence(answer), MAX_WORDS) + ".";
   }
 
+  /** Returns the first sentence in the words of an earlier release. */
+  static String first(Answer answer, FormerWording release) {
+    return fit(wording -> Wording.of(wording.length(), release).sentence(answer), MAX_WORDS) + ".";
+  }
+
   /** Returns the same sentence without a limit; empty if the first sentence lacks nothing. */
   public static Optional<String> inFull(Answer answer) {
     return Optional.of(Wording.FULL.sentence(answer) + ".")

@@ -15,6 +15,7 @@ import dev.drover.scheduler.explanation.reason.Reason.AfterEvent;
 import dev.drover.scheduler.explanation.reason.Reason.Arrived;
 import dev.drover.scheduler.explanation.reason.Reason.Banned;
 import dev.drover.scheduler.explanation.reason.Reason.Between;
+import dev.drover.scheduler.explanation.reason.Reason.CheckFailed;
 import dev.drover.scheduler.explanation.reason.Reason.Cited;
 import dev.drover.scheduler.explanation.reason.Reason.Colocated;
 import dev.drover.scheduler.explanation.reason.Reason.Condition;
@@ -44,7 +45,9 @@ import dev.drover.scheduler.explanation.reason.Reason.OtherAction;
 import dev.drover.scheduler.explanation.reason.Reason.Outscored;
 import dev.drover.scheduler.explanation.reason.Reason.OwnRule;
 import dev.drover.scheduler.explanation.reason.Reason.Pair;
+import dev.drover.scheduler.explanation.reason.Reason.RelatedRule;
 import dev.drover.scheduler.explanation.reason.Reason.Relation;
+import dev.drover.scheduler.explanation.reason.Reason.RestartedByCheck;
 import dev.drover.scheduler.explanation.reason.Reason.Shortage;
 import dev.drover.scheduler.explanation.reason.Reason.ThereSince;
 import dev.drover.scheduler.explanation.reason.Reason.Tie;
@@ -115,6 +118,10 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
     return length.compareTo(limit) >= 0;
   }
 
+  private boolean isBeforeRelease04() {
+    return former != null && former != FormerWording.RELEASE_0_4;
+  }
+
   String opening(Answer answer) {
     Object[] names = answer.names().stream().map(this::list).toArray();
     return answer.subject() + " " + Phrases.of(answer.state()).formatted(names);
@@ -144,7 +151,12 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
     } else if (reason instanceof Between between) {
       return say(Phrases.of(between.relation()), between.names(), between.other());
     } else if (reason instanceof Via via) {
-      return former != null ? via(via, "") : via.isDetour() ? of(via.reason()) : via(via.end(), "");
+      if (isBeforeRelease04()) {
+        return via(via, "");
+      }
+      return via.isDetour() ? of(via.reason()) : via(via.end(), "");
+    } else if (reason instanceof RelatedRule related) {
+      return note(of(related.reason()), is(Length.SHORTEST) ? "" : placedBy(related));
     } else if (reason instanceof Pair pair) {
       boolean omitsSecond =
           pair.joint() == Joint.ASIDE
@@ -155,6 +167,10 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
       return each(each.byName(), each.left());
     }
     return obstacle(reason);
+  }
+
+  private String placedBy(RelatedRule related) {
+    return of(Topic.RULE.of(related.rule())) + " placed " + related.other();
   }
 
   /** Words what keeps a resource from a node or an action. */
@@ -202,7 +218,7 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
           ? via(further, colocated.node())
           : note(
               colocation(colocated),
-              colocated.rule() != null && former == null
+              colocated.rule() != null && !isBeforeRelease04()
                   ? of(Topic.RULE.of(colocated.rule()))
                   : namesId ? "colocation `%s`".formatted(colocated.colocation().id()) : "");
     } else if (reason instanceof MemberBanned ban) {
@@ -284,6 +300,10 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
       return (isRestart(moved) ? "it was restarted" : "it moved there")
           + at(moved.move().time())
           + cause(moved);
+    } else if (reason instanceof CheckFailed failure) {
+      return new CheckWording(this).of(failure);
+    } else if (reason instanceof RestartedByCheck restart) {
+      return new CheckWording(this).of(restart);
     } else if (reason instanceof AfterEvent after) {
       return of(after.reason()) + after(after.event());
     } else if (reason instanceof HeldAfterStop held) {
@@ -329,7 +349,7 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
       shown.sort(
           Comparator.comparing(names -> isPlain(Objects.requireNonNull(byName.get(names.get(0))))));
     }
-    if (former == null && length.maxClauses > 1 && shown.size() > length.maxClauses) {
+    if (!isBeforeRelease04() && length.maxClauses > 1 && shown.size() > length.maxClauses) {
       // What made the resource leave its node is the trigger, even if it is a plain state.
       shown.sort(Comparator.comparing(names -> !names.contains(left)));
     }
@@ -341,7 +361,7 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
     int more = shown.size() - clauses.size();
     if (more > 0 && !is(Length.SHORTEST)) {
       clauses.add(
-          former != null
+          isBeforeRelease04()
               ? more + " similar reasons"
               : more == 1 ? "1 more reason" : more + " more reasons");
     }
@@ -586,6 +606,10 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
   private Optional<String> decider(Reason reason) {
     if (reason instanceof Noted noted) {
       return decider(noted.reason()).map(noun -> note(noun, notes(noted.notes())));
+    } else if (reason instanceof RelatedRule related) {
+      return is(Length.SHORTEST)
+          ? Optional.of(of(Topic.RULE.of(related.rule())) + " for " + related.other())
+          : decider(related.reason()).map(noun -> note(noun, placedBy(related)));
     } else if (reason instanceof AfterEvent after) {
       return decider(after.reason()).map(noun -> noun + after(after.event()));
     } else if (reason instanceof OwnRule rule) {
@@ -621,7 +645,7 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
     return reason.causes().size() == 1 ? decider(reason.causes().get(0)) : Optional.empty();
   }
 
-  private String at(long time) {
+  String at(long time) {
     return is(Length.SHORTEST) ? "" : " at " + date(time);
   }
 

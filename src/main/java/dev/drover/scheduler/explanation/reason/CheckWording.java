@@ -1,0 +1,38 @@
+package dev.drover.scheduler.explanation.reason;
+
+import dev.drover.scheduler.explanation.reason.Reason.CheckFailed;
+import dev.drover.scheduler.explanation.reason.Reason.RestartedByCheck;
+import java.util.List;
+import java.util.Objects;
+
+/** Puts the reasons about health checks into words. */
+record CheckWording(Wording wording) {
+  String of(CheckFailed failure) {
+    String resource = failure.resource();
+    String checks =
+        resource == null ? checks(failure, "its") : checks(failure, "the") + " of " + resource;
+    return checks + " failed on " + wording.list(failure.nodes());
+  }
+
+  String of(RestartedByCheck restart) {
+    CheckFailed failure = restart.failure();
+    // The error names the check.
+    String error = wording.is(Wording.Length.SHORTEST) ? "" : restart.error();
+    String checks = error.isEmpty() ? checks(failure, "its") : "a check";
+    String subject = Objects.requireNonNullElse(failure.resource(), "it");
+    String nodes = Wording.note(wording.list(failure.nodes()), error);
+    String time = wording.at(restart.time());
+    if (!restart.isLoop()) {
+      return "%s was restarted%s, after %s failed on %s, and has not passed since"
+          .formatted(subject, time, checks, nodes);
+    }
+    return "%s keeps restarting%s, because %s fails on %s"
+        .formatted(subject, time.isEmpty() ? "" : ", last" + time, checks, nodes);
+  }
+
+  private String checks(CheckFailed failure, String article) {
+    List<String> names = failure.checks().stream().map(name -> "`" + name + "`").toList();
+    return (names.size() == 1 ? "%s check %s" : "one of %s checks %s")
+        .formatted(article, wording.list(names));
+  }
+}
