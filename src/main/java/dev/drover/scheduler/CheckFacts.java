@@ -3,7 +3,6 @@ package dev.drover.scheduler;
 import dev.drover.fencing.FencingTopology;
 import dev.drover.fencing.device.FencingDevice.DeviceDelay;
 import dev.drover.fencing.device.FencingDeviceReader;
-import dev.drover.format.configuration.CheckMistake;
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Score;
@@ -53,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 final class CheckFacts {
   private static final List<Task> STATE_CHANGES =
       List.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE);
+  private static final long MAX_CHECK_HOURS = 1_000_000;
 
   private final ClusterState state;
   private final Configuration configuration;
@@ -124,9 +124,16 @@ final class CheckFacts {
       }
       STATE_CHANGES.forEach(task -> facts.add(input.operations().findOrCreate(primitive, task, 0)));
       CheckConfig.in(primitive.options()).stream()
-          .filter(check -> CheckMistake.findAll(check).isEmpty())
+          .filter(CheckFacts::hasUsableLimits)
           .forEach(check -> addHealthCheck(primitive, check));
     }
+  }
+
+  /** A stored configuration may have an invalid check, whose time to fail cannot be computed. */
+  private static boolean hasUsableLimits(CheckConfig check) {
+    return check.settings().getOrDefault("failures", "1").matches("\\d{1,4}")
+        && Stream.of(check.startup(), check.advancesWithin(), check.interval(), check.timeout())
+            .allMatch(time -> time.toHours() < MAX_CHECK_HOURS);
   }
 
   private void addHealthCheck(PrimitiveDefinition primitive, CheckConfig check) {
