@@ -4,7 +4,7 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * Describes a valid health check of a configured primitive.
+ * Describes a health check of a configured primitive.
  *
  * @param resource the primitive's base name
  * @param name the name of the check
