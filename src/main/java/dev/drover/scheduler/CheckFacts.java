@@ -13,6 +13,7 @@ import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.DeviceForNode;
 import dev.drover.model.fact.LocationCondition;
@@ -39,6 +40,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,7 +76,7 @@ final class CheckFacts {
     CheckFacts all = new CheckFacts(state, input, now);
     all.facts.addAll(known);
     if (known.stream().noneMatch(Voters.class::isInstance)) {
-      all.addAssumedVoters();
+      all.addVotersOfFile();
     }
     all.addAgentsAndOperations();
     all.addDevices();
@@ -83,9 +85,10 @@ final class CheckFacts {
     return List.copyOf(all.facts);
   }
 
-  private void addAssumedVoters() {
+  private void addVotersOfFile() {
     List<String> members = configuration.memberNodes().stream().map(NodeConfig::name).toList();
-    facts.add(new Voters(members, List.of(), true));
+    Optional<List<String>> witnesses = StatedWitnesses.of(configuration);
+    facts.add(new Voters(members, witnesses.orElse(List.of()), witnesses.isEmpty()));
   }
 
   private void addOverrides(NodeConfig node) {

@@ -86,6 +86,7 @@ final class EventApplier {
     runTogether(simultaneous);
     world.runUntilIdle();
     interruptions.endStep();
+    world.pair().findWait().ifPresent(obstacle -> world.log().addNote(obstacle.sentence()));
     List<AppliedEvent> applied = List.copyOf(appliedEvents);
     appliedEvents.clear();
     return applied;
@@ -128,7 +129,7 @@ final class EventApplier {
       configuration = change.applyTo(configuration);
       membership.setConfiguration(configuration);
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
-      monitors.setCheckResult(result);
+      world.checks().setResult(result);
     } else if (event instanceof ScenarioEvent.LeaderChanges) {
       membership.partitions().forEach(Partition::changeLeader);
     } else if (event instanceof ScenarioEvent.ClusterRechecks) {
@@ -179,6 +180,7 @@ final class EventApplier {
     } else if (event instanceof NodeEvent.ConfirmedOff) {
       for (Partition partition : membership.partitions()) {
         if (!partition.contains(node)) {
+          world.pair().memberIsOff(partition, node);
           partition
               .controller()
               .nodeConfirmedOff(

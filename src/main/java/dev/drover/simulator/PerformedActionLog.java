@@ -108,9 +108,11 @@ final class PerformedActionLog {
 
   static String describe(PerformedAction performed) {
     String what = describe(performed.action());
-    return performed.succeeded()
-        ? what
-        : what + (performed.isResultLost() ? " (lost)" : " (failed)");
+    if (performed.succeeded()) {
+      return what;
+    }
+    String failure = performed.executed().timedOut() ? " (timed out)" : " (failed)";
+    return what + (performed.isResultLost() ? " (lost)" : failure);
   }
 
   static String describe(Action action) {

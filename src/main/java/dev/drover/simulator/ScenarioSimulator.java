@@ -15,8 +15,10 @@ import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.MachineSnapshot;
+import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.cluster.Partition;
 import dev.drover.simulator.cluster.PerformedAction;
+import dev.drover.simulator.cluster.SimulatedCheckRunner;
 import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.cluster.SimulatedWorld;
@@ -151,7 +153,27 @@ public final class ScenarioSimulator {
 
   /** Describes the failures that will affect later actions, in a fixed order. */
   public List<String> activeFaults() {
-    return world.faults().describe();
+    return Stream.concat(
+            world.faults().describe().stream(), world.checks().describeResults().stream())
+        .toList();
+  }
+
+  /** Returns the health checks of all services that are monitored. */
+  public List<SimulatedCheckRunner.ActiveCheck> activeChecks() {
+    return world.checks().activeChecks();
+  }
+
+  /** Returns why a member of a pair waits for an operator; empty if none does. */
+  public Optional<PairObstacle> pairWait() {
+    return world.pair().findWait();
+  }
+
+  /**
+   * Returns where a pair would have waited since the last call, although the simulation has
+   * continued, because it does not know whether there is a witness.
+   */
+  public List<PairObstacle> takeIgnoredPairObstacles() {
+    return world.pair().takeIgnored();
   }
 
   /** Returns when a monitor next fails or changes an attribute; empty if none does until a time. */

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class BuiltInChecksTest {
   private static final String NO_FENCING = "option: fencing-enabled: false";
+  private static final String NO_FAILOVER = "pair-never-fails-over";
   private static final String NO_DELAY = "delay: 15s => delay: 0";
   private static final String WATCHDOG = "option: fencing-watchdog-timeout: -1";
   private static final String LEVELS =
@@ -123,7 +124,19 @@ class BuiltInChecksTest {
 
   private static final List<Case> CASES =
       List.of(
-          reports("fencing-disabled", "", NO_FENCING).fixed(),
+          reports("fencing-disabled", "", NO_FENCING).fixed().unless(PAIR).unless("witnesses: []"),
+          reports("fencing-disabled", "", NO_FENCING, "witnesses: [w]").fixed(),
+          reports(NO_FAILOVER, "", NO_FENCING).fixed().unless("witnesses: [w]").unless(THIRD_NODE),
+          reports(NO_FAILOVER, "", NO_FENCING, "witnesses: []").fixed().unless(WITH_WITNESS),
+          reports(NO_FAILOVER, "off-a", "fence_apc => fence_scsi")
+              .unless(WITH_WITNESS)
+              .butNot(PAIR),
+          reports(
+                  NO_FAILOVER,
+                  "off-a",
+                  "primitive: off-a => primitive: off-a, options: {provides: unfencing}",
+                  PAIR)
+              .unless(NO_FENCING),
           reports("quorum-ignored", "", "option: no-quorum-policy: ignore")
               .fixed()
               .butNot("option: no-quorum-policy: freeze"),

@@ -16,7 +16,7 @@ public enum Highlighter {
       Colors.GREEN),
   EXPLORATION(
       "^VIOLATION:|\\bUNSAFE\\b",
-      "^Not covered:|^INCOMPLETE:|\\b(?:stays down|blocked|impaired)(?= \\[)",
+      "^Not covered:|^INCOMPLETE:|^WARNING:|\\b(?:stays down|blocked|impaired|keeps failing)(?= \\[)",
       "^No violation",
       Colors.GREEN),
   STATUS(

@@ -29,6 +29,7 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.fact.Voters;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.rules.source.RuleFolder;
@@ -167,8 +168,9 @@ record ExploredCluster(
   }
 
   private ExploredCluster withVotersOf(SiteConfiguration site) {
+    Voters voters = ObservationCollector.votersOf(site);
     return new ExploredCluster(
-        planner, start.withVoters(ObservationCollector.votersOf(site)), writer, origin);
+        planner, start.withVoters(voters), writer.withWitnesses(voters.witnesses()), origin);
   }
 
   private static ExploredCluster of(

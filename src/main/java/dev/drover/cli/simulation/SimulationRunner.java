@@ -17,6 +17,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.page.SimulationPage;
 import dev.drover.simulator.page.SimulationPage.PageSource;
 import dev.drover.simulator.page.TextTimeline;
@@ -34,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -194,8 +196,13 @@ final class SimulationRunner {
         writesPages()
             ? createPageSource(file, input)
             : new PageSource(List.of(), StatePositionFinder.NONE);
-    return simulateState(
-        file.toString(), state, scheduler(), decisionTime(state, fixedTime), page, warnings);
+    Result result =
+        simulateState(
+            file.toString(), state, scheduler(), decisionTime(state, fixedTime), page, warnings);
+    SimulatedDecision simulated = Objects.requireNonNull(result.simulatedDecision);
+    PairObstacle.ignoredBy(simulated.decision(), simulated.state())
+        .ifPresent(obstacle -> warnings.add(file + ": " + obstacle.caveat()));
+    return result;
   }
 
   private Result simulateState(

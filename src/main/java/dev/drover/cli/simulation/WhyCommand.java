@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.HistoryReport;
 import dev.drover.cli.common.OutputOption;
@@ -23,6 +24,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport.PartitionView;
+import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.preview.TransitionPreview;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.Step;
@@ -34,6 +36,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -265,6 +268,10 @@ public final class WhyCommand implements Callable<Integer> {
     for (Step step : scenario.steps().subList(0, last)) {
       views = simulator.run(new Step(step.title(), step.events(), List.of()), List.of()).views();
     }
+    Stream.concat(
+            simulator.pairWait().map(PairObstacle::sentence).stream(),
+            simulator.takeIgnoredPairObstacles().stream().map(PairObstacle::caveat))
+        .forEach(text -> Diagnostics.warning(spec.commandLine().getErr(), text));
     return views;
   }
 

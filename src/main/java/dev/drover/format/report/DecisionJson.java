@@ -144,6 +144,9 @@ public final class DecisionJson {
     json.writeText("node", executed.action().node());
     json.writeBoolean("failed", executed.failed());
     json.writeNumber("exitCode", executed.exitCode());
+    if (executed.timedOut()) {
+      json.writeBoolean("timedOut", true);
+    }
   }
 
   private void write(AllocationScore score) throws IOException {

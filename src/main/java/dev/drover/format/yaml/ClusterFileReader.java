@@ -39,6 +39,7 @@ public final class ClusterFileReader {
           "options",
           "defaults",
           "nodes",
+          "witnesses",
           "templates",
           "resources",
           "checks",
@@ -189,7 +190,7 @@ public final class ClusterFileReader {
             .map(NodeState::id)
             .orElse(null);
     return new ClusterState(
-        configuration,
+        WitnessReader.read(mapReader, configuration, problems),
         new ReportedClusterStatus(quorate, leader, null, nodes.reported(), readTickets(mapReader))
             .withMemory(memory));
   }

@@ -10,6 +10,7 @@ import dev.drover.model.config.Configuration.FencingLevel;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.StatedWitnesses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,7 +76,10 @@ public final class ClusterFileWriter {
   }
 
   private String write() {
-    List<SettingSet> options = new ArrayList<>(SettingWriter.simplify(configuration.options()));
+    List<SettingSet> options =
+        new ArrayList<>(
+            SettingWriter.simplify(
+                SettingSet.without(configuration.options(), StatedWitnesses.OPTION::equals)));
     String clusterName = removeClusterName(options);
     ResourceWriter resourceWriter =
         new ResourceWriter(configuration.resources(), templates, omissions);
@@ -84,6 +88,8 @@ public final class ClusterFileWriter {
     sections.put("options", settingWriter.options(options, "the cluster", OptionScope.CLUSTER));
     sections.put("defaults", defaults());
     sections.put("nodes", nodes());
+    StatedWitnesses.of(configuration)
+        .ifPresent(witnesses -> sections.put(StatedWitnesses.KEY, YamlNodes.texts(witnesses)));
     sections.put("templates", nullIfEmpty(resourceWriter.writeTemplates()));
     sections.put("resources", nullIfEmpty(resourceWriter.writeResources()));
     sections.put(

@@ -53,6 +53,19 @@ public record FencingTargetOptions(
         .toList();
   }
 
+  /** Returns the devices that are known to leave a node its power, without asking their agents. */
+  public static List<FencingTargetOptions> isolating(Configuration configuration) {
+    Stream<FencingTargetOptions> forStorage =
+        configuration
+            .allResources()
+            .filter(each -> each.agent() != null && each.agent().isFenceDevice())
+            .filter(each -> String.valueOf(each.agent()).matches("stonith:fence_(scsi|mpath)"))
+            .map(FencingTargetOptions::of);
+    return Stream.concat(providingUnfencing(configuration).stream(), forStorage)
+        .distinct()
+        .toList();
+  }
+
   private static boolean providesUnfencing(SettingSet options) {
     return "unfencing".equalsIgnoreCase(options.values().get("provides"));
   }

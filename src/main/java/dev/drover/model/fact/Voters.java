@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param members the members that can run resources
  * @param witnesses the witnesses
- * @param assumed true for a file, which does not tell: all its nodes then count as members
+ * @param assumed true for a file that does not state its witnesses
  */
 @InputFact(from = Stage.VERIFY)
 public record Voters(List<String> members, List<String> witnesses, boolean assumed) {

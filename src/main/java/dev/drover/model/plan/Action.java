@@ -90,8 +90,14 @@ public record Action(
    *
    * @param failed whether the result differs from the expected one
    * @param exitCode the real or simulated exit code of a resource agent; 0 for other actions
+   * @param timedOut whether it has failed by exceeding its timeout, so that no agent gave the code
    */
-  public record ExecutedAction(Action action, boolean failed, int exitCode) {
+  public record ExecutedAction(Action action, boolean failed, int exitCode, boolean timedOut) {
+    /** Creates the record of an action that has ended in time. */
+    public ExecutedAction(Action action, boolean failed, int exitCode) {
+      this(action, failed, exitCode, false);
+    }
+
     /** Creates the record of an action with the expected result. */
     public static ExecutedAction done(Action action, int exitCode) {
       return new ExecutedAction(action, false, exitCode);

@@ -9,7 +9,9 @@ import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.fencing.FencingRequest;
 import dev.drover.fencing.FencingResult;
+import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.fact.ExecutionLimitKind;
+import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
@@ -23,13 +25,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Simulates the fencing for one leader: powers machines off unless the fencing devices fail. */
 final class FencingSimulator {
 
-  /** How long fencing takes, whether it succeeds, and whether only its watchdog level does. */
-  private record Outcome(Duration duration, boolean succeeds, boolean isByWatchdogLevel) {}
+  /** Lists how fencing can end. */
+  private enum Ending {
+    SUCCEEDED,
+    /** Only the last level has succeeded, which is the watchdog. */
+    BY_WATCHDOG_LEVEL,
+    /** A device has cut the node off from its storage, but a real node would keep its power. */
+    ISOLATED,
+    FAILED,
+    TIMED_OUT;
+
+    boolean succeeds() {
+      return this != FAILED && this != TIMED_OUT;
+    }
+  }
+
+  private record Outcome(Duration duration, Ending ending) {}
 
   /**
    * A fencing that has not ended.
@@ -37,7 +55,7 @@ final class FencingSimulator {
    * @param switchTime from then on it cannot be cancelled
    */
   private record RunningFencing(
-      StartedAction started, Outcome outcome, Instant switchTime, SimulatedTimer.Task end) {}
+      StartedAction started, Instant switchTime, SimulatedTimer.Task end) {}
 
   private final SimulatedWorld world;
   private final SimulatedMachines machines;
@@ -61,8 +79,8 @@ final class FencingSimulator {
     Outcome outcome = findOutcome(started, assignment);
     Instant switchTime = machines.clock().plus(outcome.duration).minus(SWITCH_DURATION);
     SimulatedTimer.Task end =
-        world.timer().schedule(outcome.duration, () -> complete(assignment, outcome.succeeds));
-    running.put(assignment, new RunningFencing(started, outcome, switchTime, end));
+        world.timer().schedule(outcome.duration, () -> complete(assignment, outcome.ending));
+    running.put(assignment, new RunningFencing(started, switchTime, end));
     world.log().actionStarted(started, outcome.duration);
   }
 
@@ -83,12 +101,31 @@ final class FencingSimulator {
     if (result != null) {
       Duration time = Collections.max(List.of(result.duration(), SWITCH_DURATION));
       return resets && !result.hasSucceeded() && policy.watchdogFallbacks().contains(target)
-          ? new Outcome(time.plus(watchdog.duration()), true, true)
-          : new Outcome(time, result.hasSucceeded(), false);
+          ? new Outcome(time.plus(watchdog.duration()), Ending.BY_WATCHDOG_LEVEL)
+          : new Outcome(time, endingOf(result));
     }
-    return resets
-        ? new Outcome(watchdog.duration(), true, policy.watchdogFallbacks().contains(target))
-        : new Outcome(SWITCH_DURATION, !request.action().isFencing(), false);
+    if (resets) {
+      boolean isLevel = policy.watchdogFallbacks().contains(target);
+      return new Outcome(
+          watchdog.duration(), isLevel ? Ending.BY_WATCHDOG_LEVEL : Ending.SUCCEEDED);
+    }
+    return new Outcome(
+        SWITCH_DURATION, request.action().isFencing() ? Ending.FAILED : Ending.SUCCEEDED);
+  }
+
+  private Ending endingOf(FencingResult result) {
+    if (result.hasSucceeded()) {
+      boolean isolates =
+          FencingTargetOptions.isolating(partition.state().configuration()).stream()
+              .anyMatch(device -> result.devices().contains(device.id()));
+      return isolates ? Ending.ISOLATED : Ending.SUCCEEDED;
+    }
+    Set<SimulatedDevices.Health> failed =
+        result.attempts().stream()
+            .filter(attempt -> attempt.status() == FencingResult.DeviceAttempt.Status.FAILED)
+            .map(attempt -> world.faults().healthOf(attempt.device()))
+            .collect(Collectors.toSet());
+    return failed.equals(Set.of(SimulatedDevices.Health.HANGS)) ? Ending.TIMED_OUT : Ending.FAILED;
   }
 
   /** Lets the watchdogs reset the members that get no lease, because they have no majority. */
@@ -135,26 +172,36 @@ final class FencingSimulator {
     RunningFencing fencing = running.get(assignment);
     if (fencing != null && machines.clock().isBefore(fencing.switchTime)) {
       world.timer().cancel(fencing.end);
-      world.timer().schedule(Duration.ZERO, () -> complete(assignment, false));
+      world.timer().schedule(Duration.ZERO, () -> complete(assignment, Ending.FAILED));
     }
   }
 
-  private void complete(FencingAssignment assignment, boolean succeeded) {
+  private void complete(FencingAssignment assignment, Ending ending) {
     RunningFencing fencing = running.remove(assignment);
     if (fencing == null) {
       return;
     }
     StartedAction started = fencing.started;
-    started.finish(!succeeded, succeeded ? 0 : 1, machines.clock());
+    boolean succeeded = ending.succeeds();
+    started.finish(
+        new Action.ExecutedAction(
+            started.action(), !succeeded, succeeded ? 0 : 1, ending == Ending.TIMED_OUT),
+        machines.clock());
     if (succeeded && !FencingEffects.isUnfencing(started.action())) {
       powerOff(assignment.target(), decisionOf(started));
+      if (ending == Ending.ISOLATED) {
+        world.pair().memberIsIsolated(assignment.target());
+      } else {
+        world.pair().memberIsOff(partition, assignment.target());
+      }
     }
-    if (succeeded && fencing.outcome.isByWatchdogLevel) {
+    if (ending == Ending.BY_WATCHDOG_LEVEL) {
       world.log().addNote(assignment.target() + " was fenced by its last level, the watchdog");
     }
     controller.fencingFinished(assignment, succeeded, "simulated", machines.clock());
     if (!succeeded) {
       scheduleRetry(assignment, decisionOf(started).executionPolicy());
+      world.pair().fencingFailed(partition, assignment.target());
     }
     String target = assignment.target();
     if (!world.membership().isMember(target) && !machines.machine(target).hasPower()) {

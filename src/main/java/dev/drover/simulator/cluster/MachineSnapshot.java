@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The true state of members and worker nodes at one time.
+ * The true state of members, witnesses and worker nodes at one time.
  *
  * @param answering the nodes whose daemon runs
  * @param withoutDaemon the nodes that have power, but no daemon

@@ -13,7 +13,7 @@ public final class QuorumCalculator {
   /**
    * Creates a calculator.
    *
-   * @param configuredMembers the number of configured members
+   * @param configuredMembers the number of configured members and witnesses
    * @param initiallyQuorate whether the cluster has quorum at the start
    */
   public QuorumCalculator(QuorumRule rule, int configuredMembers, boolean initiallyQuorate) {
@@ -34,7 +34,7 @@ public final class QuorumCalculator {
   /**
    * Returns whether members have quorum.
    *
-   * @param presentMembers the number of members that reach each other
+   * @param presentMembers the number of members and witnesses that reach each other
    * @param hadQuorum whether they had quorum before the last change
    */
   boolean hasQuorum(int presentMembers, boolean hadQuorum) {
@@ -44,7 +44,7 @@ public final class QuorumCalculator {
     return switch (rule) {
       case AS_REPORTED -> hadQuorum;
       case MAJORITY -> 2 * presentMembers > configuredMembers;
-      case TWO_NODE -> presentMembers == configuredMembers || hadQuorum && presentMembers > 0;
+      case TWO_NODE, PAIR -> presentMembers >= configuredMembers || hadQuorum && presentMembers > 0;
     };
   }
 

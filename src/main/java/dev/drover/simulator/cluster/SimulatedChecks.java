@@ -9,41 +9,59 @@ import dev.drover.executor.check.ResourceChecks;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.ResourceConfig;
-import dev.drover.model.config.SettingSet;
-import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.simulator.cluster.SimulatedMonitors.DueMonitor;
-import dev.drover.simulator.scenario.ScenarioEvent.CheckReturns;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs the daemon's code for the checks of one service on one node, with a scenario's results. */
 final class SimulatedChecks implements CheckHost, TaskTimer {
-  /** A result that applies from a time on. */
-  record Answer(CheckReturns event, Instant since) {}
+  /** A run that is put off, because it would only pass again. */
+  private record SleepingRun(CheckConfig check, Instant since, Consumer<CheckReading> then) {}
 
   private final SimulatedWorld world;
   private final DueMonitor monitor;
+  private final String service;
   private final Map<String, String> options;
   private final ResourceChecks checks;
+  private final List<Runnable> firstRuns = new ArrayList<>();
+  private final Map<Runnable, SimulatedTimer.Task> nextRuns = new LinkedHashMap<>();
+  private final List<SleepingRun> sleeping = new ArrayList<>();
+  private final Set<String> published = new HashSet<>();
 
-  SimulatedChecks(SimulatedWorld world, DueMonitor monitor) {
+  /** The last value of each attribute that was published since a result last changed. */
+  private final Map<String, String> confirmed = new HashMap<>();
+
+  /** The names of the checks that have passed since then. */
+  private final Set<String> checksWithPass = new HashSet<>();
+
+  private boolean isStarting;
+
+  SimulatedChecks(SimulatedWorld world, DueMonitor monitor, Map<String, String> options) {
     this.world = world;
     this.monitor = monitor;
-    String service = monitor.operation().resource();
-    Configuration configuration = monitor.partition().state().configuration();
-    var primitive = configuration.findResource(InstanceName.primitiveOf(service));
-    options = SettingSet.combine(primitive.map(ResourceConfig::meta).orElse(List.of()));
+    this.options = options;
+    service = monitor.operation().resource();
     checks = new ResourceChecks(this, service, monitor.history().agent(), this::report);
+  }
+
+  /** Runs each check for the first time. A promotion may wait for that, although no time passes. */
+  void begin() {
+    isStarting = true;
     checks.start(options, monitor.operation().exitCode() == OcfExitCode.PROMOTED, Duration.ZERO);
+    isStarting = false;
+    firstRuns.forEach(Runnable::run);
   }
 
   private void report() {
@@ -53,37 +71,63 @@ final class SimulatedChecks implements CheckHost, TaskTimer {
 
   void stop() {
     checks.cancel();
-    for (String attribute : ResourceChecks.attributesOf(monitor.history().agent(), options)) {
-      publish(attribute, "", () -> {});
+    // Without any result, an attribute comes from the initial status or from an event.
+    ResourceChecks.attributesOf(monitor.history().agent(), options).stream()
+        .filter(attribute -> published.contains(attribute) || world.checks().hasResults())
+        .forEach(attribute -> publish(attribute, "", () -> {}));
+  }
+
+  /**
+   * Continues the sleeping checks, because a result has changed.
+   *
+   * @param isAtOnce whether all checks run now, instead of at their next regular time
+   */
+  void wake(boolean isAtOnce) {
+    confirmed.clear();
+    checksWithPass.clear();
+    if (isAtOnce) {
+      List<SimulatedTimer.Task> later = List.copyOf(nextRuns.values());
+      nextRuns.clear();
+      later.forEach(world.timer()::cancel);
+      later.forEach(run -> world.timer().scheduleInBackground(Duration.ZERO, run.action()));
     }
+    for (SleepingRun run : sleeping) {
+      long interval = Math.max(1, run.check.interval().toMillis());
+      long slept = Duration.between(run.since, world.machines().clock()).toMillis();
+      Duration delay = Duration.ofMillis(isAtOnce ? 0 : interval - slept % interval);
+      schedule(delay, () -> read(service, run.check, run.then));
+    }
+    sleeping.clear();
   }
 
   @Override
   public ResourceAgent.RunningCall read(
       String resource, CheckConfig check, Consumer<CheckReading> then) {
-    world.monitors().updateChecks();
-    CheckReading reading = CheckReading.PASSED;
-    for (Answer answer : world.monitors().checkAnswers) {
-      if (answer.event.appliesTo(check.name(), resource, monitor.node())) {
-        reading = evaluate(check, answer);
-      }
+    world.checks().endObsolete();
+    CheckReading reading = world.checks().read(check, resource, monitor.node());
+    if (reading.equals(CheckReading.PASSED) && isKnownToPass(check)) {
+      // So a simulated month costs no more than a minute.
+      sleeping.add(new SleepingRun(check, world.machines().clock(), then));
+    } else {
+      then.accept(reading);
     }
-    then.accept(reading);
     return () -> {};
   }
 
-  private CheckReading evaluate(CheckConfig check, Answer answer) {
-    if (answer.event.value() == null) {
-      return answer.event.fails() ? CheckReading.failed("no response") : CheckReading.PASSED;
-    }
-    CheckReading first = CheckReading.ofValue(check, answer.event.value());
-    long seconds = Duration.between(answer.since, world.machines().clock()).toSeconds();
-    BigDecimal rise = BigDecimal.valueOf(seconds * answer.event.risePerMinute() / 60);
-    return first.value() == null ? first : new CheckReading(null, first.value().add(rise));
+  /**
+   * Whether the check has had a run with its present result, and the cluster knows that it passes.
+   */
+  private boolean isKnownToPass(CheckConfig check) {
+    boolean hasRunBefore = !checksWithPass.add(check.name());
+    return hasRunBefore
+        && (confirmed.containsKey(CheckConfig.PASSED_AT + service)
+            || "green".equals(confirmed.get("#health-" + check.name())));
   }
 
   @Override
   public void publish(String attribute, String value, Runnable then) {
+    published.add(attribute);
+    confirmed.put(attribute, value);
     world.membership().setAttribute(monitor.node(), attribute, value);
     then.run();
   }
@@ -103,7 +147,16 @@ final class SimulatedChecks implements CheckHost, TaskTimer {
 
   @Override
   public void schedule(Duration delay, Runnable task) {
-    world.timer().scheduleInBackground(delay, task);
+    if (isStarting) {
+      firstRuns.add(task);
+    } else {
+      Runnable run =
+          () -> {
+            nextRuns.remove(task);
+            task.run();
+          };
+      nextRuns.put(task, world.timer().scheduleInBackground(delay, run));
+    }
   }
 
   @Override

@@ -9,11 +9,14 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
 import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
 import java.time.Duration;
 import java.time.Instant;
@@ -136,8 +139,21 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
     fencing.updateLeases(decision.decision().executionPolicy());
   }
 
+  /** Whether the latest decision fences a node. */
+  boolean plansToFence(String node) {
+    return latest != null
+        && latest.decision().decision().transition().executedActions().stream()
+            .anyMatch(action -> action.kind() == ExecutorKind.FENCE && node.equals(action.node()));
+  }
+
+  @Override
+  public boolean mayStart(TaskName task, NotificationRound.Instance instance) {
+    return world.pair().mayStart(partition, task, instance.resource());
+  }
+
   @Override
   public void operationAssigned(Action action, OperationAssignment assignment) {
+    world.pair().operationStarted(partition, assignment.operation().entry());
     StartedAction started = started(action, assignment.call().meta());
     if (hasWorkerSessions() && assignment.operation().isRemoteConnection()) {
       ownOperations.put(assignment, started);
@@ -151,7 +167,7 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
   public void operationFinished(OperationAssignment assignment, OperationResult result) {
     StartedAction started = ownOperations.remove(assignment);
     if (started != null) {
-      started.finish(!assignment.operation().isExpectedResult(result), result.exitCode(), now());
+      started.finish(!assignment.operation().isExpectedResult(result), result, now());
     }
   }
 
@@ -184,7 +200,7 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
 
   @Override
   public void actionPerformed(Action action) {
-    started(action, Map.of()).finish(false, 0, now());
+    started(action, Map.of()).finish(ExecutedAction.done(action, 0), now());
   }
 
   private StartedAction started(Action action, Map<String, String> meta) {
@@ -239,7 +255,14 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
     world.machines().stopAnswering(node, node + " leaves the cluster");
     partition.setMembers(
         partition.members().stream().filter(member -> !member.equals(node)).toList());
-    world.timer().schedule(Duration.ZERO, () -> world.membership().update());
+    world
+        .timer()
+        .schedule(
+            Duration.ZERO,
+            () -> {
+              world.pair().memberIsOff(partition, node);
+              world.membership().update();
+            });
   }
 
   @Override

@@ -21,6 +21,7 @@ public final class SimulatedMachines {
   public static final class Machine {
     private final String name;
     private final boolean isMember;
+    private boolean isWitness;
     private boolean hasPower;
     private boolean isAnswering;
     private int daemonStarts;
@@ -109,6 +110,24 @@ public final class SimulatedMachines {
   /** Adds a member without power. */
   public void addMember(String name) {
     machines.put(name, new Machine(name, true));
+  }
+
+  /** Adds a witness that is up. */
+  void addWitness(String name) {
+    Machine witness = machine(name);
+    witness.isWitness = true;
+    witness.turnOn();
+  }
+
+  /** Returns the votes of members that reach each other, and of the witnesses that they reach. */
+  int votesOf(List<String> members) {
+    int side = networkPartitions.getOrDefault(members.get(0), 0);
+    long witnesses =
+        machines.values().stream()
+            .filter(machine -> machine.isWitness && machine.isAnswering())
+            .filter(machine -> networkPartitions.getOrDefault(machine.name, 0) == side)
+            .count();
+    return members.size() + (int) witnesses;
   }
 
   /** Returns a machine by its name. Unknown names create a machine with power that is no member. */
@@ -243,17 +262,17 @@ public final class SimulatedMachines {
   /** Returns the role of each service on each machine. */
   public Map<String, Map<String, Role>> runningServices() {
     Map<String, Map<String, Role>> running = new LinkedHashMap<>();
-    machines
-        .values()
+    machines.values().stream()
+        .filter(machine -> !machine.isWitness)
         .forEach(machine -> running.put(machine.name, new LinkedHashMap<>(machine.services)));
     return running;
   }
 
-  /** Returns the present state of all members and worker nodes. */
+  /** Returns the present state of all members, witnesses and worker nodes. */
   public MachineSnapshot snapshot() {
     Map<Integer, List<String>> sides = new LinkedHashMap<>();
     if (!networkPartitions.isEmpty()) {
-      for (String name : namesOf(Machine::isMember)) {
+      for (String name : namesOf(machine -> machine.isMember || machine.isWitness)) {
         int side = networkPartitions.getOrDefault(name, 0);
         sides.computeIfAbsent(side, first -> new ArrayList<>()).add(name);
       }
@@ -268,7 +287,11 @@ public final class SimulatedMachines {
 
   private List<String> namesOf(Predicate<Machine> condition) {
     return machines.values().stream()
-        .filter(machine -> machine.isMember || (hasWorkerNodes && machine.daemonStarts > 0))
+        .filter(
+            machine ->
+                machine.isMember
+                    || machine.isWitness
+                    || (hasWorkerNodes && machine.daemonStarts > 0))
         .filter(condition)
         .map(Machine::name)
         .toList();

@@ -44,7 +44,8 @@ public final class SimulatedMembership {
     initialStateOfNewMembers = withEmptyStatus(initial);
     for (List<String> members : machines.reachableGroups()) {
       StatusDraft status = new StatusDraft(initial);
-      status.setQuorum(quorumCalculator.hasQuorum(members.size(), initial.status().quorate()));
+      status.setQuorum(
+          quorumCalculator.hasQuorum(machines.votesOf(members), initial.status().quorate()));
       // What the state records of a member is what its running daemon has reported.
       for (String member : members) {
         status.node(member).set(NodeFlag.DAEMON_START_ID, machines.machine(member).daemonStartId());
@@ -97,7 +98,10 @@ public final class SimulatedMembership {
               .toList();
       if (parents.isEmpty()) {
         Partition partition = new Partition(world, List.of(), initialStateOfNewMembers);
-        boolean hasQuorum = quorumCalculator.hasQuorumAfterBoot(newMembers.size());
+        boolean hasQuorum =
+            world.pair().hasSoleVoter(newMembers)
+                ? quorumCalculator.hasQuorum(1, true)
+                : quorumCalculator.hasQuorumAfterBoot(machines.votesOf(newMembers));
         updateMembers(partition, List.of(), newMembers, Map.of(), hasQuorum);
         after.add(partition);
       } else {
@@ -115,7 +119,7 @@ public final class SimulatedMembership {
         }
         boolean hadQuorum =
             parents.stream().anyMatch(snapshot -> snapshot.state.status().quorate());
-        boolean hasQuorum = quorumCalculator.hasQuorum(newMembers.size(), hadQuorum);
+        boolean hasQuorum = quorumCalculator.hasQuorum(machines.votesOf(newMembers), hadQuorum);
         updateMembers(partition, first.members, newMembers, nodeReports(parents), hasQuorum);
         after.add(partition);
       }
@@ -170,6 +174,7 @@ public final class SimulatedMembership {
         partition.receiveReport(node);
       }
     }
+    world.pair().partitionChanged(partition);
   }
 
   private Instant now() {

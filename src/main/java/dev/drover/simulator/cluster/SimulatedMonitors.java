@@ -1,30 +1,23 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.gate.ClaimRecorder;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.OperationEffects.FailureCounter;
 import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.controller.transition.PlannedOperation;
-import dev.drover.executor.check.CheckReading;
 import dev.drover.model.Role;
-import dev.drover.model.config.CheckConfig;
-import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
-import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,14 +44,8 @@ public final class SimulatedMonitors {
   private final SimulatedAgents agents;
   private final InjectedFaults faults;
 
-  private final SimulatedWorld world;
-  private final Map<List<Object>, SimulatedChecks> checks = new LinkedHashMap<>();
-
-  /** The last one that applies to a check counts. */
-  final List<SimulatedChecks.Answer> checkAnswers = new ArrayList<>();
-
   SimulatedMonitors(SimulatedWorld world, SimulatedMembership membership, InjectedFaults faults) {
-    this.world = world;
+
     this.machines = world.machines();
     this.membership = membership;
     this.faults = faults;
@@ -80,62 +67,6 @@ public final class SimulatedMonitors {
     }
     machines.setClock(next.get());
     return () -> changing.stream().filter(due -> due.time.equals(next.get())).forEach(this::run);
-  }
-
-  public void setCheckResult(ScenarioEvent.CheckReturns event) {
-    checkAnswers.add(new SimulatedChecks.Answer(event, machines.clock()));
-  }
-
-  /**
-   * Lets the checks of a promotable instance pass with the first run of its monitor, unless the
-   * scenario has given one another result. A promotion may wait for that, although no time passes.
-   */
-  void monitorBegan(OperationAssignment monitor) {
-    PlannedOperation operation = monitor.operation();
-    String service = operation.entry().resource();
-    int expected = operation.entry().expectedRc();
-    Map<String, String> options = monitor.call().meta();
-    List<CheckConfig> applying =
-        CheckConfig.in(options).stream()
-            .filter(check -> check.appliesTo(expected == OcfExitCode.PROMOTED))
-            .toList();
-    if (!applying.isEmpty()
-        && OcfExitCode.isRunning(expected)
-        && ResourceConfig.isPromotable(options)
-        && applying.stream().allMatch(check -> passesAtOnce(check, service, operation.node()))) {
-      String now = Long.toString(machines.clock().toEpochMilli());
-      membership.setAttribute(operation.node(), CheckConfig.PASSED_AT + service, now);
-    }
-  }
-
-  private boolean passesAtOnce(CheckConfig check, String service, String node) {
-    return checkAnswers.stream()
-        .map(SimulatedChecks.Answer::event)
-        .filter(event -> event.appliesTo(check.name(), service, node))
-        .reduce((earlier, later) -> later)
-        .map(last -> last.value() == null ? !last.fails() : isAccepted(check, last.value()))
-        .orElse(true);
-  }
-
-  private static boolean isAccepted(CheckConfig check, String value) {
-    return check.advancesWithin().isZero() && CheckReading.ofValue(check, value).problem() == null;
-  }
-
-  /** Starts and ends checks with their monitors, once a scenario has set any result. */
-  void updateChecks() {
-    if (checkAnswers.isEmpty()) {
-      return;
-    }
-    Map<List<Object>, DueMonitor> running = new LinkedHashMap<>();
-    findActiveMonitors().stream()
-        .filter(due -> OcfExitCode.isRunning(due.operation.exitCode()))
-        .forEach(due -> running.put(List.of(due.partition, due.node, due.operation), due));
-    checks.entrySet().stream()
-        .filter(each -> !running.containsKey(each.getKey()))
-        .forEach(ended -> ended.getValue().stop());
-    checks.keySet().retainAll(running.keySet());
-    running.forEach(
-        (key, due) -> checks.computeIfAbsent(key, k -> new SimulatedChecks(world, due)));
   }
 
   /** Returns the time to which {@link #advanceToNextChange} would advance. */
@@ -248,7 +179,7 @@ public final class SimulatedMonitors {
   }
 
   /** Returns all recurring monitors that run, except those that reported a failure already. */
-  private List<DueMonitor> findActiveMonitors() {
+  List<DueMonitor> findActiveMonitors() {
     List<DueMonitor> running = new ArrayList<>();
     for (Partition partition : membership.partitions()) {
       for (NodeState node : partition.state().status().nodes()) {

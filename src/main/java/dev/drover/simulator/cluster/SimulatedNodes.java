@@ -167,16 +167,13 @@ public final class SimulatedNodes {
     if (result.status() == OperationResult.CANCELLED) {
       operation.started.lose(machines.clock());
     } else {
-      operation.started.finish(
-          !planned.isExpectedResult(result), result.exitCode(), machines.clock());
+      operation.started.finish(!planned.isExpectedResult(result), result, machines.clock());
     }
     if (planned.isExpectedResult(result) && planned.entry().task() == Task.STOP) {
       stopGuestNodes(operation.started, planned.node());
     }
     send(partition.get(), operation, result);
-    if (planned.isExpectedResult(result) && planned.entry().intervalMs() > 0) {
-      world.monitors().monitorBegan(operation.assignment);
-    }
+    world.checks().operationEnded(operation.assignment);
   }
 
   private void send(Partition partition, RunningOperation operation, OperationResult result) {

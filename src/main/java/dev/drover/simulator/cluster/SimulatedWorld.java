@@ -1,6 +1,7 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import java.time.Duration;
@@ -34,6 +35,8 @@ public final class SimulatedWorld {
   private final QuorumCalculator quorum;
   private final SimulatedMembership membership;
   private final SimulatedMonitors monitors;
+  private final SimulatedCheckRunner checks = new SimulatedCheckRunner(this);
+  private final SimulatedPair pair;
   private Duration minimumRecheckInterval = Duration.ZERO;
   private long lastTerm;
 
@@ -52,7 +55,15 @@ public final class SimulatedWorld {
     timer = new SimulatedTimer(machines);
     nodes = new SimulatedNodes(this);
     int members = (int) machines.machines().stream().filter(each -> each.isMember()).count();
-    quorum = new QuorumCalculator(quorumRule, members, state.status().quorate());
+    // A witness that is also listed as a node has its vote as that node.
+    List<String> witnesses =
+        StatedWitnesses.of(state.configuration()).orElse(List.of()).stream()
+            .filter(name -> machines.findMachine(name).isEmpty())
+            .toList();
+    witnesses.forEach(machines::addWitness);
+    int votes = members + (quorumRule == QuorumRule.TWO_NODE ? 0 : witnesses.size());
+    quorum = new QuorumCalculator(quorumRule, votes, state.status().quorate());
+    pair = new SimulatedPair(this, quorumRule, state);
     workers = new SimulatedWorkers(machines);
     membership = new SimulatedMembership(this, workers.connect(state));
     workers.report(membership.partitions());
@@ -116,7 +127,7 @@ public final class SimulatedWorld {
         log.addError("the cluster still changes after " + events + " timed events; pass less time");
         break;
       }
-      runTogether(monitors::updateChecks);
+      runTogether(checks::update);
       Instant next = timer.nextTime().filter(due -> due.isBefore(until)).orElse(until);
       Runnable monitor = monitors.advanceToNextChange(next);
       if (monitor == null && next.equals(until)) {
@@ -171,6 +182,14 @@ public final class SimulatedWorld {
 
   public SimulatedMembership membership() {
     return membership;
+  }
+
+  public SimulatedPair pair() {
+    return pair;
+  }
+
+  public SimulatedCheckRunner checks() {
+    return checks;
   }
 
   public SimulatedMonitors monitors() {

@@ -63,7 +63,7 @@ public final class SimulationLog {
     return decisionCount;
   }
 
-  void addNote(String note) {
+  public void addNote(String note) {
     if (!notes.contains(note)) {
       notes.add(note);
     }

@@ -2,6 +2,7 @@ package dev.drover.simulator.cluster;
 
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutedAction;
+import dev.drover.model.status.OperationResult;
 import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
 import java.time.Instant;
 import java.util.Map;
@@ -20,8 +21,14 @@ public record StartedAction(
     Map<String, String> meta,
     Instant startTime) {
   /** Adds the action with its result to the actions of its decision. */
-  void finish(boolean failed, int exitCode, Instant now) {
-    record(new ExecutedAction(action, failed, exitCode), now, false);
+  void finish(ExecutedAction executed, Instant now) {
+    record(executed, now, false);
+  }
+
+  /** Adds an operation with the result of its agent. */
+  void finish(boolean failed, OperationResult result, Instant now) {
+    boolean timedOut = result.status() == OperationResult.TIMEOUT;
+    finish(new ExecutedAction(action, failed, result.exitCode(), timedOut), now);
   }
 
   /** Adds the action to those of its decision, as one whose result nobody has received. */

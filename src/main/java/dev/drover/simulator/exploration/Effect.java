@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodes where the service runs afterwards; of a promotable clone, where it is promoted
  * @param downtime how long it was unavailable; zero if it stays down
- * @param reason why it stays down, or is blocked, impaired or unsafe; otherwise null
+ * @param reason why it stays down, or is blocked, impaired, failing or unsafe, or why a pair would
+ *     behave differently; otherwise null
  * @param risk what is at stake if it is unsafe; otherwise null
  */
 public record Effect(
@@ -24,6 +25,13 @@ public record Effect(
   /** Returns the footnote of the effect in a table; null if it has none. */
   public @Nullable String note() {
     return risk == null ? reason : risk;
+  }
+
+  /** Returns this effect with a reason, unless it has one or changes nothing. */
+  Effect withCaveat(String caveat) {
+    return isChange() && reason == null
+        ? new Effect(service, kind, nodes, downtime, caveat, risk)
+        : this;
   }
 
   /** The kinds of effects. */
@@ -41,6 +49,8 @@ public record Effect(
     IMPAIRED,
     RESTARTS,
     MOVES,
+    /** The service runs, but a health check still fails there. */
+    KEEPS_FAILING,
     /** The service has failed, and the cluster may not recover it. */
     BLOCKED,
     STAYS_DOWN,
@@ -71,6 +81,7 @@ public record Effect(
       case IMPAIRED -> "impaired";
       case RESTARTS -> "restarts, " + seconds;
       case MOVES -> "moves to " + String.join(", ", nodes) + ", " + seconds;
+      case KEEPS_FAILING -> "keeps failing";
       case BLOCKED -> "blocked";
       case STAYS_DOWN -> "stays down";
       case UNSAFE -> "UNSAFE";

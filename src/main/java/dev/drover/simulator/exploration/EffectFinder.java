@@ -12,9 +12,11 @@ import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.Violation;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
+import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
 import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.exploration.Effect.Kind;
+import dev.drover.simulator.scenario.ScenarioEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -30,13 +32,15 @@ final class EffectFinder {
   private final ResourceConfig service;
   private final List<StepReport> steps;
   private final StepReport last;
+  private final EndState end;
   private final List<String> primitives;
   private final Map<String, Map<String, Role>> before;
 
   /** The primitives that were promoted. The service is available only while they are. */
   private final Set<String> promoted;
 
-  EffectFinder(ResourceConfig service, List<StepReport> steps) {
+  EffectFinder(ResourceConfig service, List<StepReport> steps, EndState end) {
+    this.end = end;
     this.service = service;
     this.steps = steps;
     last = steps.get(steps.size() - 1);
@@ -81,6 +85,11 @@ final class EffectFinder {
               + " has failed, and the cluster waits for an operator to stop it and clean up";
       return new Effect(service.id(), Kind.BLOCKED, to, Duration.ZERO, reason, null);
     }
+    List<ActiveCheck> sick =
+        end.sickChecks().stream().filter(check -> primitives.contains(check.service())).toList();
+    if (sick.stream().map(ActiveCheck::node).toList().containsAll(to)) {
+      return keepsFailing(sick.get(0), to);
+    }
     Optional<Duration> downtime = findDowntime(from);
     if (downtime.isPresent() || Collections.disjoint(from, to)) {
       return effect(
@@ -91,6 +100,30 @@ final class EffectFinder {
         kind == Kind.LOSES_INSTANCE ? findUnnoticedDeath() : Optional.empty();
     String reason = death.map(UnnoticedDeath::sentence).orElse(null);
     return new Effect(service.id(), kind, to, Duration.ZERO, reason, null);
+  }
+
+  private Effect keepsFailing(ActiveCheck check, List<String> nodes) {
+    boolean restarts =
+        last.performedActions().stream().anyMatch(action -> action.stops(check.service(), nodes));
+    String reason =
+        "%s %s while its check %s fails"
+            .formatted(
+                check.service(),
+                restarts ? "restarts again and again" : "keeps running",
+                check.check().name());
+    return new Effect(service.id(), Kind.KEEPS_FAILING, nodes, Duration.ZERO, reason, null);
+  }
+
+  /** Whether a check of the service fails on all these nodes from the first step on. */
+  private boolean failsCheckOn(List<String> nodes) {
+    return steps.get(0).appliedEvents().stream()
+        .anyMatch(
+            applied ->
+                applied.event() instanceof ScenarioEvent.CheckReturns result
+                    && result.risePerMinute() == 0
+                    && result.resource() != null
+                    && primitives.contains(result.resource())
+                    && (result.node() == null || nodes.equals(List.of(result.node()))));
   }
 
   /** Returns what has happened to the instances of a service that was available all the time. */
@@ -198,6 +231,9 @@ final class EffectFinder {
     if (lost == null || restored == null) {
       return Optional.empty();
     }
+    if (failsCheckOn(formerNodes)) {
+      return Optional.of(Duration.between(steps.get(0).startTime(), restored));
+    }
     Stream<Instant> stops =
         steps.stream()
             .flatMap(step -> step.performedActions().stream())
@@ -220,6 +256,9 @@ final class EffectFinder {
             .or(() -> last.views().stream().findFirst());
     if (found.isEmpty()) {
       return "no node is left";
+    }
+    if (end.pairWait() != null) {
+      return end.pairWait().sentence();
     }
     PartitionView view = found.get();
     Optional<UnnoticedDeath> unnoticed = findUnnoticedDeath();

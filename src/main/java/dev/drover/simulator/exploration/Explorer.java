@@ -5,6 +5,9 @@ import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.DurationFormat;
 import dev.drover.model.NodeKind;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.StatedWitnesses;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.simulator.ScenarioSimulator;
@@ -21,6 +24,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
@@ -170,9 +174,26 @@ public final class Explorer {
     assumptions.add(
         "An operation takes 1 s, or its timeout if it hangs. Fencing takes 2 s after its delay.");
     assumptions.add("A lost node is noticed at once, and a fenced one stays off.");
-    assumptions.add("Every node has one vote, and there is no witness.");
+    Configuration configuration = start.scenario().cluster().configuration();
+    assumptions.add(describeVotes(configuration));
+    if (CheckConfig.in(configuration).findAny().isPresent()) {
+      assumptions.add("A check that fails or stalls does so for good, also after a restart.");
+    }
     assumptions.addAll(start.assumptions());
     return List.copyOf(assumptions);
+  }
+
+  private static String describeVotes(Configuration configuration) {
+    Optional<List<String>> witnesses = StatedWitnesses.of(configuration);
+    if (witnesses.isEmpty() && configuration.memberNodes().size() == 2) {
+      return "The witnesses are not stated, so a node that has lost the other one keeps quorum.";
+    }
+    return witnesses
+        .filter(names -> !names.isEmpty())
+        .map(
+            names ->
+                "Every node and witness (%s) has one vote.".formatted(String.join(", ", names)))
+        .orElse("Every node has one vote, and there is no witness.");
   }
 
   /** Returns the length up to which all sequences were tried. */
@@ -195,7 +216,7 @@ public final class Explorer {
           "No fault was tried on remote nodes, guest nodes and containers that run no daemon.");
     }
     knownStates.add(StateFingerprint.of(settled, machines, simulator.activeFaults()));
-    catalogue.whileIdle(machines, simulator.monitoredServices(), FaultSequence.EMPTY).stream()
+    catalogue.whileIdle(simulator, FaultSequence.EMPTY).stream()
         .filter(isSelected)
         .forEach(fault -> enqueue(FaultSequence.EMPTY.plus(fault)));
     ExecutorService threads =

@@ -24,6 +24,10 @@ public record Fault(
     SERVICE_FAILURE,
     PLANNED_MOVE,
     ATTRIBUTE_CHANGE,
+    /** A health check fails, or its value stops on one node. */
+    CHECK_FAILURE,
+    /** The value of a health check stops on all nodes. */
+    HALT,
     LEADER_CHANGE,
     OPERATION_FAILURE,
     FENCING_FAILURE,
@@ -34,6 +38,10 @@ public record Fault(
 
     boolean counts() {
       return this != FENCING_RACE && this != WAIT;
+    }
+
+    boolean concernsChecks() {
+      return this == CHECK_FAILURE || this == HALT;
     }
 
     /** Whether the fault has no effect until the cluster tries an action. */

@@ -8,10 +8,12 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
+import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.cluster.InjectedFaults;
 import dev.drover.simulator.cluster.MachineSnapshot;
@@ -45,6 +47,7 @@ final class FaultCatalogue {
   private final Configuration configuration;
   private final List<FencingTargetOptions> devices;
   private final RemoteNodes remoteNodes;
+  private final List<String> witnesses;
 
   /** The outermost resource of each configured primitive. */
   private final Map<String, String> servicesByPrimitive = new HashMap<>();
@@ -55,6 +58,7 @@ final class FaultCatalogue {
     this.attributes = attributes;
     this.configuration = configuration;
     remoteNodes = RemoteNodes.of(configuration);
+    witnesses = StatedWitnesses.of(configuration).orElse(List.of());
     devices = FencingTargetOptions.allOf(configuration);
     for (ResourceConfig service : configuration.resources()) {
       service
@@ -78,8 +82,9 @@ final class FaultCatalogue {
   }
 
   /** Returns the faults of an idle cluster. Only a monitor that runs can fail. */
-  List<Fault> whileIdle(
-      MachineSnapshot machines, Map<String, Set<String>> monitored, FaultSequence earlier) {
+  List<Fault> whileIdle(ScenarioSimulator simulator, FaultSequence earlier) {
+    MachineSnapshot machines = simulator.machines();
+    Map<String, Set<String>> monitored = simulator.monitoredServices();
     List<Fault> faults = machineFaults(machines);
     forEachService(
         machines,
@@ -102,9 +107,12 @@ final class FaultCatalogue {
       }
     }
     for (String node : machines.answering()) {
-      attributes.forEach(
-          (name, values) -> values.forEach(value -> faults.add(report(node, name, value))));
+      if (!witnesses.contains(node)) {
+        attributes.forEach(
+            (name, values) -> values.forEach(value -> faults.add(report(node, name, value))));
+      }
     }
+    faults.addAll(CheckFaults.of(simulator.activeChecks()));
     return faults;
   }
 
@@ -168,7 +176,7 @@ final class FaultCatalogue {
     return faults;
   }
 
-  /** Returns the members whose daemon runs. */
+  /** Returns the members and witnesses whose daemon runs. */
   List<String> members(MachineSnapshot machines) {
     return machines.answering().stream()
         .filter(node -> !remoteNodes.kinds().containsKey(node))

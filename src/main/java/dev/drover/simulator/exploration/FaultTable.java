@@ -5,10 +5,12 @@ import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.Grouping;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.FindingText;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.task.TaskName;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.Violation;
+import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
@@ -37,20 +39,43 @@ public record FaultTable(List<String> services, List<Row> rows) {
    * @param title describes all of the faults
    * @param effects one for each service, with the longest downtime of the faults
    * @param fenced the nodes that are fenced
+   * @param harmed the services that the cluster interrupts although no fault has hit them
+   * @param pairObstacles why a pair would behave differently, if the witnesses are not known
    */
-  public record Row(String title, List<String> faults, List<Effect> effects, List<String> fenced) {}
+  public record Row(
+      String title,
+      List<FaultSequence> sequences,
+      List<Effect> effects,
+      List<String> fenced,
+      List<String> harmed,
+      List<PairObstacle> pairObstacles) {
+    /** Describes each of the faults. */
+    public List<String> faults() {
+      return sequences.stream().map(sequence -> join(sequence, Fault::description)).toList();
+    }
+  }
+
+  private static String join(FaultSequence sequence, Function<Fault, String> text) {
+    return sequence.faults().stream().map(text).collect(Collectors.joining(", "));
+  }
 
   /** A fault of the table, and its effect on each service. */
-  record Entry(FaultSequence faults, List<Effect> effects, List<String> fenced) {
+  record Entry(
+      FaultSequence faults,
+      List<Effect> effects,
+      List<String> fenced,
+      List<String> harmed,
+      List<PairObstacle> pairObstacles) {
     static Entry of(
         FaultSequence faults,
         List<StepReport> steps,
         List<Violation> violations,
+        EndState end,
         TransitionPlanner planner) {
       StepReport last = steps.get(steps.size() - 1);
       List<EffectFinder> finders =
           findServices(steps.get(0).configuration())
-              .map(service -> new EffectFinder(service, steps))
+              .map(service -> new EffectFinder(service, steps, end))
               .toList();
       List<Effect> effects = finders.stream().map(finder -> finder.find(violations)).toList();
       for (int i = 0; i < finders.size(); i++) {
@@ -63,7 +88,12 @@ public record FaultTable(List<String> services, List<Row> rows) {
                   .mark(effects, effects.get(i), death.get());
         }
       }
-      return new Entry(faults, effects, findFencedNodes(faults, steps));
+      for (PairObstacle ignored : end.ignoredObstacles()) {
+        effects = effects.stream().map(effect -> effect.withCaveat(ignored.caveat())).toList();
+      }
+      List<String> harmed = new HarmFinder(faults, steps).find(effects);
+      return new Entry(
+          faults, effects, findFencedNodes(faults, steps), harmed, end.ignoredObstacles());
     }
 
     /** The outcome of a fencing race is simulated as a loss of power. */
@@ -91,14 +121,11 @@ public record FaultTable(List<String> services, List<Row> rows) {
           .anyMatch(AgentEvent.OperationHangs.class::isInstance);
     }
 
-    private String join(Function<Fault, String> text) {
-      return faults.faults().stream().map(text).collect(Collectors.joining(", "));
-    }
-
-    private List<String> outcome() {
-      return Stream.concat(
-              effects.stream().map(effect -> effect.kind() + " " + effect.nodes()), fenced.stream())
-          .toList();
+    private List<List<String>> outcome() {
+      return List.of(
+          effects.stream().map(effect -> effect.kind() + " " + effect.nodes()).toList(),
+          fenced,
+          harmed);
     }
   }
 
@@ -117,7 +144,9 @@ public record FaultTable(List<String> services, List<Row> rows) {
             .collect(
                 Grouping.by(
                     entry ->
-                        entry.join(fault -> isExact ? fault.description() : fault.title(level))));
+                        join(
+                            entry.faults,
+                            fault -> isExact ? fault.description() : fault.title(level))));
     List<Row> rows = new ArrayList<>();
     byTitle.forEach(
         (title, similar) -> {
@@ -145,14 +174,39 @@ public record FaultTable(List<String> services, List<Row> rows) {
   private static Row mergeRow(String title, List<Entry> similar) {
     return new Row(
         title,
-        similar.stream().map(entry -> entry.join(Fault::description)).toList(),
+        similar.stream().map(Entry::faults).toList(),
         similar.stream().map(Entry::effects).reduce(FaultTable::longer).orElseThrow(),
-        similar.get(0).fenced());
+        similar.get(0).fenced(),
+        similar.get(0).harmed(),
+        similar.stream().flatMap(entry -> entry.pairObstacles.stream()).distinct().toList());
   }
 
   /** Whether any fault leads to fencing. */
   public boolean hasFencing() {
     return rows.stream().anyMatch(row -> !row.fenced().isEmpty());
+  }
+
+  /** Whether any fault leads the cluster to interrupt a healthy service. */
+  public boolean hasHarm() {
+    return rows.stream().anyMatch(row -> !row.harmed().isEmpty());
+  }
+
+  /** Returns a sentence for each reason why some rows do not apply to a pair. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    for (PairObstacle obstacle : PairObstacle.values()) {
+      List<String> titles =
+          rows.stream()
+              .filter(row -> row.pairObstacles().contains(obstacle))
+              .map(row -> "`" + row.title() + "`")
+              .toList();
+      if (!titles.isEmpty()) {
+        warnings.add(
+            "The results of %s apply only with a witness, because %s."
+                .formatted(FindingText.names(titles), obstacle.sentence()));
+      }
+    }
+    return warnings;
   }
 
   /** Returns each distinct reason of the effects, in the order of the table. */

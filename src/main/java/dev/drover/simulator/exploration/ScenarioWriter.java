@@ -2,6 +2,7 @@ package dev.drover.simulator.exploration;
 
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.config.StatedWitnesses;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.Scenario;
@@ -9,8 +10,11 @@ import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ScenarioWriter(
     YamlNode.Mapping settings, List<YamlNode> invariants, List<YamlNode.Mapping> setupSteps) {
-  private static final List<String> SETTINGS = List.of("cluster", "start", "quorum", "clock");
+  private static final List<String> SETTINGS =
+      List.of("cluster", "start", "witnesses", "quorum", "clock");
 
   /** Creates a writer for the findings that follow a scenario file. */
   public static ScenarioWriter forScenario(YamlNode.Mapping scenario) {
@@ -55,6 +60,14 @@ public record ScenarioWriter(
   public ScenarioWriter withClusterFile(String path) {
     return new ScenarioWriter(
         YamlNodes.with(settings, "cluster", YamlNodes.text(path)), invariants, setupSteps);
+  }
+
+  /** Returns a writer whose scenarios state these witnesses. */
+  public ScenarioWriter withWitnesses(List<String> names) {
+    return new ScenarioWriter(
+        YamlNodes.with(settings, StatedWitnesses.KEY, YamlNodes.texts(names)),
+        invariants,
+        setupSteps);
   }
 
   /** Returns a writer whose scenarios also check these invariants. */
@@ -152,6 +165,8 @@ public record ScenarioWriter(
       return map("time-passes", passes.time().toSeconds() + "s");
     } else if (event instanceof ScenarioEvent.During during) {
       return entry("during", toYaml(during));
+    } else if (event instanceof ScenarioEvent.CheckReturns result) {
+      return entry("check", toYaml(result));
     } else if (event instanceof AgentEvent.OperationFails fails) {
       return entry("fails", operation(fails.resource(), fails.operation(), fails.node()));
     } else if (event instanceof AgentEvent.OperationHangs hangs) {
@@ -191,6 +206,20 @@ public record ScenarioWriter(
     List<YamlNode> events = during.events().stream().map(ScenarioWriter::toYaml).toList();
     return YamlNodes.with(
         map, "event", events.size() == 1 ? events.get(0) : YamlNodes.list(events));
+  }
+
+  private static YamlNode toYaml(ScenarioEvent.CheckReturns result) {
+    Map<String, String> keys = new LinkedHashMap<>(Map.of("name", result.check()));
+    Optional.ofNullable(result.resource()).ifPresent(resource -> keys.put("resource", resource));
+    Optional.ofNullable(result.node()).ifPresent(node -> keys.put("on", node));
+    Optional.ofNullable(result.value()).ifPresent(value -> keys.put("value", value));
+    if (result.fails()) {
+      keys.put("fails", "true");
+    }
+    if (result.risePerMinute() > 0) {
+      keys.put("rises-per-minute", Integer.toString(result.risePerMinute()));
+    }
+    return YamlNodes.texts(keys);
   }
 
   private static YamlNode.Mapping entry(String key, YamlNode value) {

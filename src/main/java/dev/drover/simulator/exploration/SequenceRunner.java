@@ -3,16 +3,19 @@ package dev.drover.simulator.exploration;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.Violation;
 import dev.drover.simulator.cluster.MachineSnapshot;
+import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +70,7 @@ final class SequenceRunner {
     start.steps().forEach(simulator::runUnchecked);
     steps.subList(0, steps.size() - 1).forEach(simulator::runUnchecked);
 
+    simulator.takeIgnoredPairObstacles();
     List<Trial> trials = new ArrayList<>();
     List<FaultSequence> races = new ArrayList<>();
     List<StepReport> reports = new ArrayList<>();
@@ -82,10 +86,12 @@ final class SequenceRunner {
         }
       }
       List<Violation> violations = Violation.findAll(report, invariants);
-      Optional<Fault> wait = violations.isEmpty() ? findWait(simulator, reports) : Optional.empty();
+      Optional<Fault> wait =
+          violations.isEmpty() ? findWait(simulator, faults, reports) : Optional.empty();
       FaultTable.Entry entry =
           wait.isEmpty() && FaultTable.shows(faults, catalogue)
-              ? FaultTable.Entry.of(faults, reports, violations, planner)
+              ? FaultTable.Entry.of(
+                  faults, reports, violations, EndState.of(simulator, faults), planner)
               : null;
       if (continues && violations.isEmpty()) {
         MachineSnapshot machines = simulator.machines();
@@ -95,7 +101,7 @@ final class SequenceRunner {
                 violations,
                 StateFingerprint.of(report, machines, simulator.activeFaults()),
                 catalogue.duringStep(observer, sequence),
-                catalogue.whileIdle(machines, simulator.monitoredServices(), sequence),
+                catalogue.whileIdle(simulator, sequence),
                 entry));
       } else {
         trials.add(new Trial(sequence, violations, null, List.of(), List.of(), entry));
@@ -120,49 +126,82 @@ final class SequenceRunner {
   }
 
   /** Returns a wait after which a monitor or a rule has reacted; empty if time changes nothing. */
-  private Optional<Fault> findWait(ScenarioSimulator simulator, List<StepReport> reports) {
+  private Optional<Fault> findWait(
+      ScenarioSimulator simulator, FaultSequence faults, List<StepReport> reports) {
     StepReport last = reports.get(reports.size() - 1);
     Duration left = MAX_WAIT.minus(Duration.between(reports.get(0).endTime(), last.endTime()));
     if (reports.size() > MAX_WAITS || left.toSeconds() <= 0) {
       return Optional.empty();
     }
-    return simulator
-        .nextMonitorChange(last.endTime().plus(left))
-        .or(simulator::lastResetTime)
-        .map(time -> Duration.between(last.endTime(), time))
-        .or(() -> findPlanChange(last, left))
-        .map(
-            time ->
-                Fault.of(
-                    Fault.Kind.WAIT,
-                    new ScenarioEvent.TimePasses(Duration.ofSeconds(time.toSeconds() + 1))));
+    List<ActiveCheck> checks = simulator.activeChecks();
+    Optional<Duration> wait =
+        faults.faults().get(faults.faults().size() - 1).kind().concernsChecks()
+            ? findCheckFailure(checks, reports, left)
+            : simulator
+                .nextMonitorChange(last.endTime().plus(left))
+                .or(simulator::lastResetTime)
+                .map(time -> Duration.between(last.endTime(), time))
+                .or(
+                    () ->
+                        findPlanChange(
+                            last, left, checks.stream().anyMatch(ActiveCheck::isRising)));
+    return wait.map(
+        time ->
+            Fault.of(
+                Fault.Kind.WAIT,
+                new ScenarioEvent.TimePasses(Duration.ofSeconds(time.toSeconds() + 1))));
   }
 
-  /** Asks the rules about later times, which is much faster than letting that time pass. */
-  private Optional<Duration> findPlanChange(StepReport step, Duration limit) {
-    if (!plansDiffer(step, limit)) {
+  /**
+   * Returns the time in which each unhealthy check fails once more; empty if there is none, or the
+   * cluster has not reacted during the last wait.
+   */
+  private static Optional<Duration> findCheckFailure(
+      List<ActiveCheck> checks, List<StepReport> reports, Duration limit) {
+    boolean hasWaited = reports.size() > 1;
+    // After the first wait without a reaction, the service may still be within its startup time.
+    if (reports.size() > 2 && reports.get(reports.size() - 1).stateChanges().isEmpty()) {
+      return Optional.empty();
+    }
+    return checks.stream()
+        .filter(ActiveCheck::isUnhealthy)
+        .map(active -> CheckFaults.timeToFail(active.check(), hasWaited))
+        .max(Comparator.naturalOrder())
+        .map(time -> time.compareTo(limit) < 0 ? time : limit);
+  }
+
+  /**
+   * Asks the rules about later times, which is much faster than letting that time pass.
+   *
+   * @param isCostly whether rising values cause a decision every few seconds. The mere expiry of a
+   *     failure is then not awaited
+   */
+  private Optional<Duration> findPlanChange(StepReport step, Duration limit, boolean isCostly) {
+    if (!plansDiffer(step, limit, isCostly)) {
       return Optional.empty();
     }
     Duration time = Duration.ofMinutes(1);
-    while (time.compareTo(limit) < 0 && !plansDiffer(step, time)) {
+    while (time.compareTo(limit) < 0 && !plansDiffer(step, time, isCostly)) {
       time = time.multipliedBy(2);
     }
     return Optional.of(time.compareTo(limit) < 0 ? time : limit);
   }
 
-  private boolean plansDiffer(StepReport step, Duration later) {
+  private boolean plansDiffer(StepReport step, Duration later, boolean ignoresExpiry) {
     return step.views().stream()
         .anyMatch(
             view ->
-                !actions(view.decision())
+                !actions(view.decision(), ignoresExpiry)
                     .equals(
                         actions(
-                            planner.plan(view.state(), step.endTime().plus(later)).decision())));
+                            planner.plan(view.state(), step.endTime().plus(later)).decision(),
+                            ignoresExpiry)));
   }
 
-  private static List<String> actions(Decision decision) {
+  private static List<String> actions(Decision decision, boolean ignoresExpiry) {
     return decision.transition().executedActions().stream()
         .filter(action -> action.kind() != ExecutorKind.PSEUDO)
+        .filter(action -> !ignoresExpiry || action.task() != Task.CLEAR_FAIL_COUNT)
         .map(action -> action.key() + " " + action.node())
         .toList();
   }

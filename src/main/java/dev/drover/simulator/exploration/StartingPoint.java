@@ -3,6 +3,9 @@ package dev.drover.simulator.exploration;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.model.Grouping;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
@@ -77,6 +80,14 @@ public record StartingPoint(
           "Each instance of %s gets the promotion score %s when it starts."
               .formatted(primitive, PROMOTION_SCORE));
     }
+    if (state.status().nodes().stream().allMatch(node -> node.history().isEmpty())) {
+      events.addAll(CheckFaults.warmUp(state.configuration()));
+      if (CheckConfig.in(state.configuration()).anyMatch(CheckFaults::mustRise)) {
+        assumptions.add(
+            "A value that must advance is the same on all nodes, and rises by %d each minute."
+                .formatted(CheckFaults.RISE_PER_MINUTE));
+      }
+    }
     QuorumRule quorum = QuorumRule.defaultFor(state.configuration());
     List<Step> steps = List.of(new Step("the cluster settles", events, List.of()));
     Scenario scenario =
@@ -108,28 +119,32 @@ public record StartingPoint(
         attributes);
   }
 
-  /** Notes where the real votes differ from the simulator's, which gives one to every node. */
+  /** Takes the witnesses from a site file, and notes worker nodes, which get a vote here. */
   public StartingPoint withVoters(Voters voters) {
+    Configuration configuration =
+        StatedWitnesses.state(scenario.cluster().configuration(), voters.witnesses());
     List<String> workers =
-        scenario.cluster().configuration().memberNodes().stream()
+        configuration.memberNodes().stream()
             .map(node -> node.name())
             .filter(node -> !voters.members().contains(node) && !voters.witnesses().contains(node))
             .toList();
-    List<String> differences = new ArrayList<>();
-    voters
-        .witnesses()
-        .forEach(witness -> differences.add("the witness " + witness + " is left out"));
+    List<String> allGaps = new ArrayList<>(gaps);
     if (!workers.isEmpty()) {
-      differences.add("worker nodes have a vote (" + String.join(", ", workers) + ")");
+      allGaps.add(
+          "The cluster's real quorum. In the simulation, worker nodes have a vote (%s). The results of lost nodes and network splits may not apply to this cluster."
+              .formatted(String.join(", ", workers)));
     }
-    if (differences.isEmpty()) {
-      return this;
-    }
-    String gap =
-        "The cluster's real quorum. In the simulation, %s. The results of lost nodes and network splits may not apply to this cluster."
-            .formatted(String.join(", and ", differences));
-    return new StartingPoint(
-        scenario, assumptions, Stream.concat(gaps.stream(), Stream.of(gap)).toList(), attributes);
+    Scenario withWitnesses =
+        new Scenario(
+            scenario.name(),
+            scenario.description(),
+            new ClusterState(configuration, scenario.cluster().status()),
+            QuorumRule.defaultFor(configuration),
+            scenario.startTime(),
+            scenario.permanentExpectations(),
+            scenario.steps(),
+            scenario.origin());
+    return new StartingPoint(withWitnesses, assumptions, List.copyOf(allGaps), attributes);
   }
 
   /** Also varies the attribute by which an operator has a node fenced. */

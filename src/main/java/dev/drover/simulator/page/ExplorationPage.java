@@ -42,6 +42,7 @@ public final class ExplorationPage {
         "p",
         exploration.result() == Exploration.Result.PASSED ? "sentence" : "sentence failed",
         exploration.summary() + ".");
+    appendList("Warnings", exploration.table().warnings());
     appendList("Not covered", exploration.coverage().gaps());
     for (Finding finding : exploration.findings()) {
       appendList(
@@ -68,6 +69,9 @@ public final class ExplorationPage {
     if (table.hasFencing()) {
       append("th", "", "Fenced");
     }
+    if (table.hasHarm()) {
+      append("th", "", "Harmed although healthy");
+    }
     html.append("</tr></thead>\n<tbody>\n");
     for (Row row : table.rows()) {
       html.append("<tr><th scope=\"row\" title=\"")
@@ -86,6 +90,9 @@ public final class ExplorationPage {
       }
       if (table.hasFencing()) {
         append("td", "", String.join(", ", row.fenced()));
+      }
+      if (table.hasHarm()) {
+        append("td", "", String.join(", ", row.harmed()));
       }
       html.append("</tr>\n");
     }

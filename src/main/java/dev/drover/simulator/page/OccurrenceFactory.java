@@ -103,8 +103,11 @@ final class OccurrenceFactory {
     return action.kind() == ExecutorKind.FENCE && !FencingEffects.isUnfencing(action);
   }
 
-  /** Returns the exit code of an action that failed. */
+  /** Returns the exit code of an action that failed, or that it timed out. */
   static String describeFailure(Action.ExecutedAction executed) {
+    if (executed.timedOut()) {
+      return "timed out";
+    }
     return "failed"
         + (executed.action().kind() == ExecutorKind.RESOURCE
             ? " (exit code %d)".formatted(executed.exitCode())

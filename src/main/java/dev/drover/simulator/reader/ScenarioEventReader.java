@@ -8,8 +8,10 @@ import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.SettingReader;
 import dev.drover.format.yaml.YamlNode;
+import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.StatedWitnesses;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.ScenarioEvent;
@@ -91,11 +93,13 @@ final class ScenarioEventReader {
 
   private final ProblemCollector problemCollector;
   private final KnownNames names;
+  private final List<String> witnesses;
   private final AgentEventReader agentEventReader;
 
   ScenarioEventReader(ProblemCollector problemCollector, Configuration configuration) {
     this.problemCollector = problemCollector;
     this.names = KnownNames.of(configuration, problemCollector);
+    this.witnesses = StatedWitnesses.of(configuration).orElse(List.of());
     this.agentEventReader = new AgentEventReader(problemCollector, names);
   }
 
@@ -122,10 +126,10 @@ final class ScenarioEventReader {
       }
     }
     return switch (eventName) {
-      case "comes-up" -> readNodeEvents(mapReader, eventName, NodeEvent.Boots::new);
-      case "loses-power" -> readNodeEvents(mapReader, eventName, NodeEvent.LosesPower::new);
-      case "stops-answering" -> readNodeEvents(mapReader, eventName, NodeEvent.DaemonFails::new);
-      case "answers-again" -> readNodeEvents(mapReader, eventName, NodeEvent.AnswersAgain::new);
+      case "comes-up" -> readMachineEvents(mapReader, eventName, NodeEvent.Boots::new);
+      case "loses-power" -> readMachineEvents(mapReader, eventName, NodeEvent.LosesPower::new);
+      case "stops-answering" -> readMachineEvents(mapReader, eventName, NodeEvent.DaemonFails::new);
+      case "answers-again" -> readMachineEvents(mapReader, eventName, NodeEvent.AnswersAgain::new);
       case "shuts-down" -> readNodeEvents(mapReader, eventName, NodeEvent.ShutsDown::new);
       case "fencing-requested" ->
           readNodeEvents(mapReader, eventName, NodeEvent.FencingRequested::new);
@@ -200,6 +204,18 @@ final class ScenarioEventReader {
   private List<ScenarioEvent> readNodeEvents(
       MapReader mapReader, String key, Function<String, ScenarioEvent> event) {
     return mapReader.names(key, names::checkNode).stream().map(event).toList();
+  }
+
+  /** Reads events that can also happen to a witness. */
+  private List<ScenarioEvent> readMachineEvents(
+      MapReader mapReader, String key, Function<String, ScenarioEvent> event) {
+    return mapReader.names(key, this::checkNodeOrWitness).stream().map(event).toList();
+  }
+
+  private void checkNodeOrWitness(String name, TextPosition position) {
+    if (!witnesses.contains(name)) {
+      names.checkNode(name, position);
+    }
   }
 
   private static Function<String, ScenarioEvent> attributeChange(Map<String, String> values) {
@@ -297,7 +313,7 @@ final class ScenarioEventReader {
     for (YamlNode each : splits.items("splits")) {
       List<YamlNode.Scalar> members = splits.texts(each, "a partition");
       for (YamlNode.Scalar member : members) {
-        names.checkNode(member.value(), member.position());
+        checkNodeOrWitness(member.value(), member.position());
         if (!seen.add(member.value())) {
           problemCollector.add(
               member.position(), member.value(), "each node in one partition only");

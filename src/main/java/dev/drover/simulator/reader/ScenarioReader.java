@@ -7,6 +7,7 @@ import dev.drover.format.cib.CibReader;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.WitnessReader;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlNodes;
@@ -41,7 +42,16 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioReader {
   private static final List<String> KEYS =
       List.of(
-          "scenario", "about", "tags", "cluster", "start", "quorum", "clock", "always", "steps");
+          "scenario",
+          "about",
+          "tags",
+          "cluster",
+          "start",
+          "witnesses",
+          "quorum",
+          "clock",
+          "always",
+          "steps");
 
   /** The start time of a scenario without the key {@code clock}. */
   public static final Instant DEFAULT_START_TIME = Instant.parse("2026-01-01T00:00:00Z");
@@ -128,9 +138,12 @@ public final class ScenarioReader {
   private Scenario readScenario(YamlNode node, @Nullable String name) throws InputException {
     MapReader mapReader = MapReader.open(node, "a scenario", KEYS, problemCollector);
     String start = mapReader.oneOf("start", List.of("online", "unseen"));
-    ClusterState cluster = readCluster(mapReader.requiredNode("cluster"), start);
+    ClusterState given = readCluster(mapReader.requiredNode("cluster"), start);
     // Names in steps can only be checked against a valid cluster.
     problemCollector.throwIfAny();
+    ClusterState cluster =
+        new ClusterState(
+            WitnessReader.read(mapReader, given.configuration(), problemCollector), given.status());
     ScenarioEventReader events = new ScenarioEventReader(problemCollector, cluster.configuration());
     ExpectationReader expectations =
         new ExpectationReader(problemCollector, cluster.configuration());
@@ -265,14 +278,15 @@ public final class ScenarioReader {
 
   private QuorumRule readQuorumRule(MapReader mapReader, ClusterState cluster) {
     String word = mapReader.oneOf("quorum", List.of("majority", "two-node", "given"));
+    QuorumRule usual = QuorumRule.defaultFor(cluster.configuration());
     if (word != null) {
       return switch (word) {
         case "majority" -> QuorumRule.MAJORITY;
-        case "two-node" -> QuorumRule.TWO_NODE;
+        case "two-node" -> usual == QuorumRule.PAIR ? usual : QuorumRule.TWO_NODE;
         default -> QuorumRule.AS_REPORTED;
       };
     }
-    return QuorumRule.defaultFor(cluster.configuration());
+    return usual;
   }
 
   private Instant readStartTime(MapReader mapReader) {

@@ -33,6 +33,7 @@ public final class ExplorationJson {
     json.writeTextList("services", exploration.table().services());
     json.writeList("table", exploration.table().rows(), this::writeRow);
     json.writeList("violations", exploration.findings(), this::writeFinding);
+    json.writeTextList("warnings", exploration.table().warnings());
     json.writeTextList("assumptions", exploration.assumptions());
     Exploration.Coverage coverage = exploration.coverage();
     json.startObject("coverage");
@@ -50,6 +51,7 @@ public final class ExplorationJson {
     json.writeText("title", row.title());
     json.writeTextList("faults", row.faults());
     json.writeTextList("fenced", row.fenced());
+    json.writeTextList("harmed", row.harmed());
     json.writeList("effects", row.effects(), this::writeEffect);
   }
 

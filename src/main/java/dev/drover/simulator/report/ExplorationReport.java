@@ -2,6 +2,7 @@ package dev.drover.simulator.report;
 
 import dev.drover.format.report.Columns;
 import dev.drover.simulator.Violation;
+import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.exploration.Effect;
 import dev.drover.simulator.exploration.Exploration;
 import dev.drover.simulator.exploration.FaultTable;
@@ -38,9 +39,14 @@ public final class ExplorationReport {
       if (!exploration.coverage().isComplete()) {
         text.append("INCOMPLETE: read `Not covered` at the end before you rely on this table.\n\n");
       }
+      report.appendWarnings();
       report.appendTable();
       text.append(
           "The times are simulated downtimes. An operation that hangs until its timeout has its own row if that matters.\n");
+      if (exploration.table().hasHarm()) {
+        text.append(
+            "A harmed service was healthy until the cluster stopped, demoted or fenced it.\n");
+      }
     }
     exploration.assumptions().forEach(assumption -> text.append(assumption).append('\n'));
     exploration.findings().forEach(report::append);
@@ -52,15 +58,22 @@ public final class ExplorationReport {
     return text.append(exploration.summary()).append(".\n").toString();
   }
 
+  private void appendWarnings() {
+    List<String> warnings = table.warnings();
+    warnings.forEach(warning -> text.append("WARNING: ").append(warning).append('\n'));
+    text.append(warnings.isEmpty() ? "" : "hint: " + PairObstacle.HINT + "\n\n");
+  }
+
   private void appendTable() {
     List<List<String>> lines = new ArrayList<>();
-    lines.add(line("Fault", table.services().stream(), "Fenced"));
+    lines.add(line("Fault", table.services().stream(), "Fenced", "Harmed"));
     for (Row row : table.rows()) {
       lines.add(
           line(
               row.title(),
               row.effects().stream().map(this::cell),
-              String.join(", ", row.fenced())));
+              String.join(", ", row.fenced()),
+              String.join(", ", limit(row.harmed()))));
     }
     List<String> aligned = Columns.align(lines);
     if (aligned.stream().allMatch(line -> line.length() <= MAX_WIDTH)) {
@@ -75,11 +88,14 @@ public final class ExplorationReport {
     text.append(reasons.isEmpty() ? "" : "\n");
   }
 
-  private List<String> line(String title, Stream<String> cells, String fenced) {
+  private List<String> line(String title, Stream<String> cells, String fenced, String harmed) {
     List<String> line = new ArrayList<>(List.of(title));
     cells.forEach(line::add);
     if (table.hasFencing()) {
       line.add(fenced);
+    }
+    if (table.hasHarm()) {
+      line.add(harmed);
     }
     return line;
   }
@@ -100,6 +116,9 @@ public final class ExplorationReport {
             text.append("  %s: %s\n".formatted(String.join(", ", limit(services)), effect)));
     if (!row.fenced().isEmpty()) {
       text.append("  fenced: %s\n".formatted(String.join(", ", row.fenced())));
+    }
+    if (!row.harmed().isEmpty()) {
+      text.append("  harmed: %s\n".formatted(String.join(", ", limit(row.harmed()))));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.drover.simulator.scenario;
 
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
 import java.time.Instant;
 import java.util.List;
@@ -71,7 +72,7 @@ public record Scenario(
 
   /** Lists how a scenario determines quorum. */
   public enum QuorumRule {
-    /** Members have quorum if they are more than half of all configured members. */
+    /** Members have quorum if they are more than half of all members and stated witnesses. */
     MAJORITY,
     /**
      * For clusters of two members: a member that loses the other one keeps quorum. A member that
@@ -79,12 +80,21 @@ public record Scenario(
      */
     TWO_NODE,
     /** Quorum is as the reported status says, and changes only if a step changes it. */
-    AS_REPORTED;
+    AS_REPORTED,
+    /**
+     * For two members without a witness: as {@link #TWO_NODE}, but a member continues alone only if
+     * the other one has left, or is certainly off. That is what the daemons do.
+     */
+    PAIR;
 
     /** Returns the rule of a cluster whose scenario names none. */
     public static QuorumRule defaultFor(Configuration configuration) {
-      long members = configuration.memberNodes().size();
-      return members == 2 ? TWO_NODE : MAJORITY;
+      if (configuration.memberNodes().size() != 2) {
+        return MAJORITY;
+      }
+      return StatedWitnesses.of(configuration)
+          .map(witnesses -> witnesses.isEmpty() ? PAIR : MAJORITY)
+          .orElse(TWO_NODE);
     }
   }
 

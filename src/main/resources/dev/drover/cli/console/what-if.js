@@ -57,7 +57,7 @@ function showFaults() {
   const matches = matcher('fault-filter');
   const hasColumns = services.length <= MAX_COLUMNS;
   const isChange = ({effect}) => effect !== 'unaffected' && effect !== 'not-running';
-  const isBad = ({effect}) => ['unsafe', 'stays-down', 'blocked', 'impaired'].includes(effect);
+  const isBad = ({effect}) => ['unsafe', 'stays-down', 'blocked', 'impaired', 'keeps-failing'].includes(effect);
   const cell = (label, ...content) => element('td', {'data-label': label}, ...content.flat(2).filter((part) => part));
   const affected = ({title, effects}) => effects.filter((effect) => isChange(effect) && (matches(title) || matches(effect.service)))
     .sort((one, other) => isBad(other) - isBad(one));
@@ -68,9 +68,10 @@ function showFaults() {
       : cell('Affected', affected(row).length === 0
         ? box('span', 'muted', 'none')
         : firstOf(`fault ${row.title}`, affected(row), 3, (effect) => showEffect(effect, true), showFaults)),
-    cell('Fenced', row.fenced.join(', ')));
+    cell('Fenced', row.fenced.join(', ')),
+    cell('Harmed', row.harmed.join(', ')));
   const [rows, ...more] = firstOf('faults', table.filter((row) => matches(row.title) || affected(row).length > 0), 40, show, showFaults);
-  const headers = ['Fault', ...hasColumns ? services : ['Affected resources'], 'Fenced'];
+  const headers = ['Fault', ...hasColumns ? services : ['Affected resources'], 'Fenced', 'Harmed'];
   fill(byId('faults'),
     showOmissions(coverage),
     violations.map(({faults, problems}) => notice('error',

@@ -19,6 +19,12 @@
 - setting: {start: unseen}
   sentence: the state of the nodes is unknown
   example: the state of the nodes is unknown
+- setting: {witnesses: []}
+  sentence: the cluster has no witness
+  example: the cluster has no witness
+- setting: {witnesses: $1}
+  sentence: the cluster has the witness(es) {names}
+  example: the cluster has the witness "arbiter"
 - setting: {quorum: majority}
   sentence: quorum needs a majority
   example: quorum needs a majority

@@ -179,6 +179,18 @@ class MigrateCommandTest {
   }
 
   @Test
+  void pairWithoutFencingMustChangeUnlessItGetsAWitness() throws IOException {
+    String nodes = NODE_A + "node {;name: b;ring0_addr: 10.0.0.2;}";
+    assertThat(prepare(PAIR, nodes, "two_node: 1", "--dry-run"))
+        .startsWith("0\n")
+        .contains("a pair without fencing never fails over")
+        .doesNotContain("Nothing blocks", "two nodes at once");
+    assertThat(prepare(PAIR, nodes, "two_node: 1", "--dry-run --witness q=10.0.0.3"))
+        .contains("Nothing blocks", "two nodes at once")
+        .doesNotContain("never fails over");
+  }
+
+  @Test
   void lastLineNamesWhatMustChange() throws IOException {
     String device = "<primitive id='cloud' class='stonith' type='external/ec2'/>";
     assertThat(prepare(CIB.replace("<!-- resources -->", device), NODE_A, "", "--dry-run"))

@@ -90,6 +90,13 @@ public final class GivenFile {
     }
   }
 
+  /** Returns another text with the same policy and site settings. */
+  public GivenFile withText(String otherText) throws InputException {
+    GivenFile other = new GivenFile(path, otherText, site);
+    other.scheduler = scheduler();
+    return other;
+  }
+
   private void add(ResourceConfig primitive, ResourceConfig top) {
     primitives.put(primitive.id(), primitive);
     if (top.kind() == ResourceKind.CLONE) {
@@ -110,7 +117,7 @@ public final class GivenFile {
     return path;
   }
 
-  String text() {
+  public String text() {
     return text;
   }
 

@@ -53,6 +53,9 @@ public final class PowerSwitch {
   /** Whether the device only cuts machines off their storage, and so cannot reboot them. */
   public boolean isStorageOnly;
 
+  /** Whether a machine stays off after it was fenced, as one that does not boot again. */
+  public boolean leavesOff;
+
   /** The extra time from a call that cuts the power to its effect. */
   public Duration actionDelay = Duration.ZERO;
 
@@ -204,7 +207,7 @@ public final class PowerSwitch {
     }
 
     private void restorePower() {
-      if (isReboot && !cluster.faults.hasNoPowerSupply(target)) {
+      if (isReboot && !leavesOff && !cluster.faults.hasNoPowerSupply(target)) {
         cluster.machine(target).reset();
       }
     }

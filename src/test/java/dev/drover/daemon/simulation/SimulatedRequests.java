@@ -8,6 +8,10 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -28,6 +32,12 @@ public final class SimulatedRequests {
 
   /** Whether checks fail although their services run. */
   public boolean isRefusing;
+
+  /** The services whose checks fail although they run. */
+  public final Set<String> refusingServices = new HashSet<>();
+
+  /** The height at which each stalled service stays, also after a restart. */
+  public final Map<String, Long> stalledHeights = new HashMap<>();
 
   private final SimulatedServices services;
 
@@ -60,10 +70,13 @@ public final class SimulatedRequests {
     }
     if (call.task() == Task.STATUS) {
       String service = ClusterFile.serviceOf(call.resource().replaceFirst("/.*", ""));
-      boolean answers = !isRefusing && services.state(service) != SimulatedServices.State.BROKEN;
+      boolean answers =
+          !isRefusing
+              && !refusingServices.contains(service)
+              && services.state(service) != SimulatedServices.State.BROKEN;
       return ResourceAgent.completeWithoutRunning(
           answers
-              ? output(heightAt(call.parameters().getOrDefault("value", "/result")))
+              ? output(heightAt(service, call.parameters().getOrDefault("value", "/result")))
               : AgentResult.error("Connection refused", Duration.ZERO),
           whenEnded);
     }
@@ -81,8 +94,9 @@ public final class SimulatedRequests {
   }
 
   /** Returns a response that has the height where a JSON pointer looks for it. */
-  private String heightAt(String pointer) {
-    String json = "\"0x" + Long.toHexString(height.getAsLong()) + "\"";
+  private String heightAt(String service, String pointer) {
+    long value = stalledHeights.getOrDefault(service, height.getAsLong());
+    String json = "\"0x" + Long.toHexString(value) + "\"";
     String[] keys = pointer.split("/", -1);
     for (int index = keys.length - 1; index > 0; index--) {
       json = "{\"" + keys[index] + "\": " + json + "}";

@@ -53,6 +53,15 @@ public final class SimulatedServices {
 
   public final List<String> hangingTasks = new ArrayList<>();
 
+  /** The calls such as {@code start web} that fail the next time only. */
+  public final List<String> failingOnce = new ArrayList<>();
+
+  /** Likewise, those that hang. */
+  public final List<String> hangingOnce = new ArrayList<>();
+
+  /** The promotion score that agents set for good; null if it follows the role. */
+  public @Nullable String fixedPromotionScore;
+
   /** How long calls such as {@code start web} take, instead of a random time. */
   public final Map<String, Duration> callTimes = new HashMap<>();
 
@@ -105,7 +114,7 @@ public final class SimulatedServices {
   }
 
   /** Whether an agent is changing any service. */
-  boolean isChanging() {
+  public boolean isChanging() {
     return agents.stream().anyMatch(agent -> agent.during != null);
   }
 
@@ -266,7 +275,8 @@ public final class SimulatedServices {
       }
       boolean isQuick = during == null && call.task() != Task.MIGRATE_TO;
       boolean isSlow = cluster.setup.has(Setup.Feature.SLOW_AGENTS);
-      if (!hangingTasks.contains(call.task().text())) {
+      if (!hangingTasks.contains(call.task().text())
+          && !hangingOnce.remove(call.task() + " " + service)) {
         step(
             callTimes.getOrDefault(
                 call.task() + " " + service,
@@ -305,7 +315,10 @@ public final class SimulatedServices {
         return;
       }
       String task = call.task().text();
-      boolean fails = failingTasks.contains(task) || failingTasks.contains(task + ":" + service);
+      boolean fails =
+          failingTasks.contains(task)
+              || failingTasks.contains(task + ":" + service)
+              || failingOnce.remove(task + " " + service);
       int exitCode = fails ? fail() : succeed();
       during = null;
       isSending = false;
@@ -421,7 +434,9 @@ public final class SimulatedServices {
       }
       Map<String, String> request =
           new TreeMap<>(Map.of("do", "delete", "scope", "transient", "name", "master-" + service));
-      if (now.isActive()) {
+      if (fixedPromotionScore != null) {
+        request.putAll(Map.of("do", "set", "value", fixedPromotionScore));
+      } else if (now.isActive()) {
         request.putAll(Map.of("do", "set", "value", now == State.PROMOTED ? "100" : "10"));
       }
       daemon.networkThread.execute(() -> tools.handleRequest(request, response -> then.run()));

@@ -10,6 +10,7 @@ import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.plan.Action.ExecutorKind;
@@ -19,6 +20,7 @@ import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.Violation;
 import dev.drover.simulator.cluster.PerformedAction;
+import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
 import dev.drover.simulator.exploration.FaultTable.Row;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.simulator.scenario.Scenario;
@@ -26,6 +28,7 @@ import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -200,9 +203,10 @@ class ExplorerTest {
             limits(1, 1, 1),
             (faults, done, total, findings) -> {});
 
-    assertThat(result.coverage().gaps().get(0))
-        .contains("witness w is left out", "worker nodes have a vote (b)");
-    assertThat(start.withVoters(new Voters(List.of("a", "b"), List.of(), false)).gaps()).isEmpty();
+    assertThat(result.coverage().gaps().get(0)).contains("worker nodes have a vote (b)");
+    assertThat(result.assumptions()).contains("Every node and witness (w) has one vote.");
+    assertThat(start.withVoters(new Voters(List.of("a", "b"), List.of("w"), false)).gaps())
+        .isEmpty();
   }
 
   @Test
@@ -348,6 +352,42 @@ class ExplorerTest {
             .isEqualTo(all.steps().stream().map(Step::events).toList());
       }
     }
+  }
+
+  @Test
+  void stallKeepsTheLagOfOtherNodesAndSurvivesItsScenarioFile() throws InputException {
+    CheckConfig check =
+        new CheckConfig("up", Map.of("attribute", "height", "advances-within", "30s"));
+    List<Fault> faults =
+        CheckFaults.of(
+            List.of(
+                new ActiveCheck("web", "a", check, false, null, BigDecimal.valueOf(900)),
+                new ActiveCheck("web", "b", check, false, null, BigDecimal.valueOf(700))));
+    assertThat(faults)
+        .filteredOn(fault -> fault.name().equals("check up of web stalls on a"))
+        .flatExtracting(Fault::events)
+        .extracting(ScenarioEvent::description)
+        .containsExactly(
+            "check up of web returns 900 and rises",
+            "check up of web returns 700 and rises on b",
+            "check up of web returns 900 on a");
+
+    String checked = PAIR.replace("operations: {monitor: 10s}", "checks: {up: {command: height}}");
+    YamlNode cluster = YamlTreeReader.parse(checked, new ProblemCollector("test"));
+    ScenarioWriter writer =
+        new ScenarioWriter(
+                YamlNodes.with(YamlNodes.map(), "cluster", cluster), List.of(), List.of())
+            .withWitnesses(List.of());
+    FaultSequence all = new FaultSequence(faults);
+    Violation violation = new Violation(Violation.Kind.NEVER_SETTLES, "", List.of(), "text");
+    Scenario read =
+        ScenarioReader.read(
+            writer.write("test", new Finding(List.of(), all, List.of(violation), null)),
+            "test",
+            Path.of(""));
+    assertThat(read.quorumRule()).isEqualTo(Scenario.QuorumRule.PAIR);
+    assertThat(read.steps().stream().map(Step::events).toList())
+        .isEqualTo(all.steps().stream().map(Step::events).toList());
   }
 
   @Test

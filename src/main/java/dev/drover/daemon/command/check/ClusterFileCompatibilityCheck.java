@@ -15,6 +15,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.StatedWitnesses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public record ClusterFileCompatibilityCheck(
 
   private static final int SCALAR_ALIAS_PROTOCOL_VERSION = 2;
 
+  private static final int WITNESSES_PROTOCOL_VERSION = 5;
   private static final int INFINITE_ATTEMPTS_PROTOCOL_VERSION = 3;
   private static final int SECRET_FILES_PROTOCOL_VERSION = 4;
   private static final String UPGRADE = "start or upgrade every member first";
@@ -77,6 +79,11 @@ public record ClusterFileCompatibilityCheck(
         String found = name + ": found the option `" + option + "`";
         rejectOlder(membersBefore(since.getValue()), found, UPGRADE);
       }
+    }
+    if (isClusterFileWith(StatedWitnesses.OPTION, name, configuration)
+        && !isClusterFileWith(StatedWitnesses.OPTION, presentName, present)) {
+      String hint = "remove it, because only simulations and checks of files read it";
+      rejectOlder(membersBefore(WITNESSES_PROTOCOL_VERSION), name + ": found `witnesses`", hint);
     }
     if (hasInfiniteAttempts(name, configuration) && !hasInfiniteAttempts(presentName, present)) {
       String found = name + ": found an infinite `fencing-max-attempts`";

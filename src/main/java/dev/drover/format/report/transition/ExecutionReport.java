@@ -18,7 +18,8 @@ public final class ExecutionReport {
       text.append("  * ").append(line(names, done.action())).append('\n');
       if (done.failed()) {
         text.append("Pretending action ").append(done.action().id());
-        text.append(" failed with rc=").append(done.exitCode()).append('\n');
+        text.append(done.timedOut() ? " timed out" : " failed with rc=" + done.exitCode());
+        text.append('\n');
       }
     }
     return text.toString();

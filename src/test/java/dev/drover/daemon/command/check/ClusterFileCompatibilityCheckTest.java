@@ -35,6 +35,24 @@ class ClusterFileCompatibilityCheckTest {
   }
 
   @Test
+  void rejectsAddingWitnessesWhileAMemberCannotReadThem() throws Exception {
+    Configuration without = ClusterFileReader.read("{nodes: [a]}", "test").configuration();
+    Configuration with =
+        ClusterFileReader.read("{nodes: [a], witnesses: []}", "test").configuration();
+    NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
+    var check = new ClusterFileCompatibilityCheck(() -> List.of("b"), versions);
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 4, true));
+    String rejection =
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> check.checkAddedOptions("c.yaml", with, "c.yaml", without))
+            .getMessage();
+    assertTrue(rejection.startsWith("c.yaml: found `witnesses`, but b runs an older"), rejection);
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 5, true));
+    check.checkAddedOptions("c.yaml", with, "c.yaml", without);
+  }
+
+  @Test
   void rejectsAddingThePowerCheckUntilAllMembersKnowIt() throws Exception {
     Configuration without = ClusterFileReader.read("{nodes: [a]}", "test").configuration();
     Configuration with =

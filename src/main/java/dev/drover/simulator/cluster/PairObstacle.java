@@ -1,0 +1,68 @@
+package dev.drover.simulator.cluster;
+
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.StatedWitnesses;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.status.ClusterState;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists why the remaining member of a pair does not continue alone. */
+public enum PairObstacle {
+  NOT_FENCED(
+      "a pair never fails over without fencing: the remaining member does nothing until the other one is back, or `drover stonith confirm` is run"),
+  FENCING_PENDING(
+      "a member of a pair takes nothing over before it has fenced the other one, whatever a resource `requires`"),
+  ONLY_ISOLATED(
+      "a pair does not fail over after fencing that leaves the power on: the remaining member waits for `drover stonith confirm`"),
+  BOOTED_ALONE(
+      "a member of a pair that has booted does nothing until the other one is back, or `drover stonith confirm` is run");
+
+  /** Tells how to get results for the real cluster. */
+  public static final String HINT =
+      "add `witnesses: []` or `witnesses: [NAME]` to the file, to simulate what your cluster does";
+
+  private final String sentence;
+
+  PairObstacle(String sentence) {
+    this.sentence = sentence;
+  }
+
+  /** Returns what the daemons do, as a sentence without a full stop. */
+  public String sentence() {
+    return sentence;
+  }
+
+  /** Says that a simulation has continued where a pair would not. */
+  public String caveat() {
+    return "this needs a witness, because " + sentence;
+  }
+
+  /**
+   * Returns what keeps a pair from carrying out a decision that was made as if there were a third
+   * vote; empty if nothing does, or the cluster is no pair.
+   */
+  public static Optional<PairObstacle> ignoredBy(Decision decision, ClusterState state) {
+    List<NodeConfig> members = state.configuration().memberNodes();
+    boolean mayBePair =
+        members.size() == 2
+            && StatedWitnesses.of(state.configuration()).orElse(List.of()).isEmpty();
+    List<Action> actions = decision.transition().executedActions();
+    return mayBePair
+            && members.stream().anyMatch(member -> isLost(state, member.name()))
+            && actions.stream().noneMatch(action -> action.kind() == Action.ExecutorKind.FENCE)
+            && actions.stream().anyMatch(action -> action.task().isStartOrPromote())
+        ? Optional.of(NOT_FENCED)
+        : Optional.empty();
+  }
+
+  /** Whether a member is gone without having been shut down or fenced. */
+  static boolean isLost(ClusterState state, String member) {
+    return state
+        .status()
+        .findNode(member)
+        .filter(node -> !node.belongsToCluster() && node.shouldBeUp())
+        .isPresent();
+  }
+}

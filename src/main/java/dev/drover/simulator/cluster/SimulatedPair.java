@@ -1,0 +1,203 @@
+package dev.drover.simulator.cluster;
+
+import dev.drover.controller.gate.RestartableServices;
+import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
+import dev.drover.model.config.FencingTargetOptions;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.fact.RestartsInPlace;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
+import dev.drover.simulator.scenario.Scenario.QuorumRule;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows whether a member of a cluster with two votes may continue alone. With {@link
+ * QuorumRule#PAIR} its operations wait, as those of the daemon do. With {@link QuorumRule#TWO_NODE}
+ * they run, and a note says that a pair would behave differently.
+ */
+public final class SimulatedPair {
+  private final SimulatedWorld world;
+  private final boolean isEnforced;
+
+  /** The two members; empty if the cluster cannot be a pair. */
+  private final List<String> members;
+
+  private final Set<PairObstacle> ignored = EnumSet.noneOf(PairObstacle.class);
+
+  /** The member that has continued without the other one. It needs no second vote after a boot. */
+  private @Nullable String soleVoter;
+
+  /** The member whose fencing has only cut the other one off. */
+  private @Nullable String isolatingMember;
+
+  SimulatedPair(SimulatedWorld world, QuorumRule rule, ClusterState state) {
+    this.world = world;
+    isEnforced = rule == QuorumRule.PAIR;
+    List<String> names =
+        state.configuration().memberNodes().stream().map(NodeConfig::name).toList();
+    boolean hasTwoVotes = names.size() == 2 && world.quorum().votes() == 2;
+    members = hasTwoVotes && (isEnforced || rule == QuorumRule.TWO_NODE) ? names : List.of();
+    List<List<String>> groups = world.machines().reachableGroups();
+    if (state.status().quorate() && groups.size() == 1 && isAlone(groups.get(0))) {
+      String member = groups.get(0).get(0);
+      soleVoter = PairObstacle.isLost(state, partnerOf(member)) ? null : member;
+    }
+  }
+
+  private boolean isAlone(List<String> partition) {
+    return partition.size() == 1 && members.contains(partition.get(0));
+  }
+
+  private String partnerOf(String member) {
+    return members.get(1 - members.indexOf(member));
+  }
+
+  /** Whether members have quorum because one of them has continued alone. */
+  boolean hasSoleVoter(List<String> partition) {
+    return isEnforced && isAlone(partition) && partition.get(0).equals(soleVoter);
+  }
+
+  /** Gives both members their votes if they reach each other. */
+  void partitionChanged(Partition partition) {
+    if (!members.isEmpty() && partition.members().size() == 2) {
+      soleVoter = null;
+      isolatingMember = null;
+      endRestartsInPlace(partition);
+    }
+  }
+
+  /** Lets the other member continue alone, because a node has left, or is certainly off. */
+  public void memberIsOff(Partition partition, String node) {
+    if (members.contains(node) && partition.contains(partnerOf(node))) {
+      soleVoter = partnerOf(node);
+      endRestartsInPlace(partition);
+      if (isEnforced && !partition.state().status().quorate()) {
+        partition.updateState(status -> status.setQuorum(world.quorum().hasQuorum(2, true)));
+      }
+    }
+  }
+
+  /** Handles fencing that has succeeded, but has left the node its power. */
+  void memberIsIsolated(String node) {
+    if (members.contains(node)) {
+      isolatingMember = partnerOf(node);
+    }
+  }
+
+  /** Lets a member restart its own services, because it cannot fence the other one. */
+  void fencingFailed(Partition partition, String target) {
+    ClusterState state = partition.state();
+    if (!isEnforced
+        || !members.contains(target)
+        || findObstacle(partition).orElse(null) != PairObstacle.FENCING_PENDING
+        || !FencingTargetOptions.isolating(state.configuration()).isEmpty()
+        || restartedInPlace(partition) != null) {
+      return;
+    }
+    String member = partition.members().get(0);
+    Set<String> started =
+        state.status().findNode(member).map(NodeState::activeResources).orElse(Set.of());
+    String primitives =
+        RestartableServices.find(state, member, started, world.machines().clock()).stream()
+            .map(InstanceName::primitiveOf)
+            .collect(Collectors.joining(" "));
+    partition.updateState(
+        status -> status.node(member).attributes().put(RestartsInPlace.ATTRIBUTE, primitives));
+  }
+
+  private void endRestartsInPlace(Partition partition) {
+    if (restartedInPlace(partition) != null) {
+      partition.updateState(
+          status ->
+              members.forEach(
+                  member -> status.node(member).attributes().remove(RestartsInPlace.ATTRIBUTE)));
+    }
+  }
+
+  /** Returns the primitives that are restarted in place; null if no member does that. */
+  private static @Nullable List<String> restartedInPlace(Partition partition) {
+    return partition.state().status().nodes().stream()
+        .flatMap(node -> Stream.ofNullable(node.attributes().get(RestartsInPlace.ATTRIBUTE)))
+        .map(primitives -> List.of(primitives.split(" ")))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private Optional<PairObstacle> findObstacle(Partition partition) {
+    if (!isAlone(partition.members()) || partition.contains(Objects.toString(soleVoter, ""))) {
+      return Optional.empty();
+    }
+    String member = partition.members().get(0);
+    if (!partition.state().status().quorate()) {
+      return Optional.of(PairObstacle.BOOTED_ALONE);
+    }
+    if (member.equals(isolatingMember)) {
+      return Optional.of(PairObstacle.ONLY_ISOLATED);
+    }
+    return Optional.of(
+        partition.leader().plansToFence(partnerOf(member))
+            ? PairObstacle.FENCING_PENDING
+            : PairObstacle.NOT_FENCED);
+  }
+
+  /** Returns what keeps the daemon of a pair from running an operation now. */
+  private Optional<PairObstacle> findObstacle(Partition partition, TaskName task, String service) {
+    return findObstacle(partition).filter(obstacle -> !permits(obstacle, partition, task, service));
+  }
+
+  private static boolean permits(
+      PairObstacle obstacle, Partition partition, TaskName task, String service) {
+    if (obstacle == PairObstacle.NOT_FENCED || obstacle == PairObstacle.BOOTED_ALONE) {
+      return false;
+    }
+    if (task == Task.START) {
+      List<String> restartable = restartedInPlace(partition);
+      return restartable != null && restartable.contains(InstanceName.primitiveOf(service));
+    }
+    return task != Task.PROMOTE;
+  }
+
+  boolean mayStart(Partition partition, TaskName task, String service) {
+    return !isEnforced || findObstacle(partition, task, service).isEmpty();
+  }
+
+  /** Adds a note if an operation changes a service where a pair would wait. */
+  void operationStarted(Partition partition, HistoryEntry operation) {
+    TaskName task = operation.task();
+    boolean isDevice = operation.agent() != null && operation.agent().isFenceDevice();
+    if (!isDevice && (task.isStartOrPromote() || task.isStopOrDemote())) {
+      findObstacle(partition, task, operation.resource())
+          .ifPresent(
+              obstacle -> {
+                ignored.add(obstacle);
+                world.log().addNote(obstacle.caveat() + "; " + PairObstacle.HINT);
+              });
+    }
+  }
+
+  /** Returns why a member waits for an operator; empty if none does. */
+  public Optional<PairObstacle> findWait() {
+    return world.membership().partitions().stream()
+        .filter(partition -> isEnforced)
+        .flatMap(partition -> findObstacle(partition).stream())
+        .filter(obstacle -> obstacle != PairObstacle.FENCING_PENDING)
+        .findFirst();
+  }
+
+  /** Returns and forgets the obstacles that the simulation has ignored since the last call. */
+  public List<PairObstacle> takeIgnored() {
+    List<PairObstacle> taken = List.copyOf(ignored);
+    ignored.clear();
+    return taken;
+  }
+}

@@ -1,0 +1,207 @@
+package dev.drover.daemon.simulation.days;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.drover.daemon.simulation.GivenFile;
+import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.SimulatedCluster;
+import dev.drover.daemon.simulation.SimulatedMachine;
+import dev.drover.daemon.simulation.SimulatedRequests;
+import dev.drover.daemon.simulation.SimulatedServices.State;
+import dev.drover.daemon.simulation.Step;
+import dev.drover.simulator.cluster.ServiceNames;
+import dev.drover.simulator.exploration.Fault;
+import dev.drover.simulator.scenario.ConfigurationChange;
+import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lets a fault of {@code explore} happen to real daemons, and watches the true services. */
+final class DaemonTrial implements AutoCloseable {
+  private static final Duration INTERVAL = Duration.ofMillis(50);
+
+  /** By this time, the services run, and their checks have passed. */
+  private static final Duration START_TIME = Duration.ofSeconds(40);
+
+  /** Longer than a daemon is awaited and fenced, and than a stalled check needs to fail. */
+  private static final Duration REACTION_TIME = Duration.ofSeconds(60);
+
+  /** Long enough for a service to reach its threshold, with a startup time after each restart. */
+  private static final Duration CHECK_ROUNDS = Duration.ofMinutes(3);
+
+  private static final long QUIET_MILLIS = 20_000;
+  private static final Duration LIMIT = Duration.ofMinutes(15);
+
+  /** The score that {@code explore} assumes of each agent. */
+  private static final String PROMOTION_SCORE = "100";
+
+  private final SimulatedCluster cluster;
+  private final GivenFile file;
+  private final List<SimulatedMachine> nodes;
+
+  /** The primitives of each service. */
+  private final Map<String, List<String>> services = new LinkedHashMap<>();
+
+  private final Map<String, List<State>> lastStates = new HashMap<>();
+  private final Set<String> disturbed = new TreeSet<>();
+  private long lastChangeMillis;
+
+  DaemonTrial(Setup setup, List<String> serviceNames, Consumer<String> trace) {
+    cluster = new SimulatedCluster(setup, trace);
+    file = setup.file();
+    nodes = file.nodeNames().stream().map(cluster::machine).toList();
+    serviceNames.forEach(
+        name -> services.put(name, ServiceNames.primitivesOf(file.configuration(), name).toList()));
+  }
+
+  /**
+   * Starts the cluster, injects the faults, and waits until nothing happens any more.
+   *
+   * @param downtime the longest one that {@code explore} predicts
+   */
+  FaultOutcome run(List<Fault> faults, Duration downtime) {
+    cluster.ruleLoader = folder -> DecisionCache.plannerOf(cluster.scheduler);
+    cluster.powerSwitch.leavesOff = true;
+    nodes.forEach(this::adoptAssumptions);
+    cluster.boot();
+    cluster.time.runFor(START_TIME);
+    observe();
+    disturbed.clear();
+    cluster.time.every(INTERVAL, this::observe);
+    faults.forEach(this::inject);
+    cluster.time.runUntil(() -> !isMonitorAwaited(), REACTION_TIME.multipliedBy(2));
+    boolean failsCheck = faults.get(0).kind() == Fault.Kind.CHECK_FAILURE;
+    cluster.time.runFor(
+        Collections.max(
+            List.of(downtime.plus(REACTION_TIME), failsCheck ? CHECK_ROUNDS : Duration.ZERO)));
+    assertTrue(cluster.time.runUntil(this::isQuiet, LIMIT), "the daemons do not come to rest");
+    Map<String, Set<String>> servingNodes = new TreeMap<>();
+    services.forEach((service, primitives) -> servingNodes.put(service, servingNodes(primitives)));
+    return new FaultOutcome(
+        servingNodes, disturbed, new TreeSet<>(cluster.powerSwitch.fencedNodes));
+  }
+
+  /** In {@code explore}, scores are equal and starts end in the order of the nodes. */
+  private void adoptAssumptions(SimulatedMachine node) {
+    node.services.fixedPromotionScore = PROMOTION_SCORE;
+    Duration startTime = Duration.ofMillis(1_000 + 200L * nodes.indexOf(node));
+    services.values().stream()
+        .flatMap(List::stream)
+        .forEach(primitive -> node.services.callTimes.put("start " + primitive, startTime));
+  }
+
+  private boolean isMonitorAwaited() {
+    return nodes.stream()
+        .flatMap(
+            node ->
+                Stream.concat(
+                    node.services.failingOnce.stream(), node.services.hangingOnce.stream()))
+        .anyMatch(call -> call.startsWith("monitor "));
+  }
+
+  private boolean isQuiet() {
+    return cluster.time.millis() - lastChangeMillis >= QUIET_MILLIS
+        && nodes.stream().noneMatch(node -> node.services.isChanging());
+  }
+
+  private void observe() {
+    services.forEach(
+        (service, primitives) -> {
+          List<State> states = new ArrayList<>();
+          nodes.forEach(node -> primitives.forEach(each -> states.add(node.services.state(each))));
+          if (!states.equals(lastStates.put(service, states))) {
+            disturbed.add(service);
+            lastChangeMillis = cluster.time.millis();
+          }
+        });
+  }
+
+  private Set<String> servingNodes(List<String> primitives) {
+    return nodes.stream()
+        .filter(node -> primitives.stream().allMatch(primitive -> serves(node, primitive)))
+        .map(node -> node.name)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private boolean serves(SimulatedMachine node, String primitive) {
+    State wanted = file.maxPromoted(primitive) > 0 ? State.PROMOTED : State.STARTED;
+    return node.services.state(primitive) == wanted
+        && !node.services.requests.refusingServices.contains(primitive)
+        && !node.services.requests.stalledHeights.containsKey(primitive);
+  }
+
+  private void inject(Fault fault) {
+    if (fault.kind() == Fault.Kind.HALT) {
+      begin(Step.Kind.HALT_CHAIN, nodes.get(0).name, "");
+    } else {
+      fault.events().forEach(this::inject);
+    }
+  }
+
+  private void inject(ScenarioEvent event) {
+    if (event instanceof NodeEvent.LosesPower loss) {
+      begin(Step.Kind.POWER_LOSS, loss.node(), "");
+    } else if (event instanceof NodeEvent.DaemonFails loss) {
+      cluster.machine(loss.node()).killDaemonAndStartWithin(Duration.ofDays(1));
+    } else if (event instanceof ScenarioEvent.NetworkSplits split) {
+      split
+          .partitions()
+          .forEach(side -> begin(Step.Kind.PARTITION, side.get(0), String.join(",", side)));
+    } else if (event instanceof ConfigurationChange.NodeAttributes standby) {
+      begin(Step.Kind.STANDBY, standby.node(), "");
+    } else if (event instanceof AgentEvent.ServiceDies dies) {
+      begin(Step.Kind.KILL_INSTANCE, dies.node(), dies.resource());
+    } else if (event instanceof AgentEvent.OperationFails fails) {
+      cluster
+          .machine(fails.node())
+          .services
+          .failingOnce
+          .add(fails.operation() + " " + fails.resource());
+    } else if (event instanceof AgentEvent.OperationHangs hangs) {
+      cluster
+          .machine(hangs.node())
+          .services
+          .hangingOnce
+          .add(hangs.operation() + " " + hangs.resource());
+    } else if (event instanceof AgentEvent.FencingDeviceFails) {
+      begin(Step.Kind.DEVICE_FAILS, nodes.get(0).name, "");
+    } else if (event instanceof ScenarioEvent.CheckReturns result) {
+      nodes.stream()
+          .filter(node -> result.node() == null || result.node().equals(node.name))
+          .forEach(node -> breakCheck(node.services.requests, result));
+    } else {
+      throw new IllegalArgumentException("the daemons have no fault for: " + event.description());
+    }
+  }
+
+  private static void breakCheck(SimulatedRequests requests, ScenarioEvent.CheckReturns result) {
+    if (result.fails()) {
+      requests.refusingServices.add(result.resource());
+    } else {
+      requests.stalledHeights.put(result.resource(), requests.height.getAsLong());
+    }
+  }
+
+  private void begin(Step.Kind kind, String node, String argument) {
+    Step step = new Step(cluster.time.millis(), Step.Trigger.NOW, kind, node, argument, 0);
+    cluster.faults.begin(step, cluster.machine(node));
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}
