@@ -14,6 +14,7 @@ import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ConfiguredCheck;
 import dev.drover.model.fact.DeviceForNode;
@@ -43,6 +44,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,7 +83,7 @@ final class CheckFacts {
     CheckFacts all = new CheckFacts(state, input, now);
     all.facts.addAll(known);
     if (known.stream().noneMatch(Voters.class::isInstance)) {
-      all.addAssumedVoters();
+      all.addVotersOfFile();
     }
     all.addAgentsAndOperations();
     all.addDevices();
@@ -90,9 +92,10 @@ final class CheckFacts {
     return List.copyOf(all.facts);
   }
 
-  private void addAssumedVoters() {
+  private void addVotersOfFile() {
     List<String> members = configuration.memberNodes().stream().map(NodeConfig::name).toList();
-    facts.add(new Voters(members, List.of(), true));
+    Optional<List<String>> witnesses = StatedWitnesses.of(configuration);
+    facts.add(new Voters(members, witnesses.orElse(List.of()), witnesses.isEmpty()));
   }
 
   private void addOverrides(NodeConfig node) {
