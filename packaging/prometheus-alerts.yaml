@@ -51,6 +51,21 @@ groups:
           summary: The resource {{ $labels.resource }} has failed on {{ $labels.node }}
           description: "After you have fixed the cause: `drover resource cleanup {{ $labels.resource }}`"
 
+      - alert: DroverCannotFailOver
+        expr: min by (job, resource) (drover_failover_ready) == 0
+        labels: {severity: warning}
+        annotations:
+          summary: The service {{ $labels.resource }} cannot fail over
+          description: "The next fault would leave it down. `drover status` says why, and what to do."
+
+      - alert: DroverReadinessUnknown
+        expr: max by (job) (drover_readiness_current) == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The cluster {{ $labels.job }} does not know whether its services can fail over
+          description: "It keeps changing, or the simulation does not complete: `drover status`"
+
       - alert: DroverFencingFailed
         expr: max by (job) (increase(drover_fencings_total{result="failed"}[10m])) > 0
         labels: {severity: critical}

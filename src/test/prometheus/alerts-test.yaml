@@ -15,7 +15,11 @@ tests:
       - {series: 'drover_fencings_total{job="drover", instance="a", result="failed"}', values: 3x20}
       - {series: 'drover_certificate_end_timestamp_seconds{job="drover", instance="a"}', values: 8640000x20}
       - {series: 'drover_data_free_bytes{job="drover", instance="a"}', values: 9000000000x20}
+      - {series: 'drover_failover_ready{job="drover", instance="a", resource="web"}', values: 1x80}
+      - {series: 'drover_readiness_current{job="drover", instance="a"}', values: 1x40 0x4 1x36}
     alert_rule_test:
+      - {eval_time: 4m, alertname: DroverCannotFailOver, exp_alerts: []}
+      - {eval_time: 11m, alertname: DroverReadinessUnknown, exp_alerts: []}
       - {eval_time: 4m, alertname: DroverDaemonMissing, exp_alerts: []}
       - {eval_time: 4m, alertname: DroverDaemonHangs, exp_alerts: []}
       - {eval_time: 4m, alertname: DroverNoQuorum, exp_alerts: []}
@@ -113,3 +117,24 @@ tests:
             exp_annotations:
               summary: a has only 1MiB left for its data
               description: The daemon exits when the disk is full.
+
+  - name: a service that cannot fail over raises an alert at once
+    interval: 15s
+    input_series:
+      - {series: 'drover_failover_ready{job="drover", instance="a", resource="web"}', values: 1x3 0x80}
+      - {series: 'drover_readiness_current{job="drover", instance="a"}', values: 0x80}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: DroverCannotFailOver
+        exp_alerts:
+          - exp_labels: {job: drover, resource: web, severity: warning}
+            exp_annotations:
+              summary: The service web cannot fail over
+              description: "The next fault would leave it down. `drover status` says why, and what to do."
+      - eval_time: 16m
+        alertname: DroverReadinessUnknown
+        exp_alerts:
+          - exp_labels: {job: drover, severity: warning}
+            exp_annotations:
+              summary: The cluster drover does not know whether its services can fail over
+              description: "It keeps changing, or the simulation does not complete: `drover status`"

@@ -12,3 +12,9 @@
 
 - name: Check that the cluster is complete again
   ansible.builtin.import_tasks: wait.yml
+
+- name: Wait until every service can fail over again
+  ansible.builtin.command: drover cluster wait --ready {{ drover_wait_seconds }}s
+  delegate_to: "{{ drover_command_host }}"
+  changed_when: false
+  when: drover_readiness.rc | default(1) == 0

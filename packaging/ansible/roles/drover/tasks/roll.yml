@@ -6,6 +6,14 @@
     - name: Check that the cluster can spare this daemon
       ansible.builtin.include_tasks: wait.yml
 
+    # Some clusters are never ready, and older releases cannot tell.
+    - name: Find out whether every service can fail over
+      ansible.builtin.command: drover cluster wait --ready {{ drover_pause_seconds }}s
+      delegate_to: "{{ drover_command_host }}"
+      register: drover_readiness
+      changed_when: false
+      failed_when: false
+
     - name: Install the package, which restarts the daemon
       ansible.builtin.include_tasks: "{{ drover_step }}"
       loop: [package.yml, rejoin.yml]

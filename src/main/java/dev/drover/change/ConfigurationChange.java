@@ -166,6 +166,11 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
     return target.toResult(CommandResponse.ok(UNCHANGED), false, effect);
   }
 
+  /** Reports that a change was rejected before its preview. */
+  Result rejected(Target target, CommandResponse rejection) {
+    return target.toResult(rejection, false, CommandResponse.ok(""));
+  }
+
   /**
    * Previews a change of the text or of overrides, judges it, and commits it, as the mode says.
    *

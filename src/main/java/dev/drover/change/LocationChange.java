@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -60,6 +61,12 @@ public record LocationChange(LocationRequest request) {
 
   /** Sends the request to a running cluster. */
   public Result send(ClusterStore store, Mode mode) throws IOException, InputException {
+    return send(store, mode, CommandGuard.NONE);
+  }
+
+  /** Does the same, unless a guard rejects a change that could stop a service. */
+  public Result send(ClusterStore store, Mode mode, CommandGuard guard)
+      throws IOException, InputException {
     ConfigurationText present = store.read();
     Set<String> subjects = subjects(present);
     ConfigurationChange change = new ConfigurationChange(store, mode);
@@ -67,6 +74,11 @@ public record LocationChange(LocationRequest request) {
     Target target = new Target(present, subjects, expiry.map("expires after "::concat).toList());
     if (!subjects.isEmpty() && isInEffect(store.overrides(), present.readState().configuration())) {
       return change.unchanged(target);
+    }
+    Optional<CommandResponse> rejection =
+        request.score() == null ? Optional.empty() : guard.check(new ChangeLocation(request, true));
+    if (rejection.isPresent()) {
+      return change.rejected(target, rejection.get());
     }
     Result result =
         change.carryOut(

@@ -20,6 +20,7 @@ import dev.drover.model.fact.ValueParser;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -39,6 +40,12 @@ public record NodeModeChange(NodeMode nodeMode, boolean isOn, List<String> nodes
 
   /** Changes a running cluster. A mode that the configuration itself turns on is removed there. */
   public Result send(ClusterStore store, Mode mode) throws IOException, InputException {
+    return send(store, mode, CommandGuard.NONE);
+  }
+
+  /** Does the same, unless a guard rejects a change that could stop a service. */
+  public Result send(ClusterStore store, Mode mode, CommandGuard guard)
+      throws IOException, InputException {
     ConfigurationText present = store.read();
     Configuration configuration = present.readState().configuration();
     List<String> selected =
@@ -64,6 +71,13 @@ public record NodeModeChange(NodeMode nodeMode, boolean isOn, List<String> nodes
     List<ConfigurationOverride> changes = findMissing(store, selected);
     ConfigurationChange change = new ConfigurationChange(store, mode);
     Target target = new Target(present, Set.of(), List.of());
+    if (nodeMode == NodeMode.STANDBY && isOn && !changes.isEmpty()) {
+      Optional<CommandResponse> rejection =
+          guard.check(new OverrideConfiguration(changes.get(0), selected));
+      if (rejection.isPresent()) {
+        return change.rejected(target, rejection.get());
+      }
+    }
     return changes.isEmpty()
         ? change.unchanged(target)
         : change.carryOut(

@@ -670,7 +670,7 @@ public final class ClusterMember
   }
 
   /** Returns what this member knows of the cluster now. */
-  UndecidedObservation observe() {
+  public UndecidedObservation observe() {
     return parts.observer.observe();
   }
 
@@ -700,6 +700,7 @@ public final class ClusterMember
     parts.alerts.close();
     parts.failover.close();
     parts.powerFencing.close();
+    parts.readiness.close();
     RaftReplica replica = parts.membership.log().replica();
     if (replica != null) {
       replica.close();

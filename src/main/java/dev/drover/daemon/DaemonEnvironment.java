@@ -85,6 +85,9 @@ public interface DaemonEnvironment extends AutoCloseable {
   /** Returns whether unused decisions make the first real ones faster. */
   boolean needsWarmUp();
 
+  /** Returns whether the leader keeps simulating faults. Only tests save that time. */
+  boolean monitorsReadiness();
+
   /** Does {@code reboot} or {@code off} to this machine. */
   void rebootOrPowerOff(String action);
 

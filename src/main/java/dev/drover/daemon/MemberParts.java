@@ -39,6 +39,8 @@ import dev.drover.daemon.noquorum.PowerFencingCheck;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.noquorum.VoteHandover;
 import dev.drover.daemon.noquorum.VotePromise;
+import dev.drover.daemon.readiness.LiveClusterReader;
+import dev.drover.daemon.readiness.ReadinessMonitor;
 import dev.drover.daemon.recording.DecisionRecorder;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
@@ -80,6 +82,7 @@ final class MemberParts {
   final NodeListExchange nodeListExchange;
   final FencingMessageHandler fencingMessages;
   final BlockedLogDetector blockedLog;
+  final ReadinessMonitor readiness;
   final ClusterObserver observer;
   final CommandRouter commandRouter;
 
@@ -233,6 +236,21 @@ final class MemberParts {
         new NodeListUpdater(
             context, replicatedState, log, messaging, workingVotes, leadershipManager);
     nodeListExchange = new NodeListExchange(context, replicatedState, membership, messaging);
+    readiness =
+        new ReadinessMonitor(
+            context,
+            leadershipManager,
+            new LiveClusterReader(
+                context,
+                replicatedState,
+                rules,
+                membership.voters(),
+                workingVotes,
+                failover,
+                powerFencing));
+    if (environment.monitorsReadiness()) {
+      readiness.start();
+    }
     CommandDependencies commands =
         new CommandDependencies(
             context,
@@ -246,6 +264,7 @@ final class MemberParts {
             health,
             workingVotes,
             new MachineProbe(environment.hostProbe(), failureDetector, log),
+            readiness,
             new CommandDependencies.LocalNode(
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
     observer = new ClusterObserver(commands);

@@ -222,6 +222,11 @@ public class SystemEnvironment implements DaemonEnvironment {
   }
 
   @Override
+  public boolean monitorsReadiness() {
+    return true;
+  }
+
+  @Override
   public boolean needsWarmUp() {
     return true;
   }

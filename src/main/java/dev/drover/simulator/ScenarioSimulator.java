@@ -166,6 +166,11 @@ public final class ScenarioSimulator {
         .max(Comparator.naturalOrder());
   }
 
+  /** Sets the number of votes on which the use of watchdogs depends. */
+  public void overrideVotes(int votes) {
+    world.quorum().overrideVotes(votes);
+  }
+
   /** Sets what learns of each action that starts from now on. */
   public void observeActions(ActionObserver observer) {
     eventApplier.observeActions(observer);

@@ -52,6 +52,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   private final List<String> workerNames;
   private @Nullable TestNetwork network;
   private SiteConfiguration.Heartbeat heartbeat = SiteConfiguration.Heartbeat.DEFAULT;
+  private boolean monitorsReadiness;
   private SiteConfiguration.ElectionTimeout electionTimeout =
       SiteConfiguration.ElectionTimeout.DEFAULT;
   private SiteConfiguration.Timeouts timeouts = SiteConfiguration.Timeouts.DEFAULT;
@@ -275,12 +276,19 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
         null);
   }
 
+  /** Lets the leader monitor the readiness, as it does outside of tests. */
+  public TestCluster withReadiness() {
+    monitorsReadiness = true;
+    return this;
+  }
+
   /** Starts the daemons of these nodes. */
   public TestCluster start(String... names) throws IOException {
     for (String name : names) {
       DaemonLogger daemonLogger = new DaemonLogger(new PrintWriter(logWriter, true));
       SiteConfiguration site = site(name, role(name));
       TestEnvironment environment = new TestEnvironment(site, simulatedAgents, daemonLogger);
+      environment.monitorsReadiness = monitorsReadiness;
       daemons.put(
           name,
           workerNames.contains(name)

@@ -48,6 +48,9 @@ public final class TestEnvironment extends SystemEnvironment {
   private final SiteConfiguration site;
   private final @Nullable SimulatedAgents simulatedAgents;
 
+  /** Off unless a test needs it, because it takes many decisions. */
+  boolean monitorsReadiness;
+
   /**
    * Creates an environment.
    *
@@ -59,6 +62,11 @@ public final class TestEnvironment extends SystemEnvironment {
     super(site, machineOf(site), logger);
     this.site = site;
     this.simulatedAgents = simulatedAgents;
+  }
+
+  @Override
+  public boolean monitorsReadiness() {
+    return monitorsReadiness;
   }
 
   @Override

@@ -21,8 +21,8 @@ public enum Highlighter {
       Colors.GREEN),
   STATUS(
       "^(?:One problem|\\d+ problems):|^Failed .*:$|(?<=[ (])(?:FAILED|UNCLEAN|OFFLINE|WITHOUT)\\b",
-      "^Not Running:|(?<=\\t |\\* )Stopped\\b|(?<=: )(?:standby|maintenance|pending|unreachable)\\b",
-      "^Nothing is wrong\\.|(?<=\\t |\\* )(?:Started|Promoted|Unpromoted|Online)\\b",
+      "^Not Running:|^\\S.* cannot fail over\\.|(?<=\\t |\\* )Stopped\\b|(?<=: )(?:standby|maintenance|pending|unreachable)\\b",
+      "^Nothing is wrong\\.|^Every service can fail over|(?<=\\t |\\* )(?:Started|Promoted|Unpromoted|Online)\\b",
       Colors.GREEN);
 
   private final String red;

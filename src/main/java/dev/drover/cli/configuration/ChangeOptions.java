@@ -3,6 +3,7 @@ package dev.drover.cli.configuration;
 import dev.drover.change.AgentCatalogue;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ClusterWait;
+import dev.drover.change.CommandGuard;
 import dev.drover.change.ConfigurationChange;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationChange.Result;
@@ -15,6 +16,7 @@ import dev.drover.change.edit.ConfigurationEdit;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.LocalAgents;
+import dev.drover.cli.common.OutageGuard;
 import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.controller.protocol.OperatorRequest.SetTicket;
@@ -43,7 +45,8 @@ public final class ChangeOptions {
 
   @Option(
       names = "--safe",
-      description = "Reject the change if any other resource would stop or move.")
+      description =
+          "Reject the change if any other resource would stop or move, or if a move or ban would leave its resource down.")
   private boolean isSafe;
 
   @Mixin private WaitOption wait = new WaitOption();
@@ -142,7 +145,8 @@ public final class ChangeOptions {
     }
     Duration timeout = wait.timeout();
     try (ClusterStore store = source.openCluster(true)) {
-      return report(store, change.send(store, mode(false)), timeout);
+      // `--safe` rejects every stop of a standby anyway, so the guard only warns.
+      return report(store, change.send(store, mode(false), guard(store, false)), timeout);
     }
   }
 
@@ -159,7 +163,7 @@ public final class ChangeOptions {
     Duration timeout = wait.timeout();
     try (ClusterStore store = source.openCluster(true)) {
       if (isSimulation || timeout == null) {
-        return printer().print(change.send(store, mode(false)));
+        return printer().print(change.send(store, mode(false), guard(store, isSafe)));
       }
       ClusterWait clusterWait = new ClusterWait(store);
       Set<String> subjects = change.subjects(store.read());
@@ -167,7 +171,7 @@ public final class ChangeOptions {
       return printer()
           .waitAndPrint(
               clusterWait,
-              change.send(store, mode(false)),
+              change.send(store, mode(false), guard(store, isSafe)),
               timeout,
               outcome -> outcome.isCertain() && change.isAchieved(before, outcome.roles()));
     }
@@ -181,6 +185,11 @@ public final class ChangeOptions {
   private int report(ClusterStore store, Result result, @Nullable Duration timeout)
       throws IOException, InputException {
     return printer().report(store, result, isSimulation ? null : timeout);
+  }
+
+  private CommandGuard guard(ClusterStore store, boolean rejects) {
+    OutageGuard guard = new OutageGuard(spec.commandLine().getErr(), rejects);
+    return command -> guard.checkChange(command, store::request);
   }
 
   private Mode mode(boolean showsEffect) {

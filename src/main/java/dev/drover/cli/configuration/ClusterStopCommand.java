@@ -3,10 +3,13 @@ package dev.drover.cli.configuration;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.Polling;
+import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.OutageGuard;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.InputException;
@@ -18,6 +21,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -49,6 +53,11 @@ public final class ClusterStopCommand implements Callable<Integer> {
   @Option(names = "--force", description = "Stop the nodes even if the others lose their quorum.")
   private boolean isForced;
 
+  @Option(
+      names = "--safe",
+      description = "Reject the command if a running service would be down afterwards.")
+  private boolean isSafe;
+
   @Parameters(paramLabel = "NODE", description = "The names of the nodes (default: this machine).")
   private List<String> nodes = List.of();
 
@@ -69,8 +78,12 @@ public final class ClusterStopCommand implements Callable<Integer> {
           .forEach(stopping::add);
       stopping.addAll(operatorSite.workerNodes());
     }
+    CommandSender sender = site.createSender();
+    StopNodes command = new StopNodes(List.copyOf(stopping), isAll, isForced);
+    Optional<CommandResponse> rejection =
+        new OutageGuard(sender.err(), isSafe).check(command, sender::send);
     int exitCode =
-        site.createSender().sendAndPrint(new StopNodes(List.copyOf(stopping), isAll, isForced));
+        rejection.isPresent() ? sender.print(rejection.get()) : sender.sendAndPrint(command);
     if (exitCode != ExitCode.OK.number()) {
       return exitCode;
     }

@@ -2,9 +2,14 @@ package dev.drover.cli.configuration;
 
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ClusterWait;
+import dev.drover.change.FailedCommandException;
+import dev.drover.change.Polling;
+import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.ReadinessQuery;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.format.InputException;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +17,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -23,6 +29,12 @@ import picocli.CommandLine.Spec;
     footer = "  drover cluster wait 2min")
 public final class ClusterWaitCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();
+
+  @Option(names = "--ready", description = "Wait until every service can fail over, too.")
+  private boolean needsReadiness;
+
+  /** The last answer about the readiness. */
+  private CommandResponse readiness = CommandResponse.ok("");
 
   @Parameters(
       arity = "0..1",
@@ -36,6 +48,9 @@ public final class ClusterWaitCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     Duration timeout = WaitOption.parse(time);
+    if (needsReadiness) {
+      return awaitReadiness(timeout);
+    }
     try (ClusterStore store = site.createClient().openStore(false)) {
       if (new ClusterWait(store).awaitCompletion(store.read(), timeout)) {
         return ExitCode.OK.number();
@@ -45,5 +60,27 @@ public final class ClusterWaitCommand implements Callable<Integer> {
           "timed out: the cluster is still busy\nhint: see `drover status` for the reason");
       return ExitCode.TIMED_OUT.number();
     }
+  }
+
+  /** A cluster is ready only while it is idle. */
+  private int awaitReadiness(Duration timeout) throws IOException, InputException {
+    CommandSender sender = site.createSender();
+    if (Polling.await(timeout, () -> isReady(sender))) {
+      return sender.print(readiness);
+    }
+    Diagnostics.error(spec.commandLine().getErr(), "timed out: " + readiness.text().strip());
+    return ExitCode.TIMED_OUT.number();
+  }
+
+  /** Connects again each time, because daemons restart during an upgrade. */
+  private boolean isReady(CommandSender sender) throws FailedCommandException {
+    try {
+      readiness = ReadinessQuery.ask(sender);
+    } catch (FailedCommandException olderLeader) {
+      throw olderLeader;
+    } catch (IOException unreachable) {
+      readiness = CommandResponse.unavailable(String.valueOf(unreachable.getMessage()));
+    }
+    return readiness.succeeded();
   }
 }

@@ -3,6 +3,7 @@ package dev.drover.cli.fencing;
 import dev.drover.change.Polling;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.OutageGuard;
 import dev.drover.cli.common.Seconds;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -12,6 +13,7 @@ import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.format.InputException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,6 +32,11 @@ final class StonithFenceCommand implements Callable<Integer> {
   private boolean isForced;
 
   @Option(
+      names = "--safe",
+      description = "Reject the command if a running service would be down afterwards.")
+  private boolean isSafe;
+
+  @Option(
       names = "--timeout",
       paramLabel = "TIME",
       converter = Seconds.class,
@@ -44,7 +51,10 @@ final class StonithFenceCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     CommandSender sender = site.createSender();
-    response = sender.send(new FenceNode(node, isForced));
+    FenceNode command = new FenceNode(node, isForced);
+    Optional<CommandResponse> rejection =
+        new OutageGuard(sender.err(), isSafe).check(command, sender::send);
+    response = rejection.isPresent() ? rejection.get() : sender.send(command);
     if (response.succeeded()
         && !Polling.await(Duration.ofSeconds(timeoutSeconds), () -> fetchResult(sender))) {
       String text =

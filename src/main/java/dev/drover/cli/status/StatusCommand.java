@@ -3,6 +3,7 @@ package dev.drover.cli.status;
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.common.ReadinessQuery;
 import dev.drover.cli.common.Seconds;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
@@ -57,6 +58,12 @@ public final class StatusCommand implements Callable<Integer> {
   private boolean check;
 
   @Option(
+      names = "--ready",
+      description =
+          "With `--check`, also exit with 1 unless every service is known to be able to fail over.")
+  private boolean needsReadiness;
+
+  @Option(
       names = "--watch",
       paramLabel = "TIME",
       converter = Seconds.class,
@@ -82,15 +89,21 @@ public final class StatusCommand implements Callable<Integer> {
       throw new UsageException(
           "found `--check` with XML, which has no problems in it\nhint: use `--check` with text or JSON");
     }
+    if (needsReadiness && !check) {
+      throw new UsageException(
+          "found `--ready` without `--check`\nhint: use `drover status --check --ready`");
+    }
     ShowStatus request =
         format == Format.XML
             ? ShowStatus.XML
-            : new ShowStatus(format == Format.JSON, full, check, null);
+            : new ShowStatus(format == Format.JSON, full, check, null, false, check);
     Integer seconds = watchSeconds;
     CommandSender sender = site.createSender();
     if (seconds == null) {
       try {
-        return print(sender, sender.send(request));
+        boolean isReady = !needsReadiness || ReadinessQuery.ask(sender).succeeded();
+        int exitCode = print(sender, sender.send(request));
+        return exitCode == CommandResponse.OK && !isReady ? CommandResponse.REJECTED : exitCode;
       } catch (IOException unreachable) {
         printErrorAsXml(sender, String.valueOf(unreachable.getMessage()));
         throw unreachable;

@@ -58,18 +58,25 @@ public sealed interface OperatorRequest {
    *     is anything
    * @param part the only part of the text to show; null for all
    * @param isXml whether to answer with the XML of {@code crm_mon}, which is always complete
+   * @param addsReadiness whether the readiness follows the problems if only they are shown; clients
+   *     of 0.2.0 parse that text
    */
   record ShowStatus(
-      boolean isJson, boolean isFull, boolean showsOnlyProblems, @Nullable Part part, boolean isXml)
+      boolean isJson,
+      boolean isFull,
+      boolean showsOnlyProblems,
+      @Nullable Part part,
+      boolean isXml,
+      boolean addsReadiness)
       implements OperatorRequest {
     public static final String VERB = "status";
 
-    public static final ShowStatus XML = new ShowStatus(false, false, false, null, true);
+    public static final ShowStatus XML = new ShowStatus(false, false, false, null, true, false);
 
     /** Creates a request for text or JSON. */
     public ShowStatus(
         boolean isJson, boolean isFull, boolean showsOnlyProblems, @Nullable Part part) {
-      this(isJson, isFull, showsOnlyProblems, part, false);
+      this(isJson, isFull, showsOnlyProblems, part, false, false);
     }
 
     @Override
@@ -79,6 +86,7 @@ public sealed interface OperatorRequest {
           NONE.with("as", isXml ? "xml" : isJson ? "json" : null)
               .withFlag("full", isFull)
               .withFlag("check", showsOnlyProblems)
+              .withFlag("readiness", addsReadiness)
               .with("part", part));
     }
 
@@ -94,7 +102,37 @@ public sealed interface OperatorRequest {
           arguments.has("full"),
           arguments.has("check"),
           part == null ? null : Part.valueOf(part),
-          "xml".equals(arguments.get("as")));
+          "xml".equals(arguments.get("as")),
+          arguments.has("readiness"));
+    }
+  }
+
+  /** Shows whether every service can fail over, and is rejected unless that is known to be so. */
+  @Verb(ShowReadiness.VERB)
+  record ShowReadiness() implements OperatorRequest {
+    public static final String VERB = "readiness";
+  }
+
+  /**
+   * Asks which running services a command would leave down. The text is empty if there are none.
+   *
+   * @param command a request that changes overrides, stops nodes, or fences one
+   */
+  record PredictOutages(Encoded command) implements OperatorRequest {
+    public static final String VERB = "outage-plan";
+
+    private static final String COMMAND = "command";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, command.arguments().with(COMMAND, command.verb()));
+    }
+
+    public static PredictOutages read(CommandArguments arguments) {
+      Map<String, String> others = new TreeMap<>(arguments.values());
+      others.remove(COMMAND);
+      return new PredictOutages(
+          new Encoded(arguments.require(COMMAND), new CommandArguments(others)));
     }
   }
 

@@ -25,6 +25,7 @@ import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.raft.replica.RaftReplica;
@@ -55,12 +56,14 @@ public final class ClusterObserver {
    *
    * @param planner decides about the state; thread-safe
    * @param lastChange the last change of configuration or rules; null if there was none
+   * @param readiness null unless this member leads
    * @param observe adds a decision about the state
    */
   public record UndecidedObservation(
       ClusterState state,
       TransitionPlanner planner,
       @Nullable LastChange lastChange,
+      @Nullable ClusterReadiness readiness,
       Function<Decision, ClusterObservation> observe) {}
 
   /** A member answers the leader's log several times a second. */
@@ -122,6 +125,7 @@ public final class ClusterObserver {
         state,
         dependencies.rules().plannerForReports(),
         replicatedState.current().snapshot().lastChange(),
+        activeLeader == null ? null : dependencies.readiness().current(),
         observe(state, leader, activeLeader));
   }
 

@@ -14,6 +14,7 @@ import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
+import dev.drover.daemon.readiness.ReadinessMonitor;
 import dev.drover.daemon.rules.ClusterRules;
 import java.util.function.Supplier;
 
@@ -30,6 +31,7 @@ public record CommandDependencies(
     HealthExchange health,
     WorkingVotes workingVotes,
     MachineProbe machineProbe,
+    ReadinessMonitor readiness,
     LocalNode localNode) {
 
   /** The parts that know this node's agents, devices, process and disk. */

@@ -27,6 +27,7 @@ final class CommandHandlers {
   final ReplicatedState replicatedState;
   final StatusReporter status;
   final ExplanationHandler explanations;
+  final ReadinessHandler readiness;
   final StateExporter exporter;
   final RecordingHandler recordings;
   final ConfigurationCommandHandler configuration;
@@ -65,6 +66,9 @@ final class CommandHandlers {
         new StoredConfiguration(context, replicatedState, appender, versions);
     status = new StatusReporter(dependencies, observer, queryThread);
     explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
+    readiness =
+        new ReadinessHandler(
+            context, dependencies.readiness(), stored, new QueryThread("outages", context));
     migration = new MigrationHandler(dependencies, survey, stored);
     exporter = new StateExporter(replicatedState, rules, queryThread);
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);

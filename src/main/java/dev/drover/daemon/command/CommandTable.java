@@ -23,6 +23,7 @@ import dev.drover.controller.protocol.OperatorRequest.ListAgents;
 import dev.drover.controller.protocol.OperatorRequest.ListAttributes;
 import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PredictOutages;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
 import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
@@ -35,6 +36,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.protocol.OperatorRequest.ShowFencingResult;
 import dev.drover.controller.protocol.OperatorRequest.ShowMaskedConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowNodes;
+import dev.drover.controller.protocol.OperatorRequest.ShowReadiness;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
 import dev.drover.controller.protocol.OperatorRequest.ShowState;
@@ -99,6 +101,9 @@ final class CommandTable {
     onLeader(ShowStatus.VERB, READ, ShowStatus::read, all -> all.status::show);
     onLeader(ExplainSubject.VERB, READ, ExplainSubject::read, all -> all.explanations::explain);
     onLeader(ShowEvents.VERB, READ, ShowEvents::read, all -> all::showEvents);
+    onLeader(ShowReadiness.class, READ, all -> all.readiness::show);
+    onLeader(
+        PredictOutages.VERB, OPERATE, PredictOutages::read, all -> all.readiness::predictOutages);
     onLeader(ShowConfiguration.class, READ, all -> all.configuration::show);
     onLeader(ShowMaskedConfiguration.class, READ, all -> all.configuration::showMasked);
     onLeader(ShowConfigurationIndex.class, READ, all -> all.configuration::showIndex);

@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.ShowReadiness;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.daemon.recording.RecordingMask;
 import dev.drover.format.report.JsonMasking;
@@ -43,7 +44,7 @@ final class ReaderResponseMasking {
       case ShowAttributes.VERB ->
           CommandResponse.of(
               response.exitCode(), maskAttributes(secrets(state).maskText(response.text())));
-      case ShowStatus.VERB, ExplainSubject.VERB, ShowEvents.VERB ->
+      case ShowStatus.VERB, ShowReadiness.VERB, ExplainSubject.VERB, ShowEvents.VERB ->
           CommandResponse.of(
               response.exitCode(), JsonMasking.mask(response.text(), secrets(state)));
       default -> response; // the leader masks the configuration

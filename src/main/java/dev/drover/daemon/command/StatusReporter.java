@@ -25,11 +25,12 @@ import dev.drover.format.report.ClusterStatusJson;
 import dev.drover.format.report.ClusterStatusReport;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.format.report.MonitoringStatusXml;
-import dev.drover.format.report.ProblemReport;
+import dev.drover.format.report.ReadinessReport;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
@@ -86,6 +87,10 @@ final class StatusReporter {
             ? observer.stateWithoutLeader()
             : activeLeader.clusterController().state();
     Function<RunningMachines, ClusterStatusData> data = statusData(command, state, activeLeader);
+    ClusterReadiness readiness =
+        command.showsOnlyProblems() && !command.addsReadiness()
+            ? null
+            : dependencies.readiness().current();
     context
         .loop()
         .whenComplete(
@@ -93,7 +98,7 @@ final class StatusReporter {
             machines ->
                 queryThread.answer(
                     () ->
-                        format(command, () -> data.apply(machines), state)
+                        format(command, () -> data.apply(machines), state, readiness)
                             .withData(ResponseData.EMPTY),
                     respond));
   }
@@ -123,7 +128,10 @@ final class StatusReporter {
   }
 
   private static CommandResponse format(
-      ShowStatus command, Supplier<ClusterStatusData> findData, ClusterState state) {
+      ShowStatus command,
+      Supplier<ClusterStatusData> findData,
+      ClusterState state,
+      @Nullable ClusterReadiness readiness) {
     ClusterStatusData data;
     try {
       data = findData.get();
@@ -131,7 +139,8 @@ final class StatusReporter {
       String text = String.valueOf(failure.getMessage());
       return formatProblems(
           command,
-          List.of(ClusterProblem.error(ClusterProblem.CLUSTER, text, "journalctl -u drover")));
+          List.of(ClusterProblem.error(ClusterProblem.CLUSTER, text, "journalctl -u drover")),
+          null);
     }
     if (command.isXml()) {
       String xml = MonitoringStatusXml.of(data, state, ReaderResponseMasking.secrets(state));
@@ -142,10 +151,10 @@ final class StatusReporter {
                   .formatted(AgentQueryHandler.MAX_LENGTH));
     }
     if (command.showsOnlyProblems()) {
-      return formatProblems(command, data.problems());
+      return formatProblems(command, data.problems(), readiness);
     }
     if (command.isJson()) {
-      return CommandResponse.ok(ClusterStatusJson.of(data));
+      return CommandResponse.ok(ClusterStatusJson.of(data, readiness));
     }
     ClusterStatusReport.Part part = command.part();
     if (part != null) {
@@ -155,13 +164,16 @@ final class StatusReporter {
         command.isFull()
             ? EnumSet.allOf(ClusterStatusReport.Detail.class)
             : EnumSet.noneOf(ClusterStatusReport.Detail.class);
-    return CommandResponse.ok(ClusterStatusReport.of(data, details));
+    return CommandResponse.ok(ClusterStatusReport.of(data, details, readiness));
   }
 
-  private static CommandResponse formatProblems(ShowStatus command, List<ClusterProblem> problems) {
+  private static CommandResponse formatProblems(
+      ShowStatus command, List<ClusterProblem> problems, @Nullable ClusterReadiness readiness) {
     return CommandResponse.of(
         problems.isEmpty() ? CommandResponse.OK : CommandResponse.REJECTED,
-        command.isJson() ? ClusterStatusJson.ofProblems(problems) : ProblemReport.of(problems));
+        command.isJson()
+            ? ClusterStatusJson.ofProblems(problems, readiness)
+            : ReadinessReport.withProblems(problems, readiness));
   }
 
   /**

@@ -245,6 +245,11 @@ public final class ActiveLeader
     knownFaults = faults;
   }
 
+  /** Adds an event that changes no state. */
+  public void addEvent(EventLine event) {
+    enqueue(() -> clusterController.addEvent(event));
+  }
+
   private void checkDeadlines() {
     if (isClosed) {
       return;

@@ -33,7 +33,8 @@ public record WorkingVotes(String self, OpenLog log, LinkStates links, HealthExc
     return problems.isEmpty() ? "" : " (" + problems + ")";
   }
 
-  private Optional<String> findProblem(String voter) {
+  /** Returns why the vote of a member does not count, as a clause; empty if it counts. */
+  public Optional<String> findProblem(String voter) {
     boolean isSelf = voter.equals(self);
     if (!isSelf && !links.isAnyUp(voter)) {
       return Optional.of(voter + " is unreachable");

@@ -100,6 +100,7 @@ final class ClusterMetrics {
         undecided.get().lastChange());
     setVotesAndLinks(observation);
     setProblems(observation);
+    ReadinessMetrics.report(undecided.get().readiness(), this::set);
   }
 
   /** Decides again only if something has changed, or may have expired. */

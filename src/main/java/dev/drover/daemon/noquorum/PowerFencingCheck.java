@@ -12,8 +12,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +37,7 @@ public final class PowerFencingCheck {
   private @Nullable Settings checkedSettings;
   private Instant nextRetry = Instant.MIN;
   private boolean isChecking;
-  private boolean isAvailable;
+  private Set<String> fenceableMembers = Set.of();
 
   public PowerFencingCheck(
       NodeContext context,
@@ -51,7 +53,22 @@ public final class PowerFencingCheck {
 
   /** Returns the result of the last check. */
   boolean isAvailable() {
-    return isAvailable;
+    return fenceableMembers.size() == 2;
+  }
+
+  /** Returns the members whose power the other one can cut, by the last check. */
+  public Set<String> fenceableMembers() {
+    return fenceableMembers;
+  }
+
+  /** Whether the last check has ended, and was about the present settings. */
+  public boolean hasChecked(List<String> members) {
+    return !isChecking && settings(members).equals(checkedSettings);
+  }
+
+  private Settings settings(List<String> members) {
+    return new Settings(
+        members, replicatedState.current().state().configuration(), rules.filesForReports());
   }
 
   /**
@@ -61,9 +78,10 @@ public final class PowerFencingCheck {
    */
   public void update(List<String> members) {
     ClusterState state = replicatedState.current().state();
-    Settings settings = new Settings(members, state.configuration(), rules.filesForReports());
+    Settings settings = settings(members);
     Instant now = context.monotonicClock().instant();
-    boolean isKnown = settings.equals(checkedSettings) && (isAvailable || now.isBefore(nextRetry));
+    boolean isKnown =
+        settings.equals(checkedSettings) && (isAvailable() || now.isBefore(nextRetry));
     if (isChecking || isKnown) {
       return;
     }
@@ -71,34 +89,39 @@ public final class PowerFencingCheck {
     nextRetry = now.plus(RETRY_INTERVAL);
     Instant time = context.clock().instant();
     if (!FencingService.isEnabled(state.configuration(), time)) {
-      isAvailable = false;
+      fenceableMembers = Set.of();
       return;
     }
     isChecking = true;
     TransitionPlanner planner = rules.plannerForReports();
-    CompletableFuture<Boolean> result =
+    CompletableFuture<Set<String>> result =
         CompletableFuture.supplyAsync(
                 () -> planner.plan(state, time).decision().executionPolicy(), thread)
             .thenComposeAsync(policy -> askAgents(members, policy), context.loop())
             // The leader reports rules that fail.
-            .exceptionally(failure -> false);
+            .exceptionally(failure -> Set.of());
     context
         .loop()
         .whenComplete(
             result,
             found -> {
-              isAvailable = found;
+              fenceableMembers = found;
               isChecking = false;
             });
   }
 
-  private CompletableFuture<Boolean> askAgents(List<String> members, ExecutionPolicy policy) {
+  private CompletableFuture<Set<String>> askAgents(List<String> members, ExecutionPolicy policy) {
     fencingService.useConfiguration(replicatedState.current().state());
     String first = members.get(0);
     String second = members.get(1);
     return fencingService
         .canCutPower(first, second, policy)
-        .thenCombine(fencingService.canCutPower(second, first, policy), Boolean::logicalAnd);
+        .thenCombine(
+            fencingService.canCutPower(second, first, policy),
+            (cutsSecond, cutsFirst) ->
+                members.stream()
+                    .filter(member -> member.equals(first) ? cutsFirst : cutsSecond)
+                    .collect(Collectors.toUnmodifiableSet()));
   }
 
   public void close() {

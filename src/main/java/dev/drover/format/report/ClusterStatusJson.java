@@ -4,6 +4,7 @@ import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.ClusterReadiness;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +26,16 @@ public final class ClusterStatusJson {
 
   /** Writes the complete status. */
   public static String of(ClusterStatusData data) {
-    return JsonObjectWriter.toJson(json -> new ClusterStatusJson(json).write(data));
+    return of(data, null);
+  }
+
+  /** Writes the complete status, and the readiness unless it is null. */
+  public static String of(ClusterStatusData data, @Nullable ClusterReadiness readiness) {
+    return JsonObjectWriter.toJson(
+        json -> {
+          new ClusterStatusJson(json).write(data);
+          ReadinessJson.writeMember(json, readiness);
+        });
   }
 
   /** Writes only fail counts. */
@@ -34,10 +44,14 @@ public final class ClusterStatusJson {
         FORMAT, json -> json.writeList("failures", counts, new ClusterStatusJson(json)::write));
   }
 
-  /** Writes only what is wrong. */
-  public static String ofProblems(List<ClusterProblem> problems) {
+  /** Writes only what is wrong, and the readiness unless it is null. */
+  public static String ofProblems(
+      List<ClusterProblem> problems, @Nullable ClusterReadiness readiness) {
     return JsonObjectWriter.toJson(
-        json -> json.writeList("problems", problems, new ClusterStatusJson(json)::write));
+        json -> {
+          json.writeList("problems", problems, new ClusterStatusJson(json)::write);
+          ReadinessJson.writeMember(json, readiness);
+        });
   }
 
   private void write(ClusterStatusData data) throws IOException {

@@ -4,6 +4,7 @@ import dev.drover.format.Prose;
 import dev.drover.format.report.AssessmentReport.ResourceInstanceTotals;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.status.ClusterReadiness;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the status of a running cluster as text, in the layout of Pacemaker's {@code crm_mon}. */
 public final class ClusterStatusReport {
@@ -21,7 +23,9 @@ public final class ClusterStatusReport {
     /** The complete fencing history. */
     FENCING,
     /** The changes that commands made in addition to the configuration file. */
-    CHANGES
+    CHANGES,
+    /** What each fault would do to each service. */
+    READINESS
   }
 
   /** Lists the parts that can be shown alone. */
@@ -42,8 +46,14 @@ public final class ClusterStatusReport {
 
   /** Writes the status with the requested details. */
   public static String of(ClusterStatusData data, Set<Detail> details) {
+    return of(data, details, null);
+  }
+
+  /** Writes the same, and the readiness unless it is null. */
+  public static String of(
+      ClusterStatusData data, Set<Detail> details, @Nullable ClusterReadiness readiness) {
     ClusterStatusReport report = new ClusterStatusReport(data);
-    report.text.append(ProblemReport.of(data.problems())).append('\n');
+    report.text.append(ReadinessReport.withProblems(data.problems(), readiness)).append('\n');
     report.text.append("Cluster name: ").append(data.cluster()).append('\n');
     report.writeSummary();
     String notice = AssessmentReport.managementNotice(data.assessment()).stripTrailing();
@@ -69,6 +79,9 @@ public final class ClusterStatusReport {
       report.writeList("Overrides", data.changedByCommands());
     } else {
       report.writeList("Temporary Overrides", data.temporaryChanges());
+    }
+    if (readiness != null && details.contains(Detail.READINESS)) {
+      report.writeList("Failover Readiness", ReadinessReport.listPredictions(readiness));
     }
     report.writeDaemons();
     return report.text.toString();

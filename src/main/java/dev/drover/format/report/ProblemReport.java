@@ -2,6 +2,7 @@ package dev.drover.format.report;
 
 import dev.drover.model.status.ClusterProblem;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Writes what is wrong with a cluster, with the commands that fix it. */
 public final class ProblemReport {
@@ -25,12 +26,13 @@ public final class ProblemReport {
     StringBuilder text = new StringBuilder();
     text.append(problems.size() == 1 ? "One problem:\n" : problems.size() + " problems:\n");
     for (ClusterProblem problem : problems) {
-      text.append(wrap(problem.sentence()));
-      if (problem.command() != null) {
-        text.append(PROMPT).append(problem.command()).append('\n');
-      }
+      text.append(paragraph(problem.sentence(), problem.command()));
     }
     return text.toString();
+  }
+
+  static String paragraph(String sentence, @Nullable String command) {
+    return wrap(sentence) + (command == null ? "" : PROMPT + command + "\n");
   }
 
   /** Breaks a sentence between words. A word that is too long gets a line of its own. */

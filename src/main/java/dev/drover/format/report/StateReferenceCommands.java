@@ -17,7 +17,7 @@ public final class StateReferenceCommands {
   private StateReferenceCommands() {}
 
   /** Returns a command, ready to be copied; empty if no command can do that. */
-  static Optional<String> of(StateReference reference) {
+  public static Optional<String> of(StateReference reference) {
     String owner = ShellCommand.quote(reference.owner());
     String name = ShellCommand.quote(reference.name());
     return Optional.ofNullable(

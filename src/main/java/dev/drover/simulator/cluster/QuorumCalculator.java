@@ -9,6 +9,7 @@ public final class QuorumCalculator {
   private final int configuredMembers;
   private final boolean initiallyQuorate;
   private @Nullable Boolean overriddenValue;
+  private @Nullable Integer overriddenVotes;
 
   /**
    * Creates a calculator.
@@ -23,7 +24,12 @@ public final class QuorumCalculator {
   }
 
   int votes() {
-    return configuredMembers;
+    return overriddenVotes == null ? configuredMembers : overriddenVotes;
+  }
+
+  /** Sets the number of votes on which the use of watchdogs depends. */
+  public void overrideVotes(int votes) {
+    overriddenVotes = votes;
   }
 
   /** Sets quorum to a fixed value, whatever the number of members. */

@@ -1,6 +1,6 @@
 // The overview: problems, then the nodes with their resources.
 
-import {box, button, byId, cluster, command, count, fill, firstOf, matcher, notice, prose, stableName, timeText, withMembers} from './common.js';
+import {box, button, byId, cluster, command, count, fill, firstOf, matcher, notice, prose, stableName, table, timeText, withMembers} from './common.js';
 import {failuresOf, fencingsOf} from './details.js';
 import {inspect} from './inspector.js';
 
@@ -15,7 +15,7 @@ const nodesOf = (resource) => Object.keys(resource.activeOn ?? {});
 const primitives = (resource) => withMembers(resource)
   .filter((each) => each.kind === 'primitive' && (nodesOf(each).length > 0 || !each.flags?.includes('orphan')));
 
-function showProblems({problems = [], status}) {
+function showProblems({problems = [], readiness, status}) {
   const subjects = new Map([
     ...status.resources.flatMap(withMembers).flatMap((each) => [[each.name, 'resource'], [stableName(each), 'resource']]),
     ...status.nodes.map((node) => [node.name, 'node'])]);
@@ -23,10 +23,34 @@ function showProblems({problems = [], status}) {
     box('p', '', box('strong', 'severity', severity === 'error' ? 'Error' : 'Warning'), prose(sentence), ' ',
       subjects.has(subject) && button('', `problem ${sentence}`, (from) => inspect(subjects.get(subject), subject, from), 'Why?')),
     fix && command(fix));
-  fill(byId('problems'), problems.length === 0
+  fill(byId('problems'), problems.length === 0 && readiness?.state !== 'not-ready'
     ? notice('ok', box('p', '', box('strong', 'severity', 'No problems'),
       cluster.isStale ? 'That was the last known state. The present one is unknown.' : 'Nothing needs your attention.'))
     : firstOf('problems', problems, 4, show, updateOverview));
+}
+
+/** Whether the predictions are unfolded. A field of the page would be lost with each update. */
+let showsPredictions = false;
+
+function showReadiness({readiness}) {
+  if (readiness === undefined) {
+    fill(byId('readiness'));
+    return;
+  }
+  const {state, sentence, risks, services} = readiness;
+  const toggle = () => {
+    showsPredictions = !showsPredictions;
+    updateOverview();
+  };
+  const showRisk = (risk) => box('div', '',
+    box('p', '', prose(`${risk.sentence} ${risk.remedy ?? ''}`)), risk.command && command(risk.command));
+  const rows = services.flatMap(({name, faults}) => faults
+    .map(({fault, node, result}) => [name, `${fault.replace('-', ' ')} on ${node}`, prose(result)]));
+  fill(byId('readiness'), notice(state === 'ready' ? 'ok' : 'warning',
+    box('p', '', box('strong', 'severity', 'Failover'), prose(sentence), ' ',
+      rows.length > 0 && button('', 'predictions', toggle, showsPredictions ? 'Hide details' : 'Details')),
+    ...firstOf('risks', risks, 3, showRisk, updateOverview),
+    showsPredictions && table(['Service', 'Fault', 'Result'], rows)));
 }
 
 function showFacts({coordinator, votes, status, changed, changedBy, changes = []}) {
@@ -159,6 +183,7 @@ function showNodes({status, daemons}) {
 
 export function updateOverview() {
   showProblems(cluster.status);
+  showReadiness(cluster.status);
   showFacts(cluster.status);
   showNodes(cluster.status);
 }

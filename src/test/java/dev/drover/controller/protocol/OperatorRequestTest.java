@@ -123,6 +123,11 @@ class OperatorRequestTest {
           entry("nodes-cancel {force=yes}", new CancelNodeChange(true)),
           entry("nodes-show {}", new ShowNodes()),
           entry("state-show {}", new ShowState()),
+          entry("readiness {}", new OperatorRequest.ShowReadiness()),
+          entry(
+              "outage-plan {command=node-stop, nodes=a}",
+              new OperatorRequest.PredictOutages(
+                  new StopNodes(List.of("a"), false, false).encode())),
           entry("state-export {}", new ExportState()),
           entry("fence-test {device=power}", new TestDevice("power")));
 

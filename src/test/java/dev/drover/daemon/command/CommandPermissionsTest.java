@@ -39,7 +39,8 @@ class CommandPermissionsTest {
       operate: config-index-confirmed config-verify state-show locate clear cleanup attribute-set fence-test
       administer: fence-confirm node-stop ticket-set policy-plan policy-apply state-export agent
       administer: policy-support
-      read: nodes-show
+      read: nodes-show readiness
+      operate: outage-plan
       administer: nodes-change nodes-cancel skip-wait fence-node fence-result
       administer: migration-state migration-finish
       """;

@@ -115,6 +115,15 @@ class NodeMetricsTest {
   }
 
   @Test
+  void reportsServiceThatCannotFailOver() {
+    assertTrue(sample.scrape().contains("drover_failover_ready{resource=\"web\"} 0.0"));
+    assertTrue(
+        sample
+            .scrape()
+            .contains("drover_failover_seconds{fault=\"power-loss\",resource=\"web\"} +Inf"));
+  }
+
+  @Test
   void showsScoresOfConstraints() {
     assertValues(
         "ha_cluster_pacemaker_location_constraints",

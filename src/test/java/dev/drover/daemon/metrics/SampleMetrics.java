@@ -21,7 +21,10 @@ import dev.drover.format.InputException;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FaultPrediction;
+import dev.drover.model.status.ServiceReadiness;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.preview.TransitionPreview;
 import dev.drover.transport.peer.SiteFileReader;
@@ -174,6 +177,23 @@ final class SampleMetrics implements AutoCloseable {
         record.target(), record.action(), false, "a", "", record.finishedAt() - 1);
   }
 
+  /** Returns a readiness in which {@code web} restarts after a failure, but has no other node. */
+  private static ClusterReadiness readiness() {
+    var obstacle = new FaultPrediction.Obstacle("b is in standby", "", "drover node unstandby b");
+    List<FaultPrediction> predictions =
+        List.of(
+            new FaultPrediction(
+                FaultPrediction.Trigger.SERVICE_FAILURE,
+                "a",
+                List.of("a"),
+                Duration.ofSeconds(2),
+                null),
+            new FaultPrediction(
+                FaultPrediction.Trigger.POWER_LOSS, "a", List.of(), Duration.ZERO, obstacle));
+    return new ClusterReadiness(
+        List.of(new ServiceReadiness("web", true, true, true, predictions)), NOW, null);
+  }
+
   /** Returns the metrics, in which {@code b} does not answer over one of its links. */
   String scrape() {
     return metrics.scrape(
@@ -183,6 +203,7 @@ final class SampleMetrics implements AutoCloseable {
                 state,
                 scheduler::decideWithAgentCalls,
                 new LastChange("ann", NOW.toEpochMilli()),
+                readiness(),
                 decision ->
                     new ClusterObservation(
                         NOW,

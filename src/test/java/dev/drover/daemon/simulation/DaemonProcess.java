@@ -283,6 +283,11 @@ public final class DaemonProcess implements DaemonEnvironment {
   }
 
   @Override
+  public boolean monitorsReadiness() {
+    return cluster.monitorsReadiness;
+  }
+
+  @Override
   public boolean needsWarmUp() {
     return false;
   }

@@ -68,6 +68,9 @@ public final class SimulatedCluster implements AutoCloseable {
   /** Decides for daemons that start from now on, unless the cluster has rules of its own. */
   public Scheduler scheduler = SCHEDULER;
 
+  /** Whether daemons that start from now on monitor the readiness, which takes many decisions. */
+  public boolean monitorsReadiness;
+
   /** Whether the next decision of any member throws an exception. */
   public boolean failsNextDecision;
 

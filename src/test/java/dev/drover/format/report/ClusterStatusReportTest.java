@@ -24,8 +24,11 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionBuilder;
 import dev.drover.model.plan.NodeAssessment.RecoveryWaitCondition;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FaultPrediction;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.ServiceReadiness;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
@@ -34,6 +37,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -248,6 +252,43 @@ class ClusterStatusReportTest {
     assertEquals("failed", json.at("/fencing/0/state").asText());
     assertEquals("2026-03-01T12:00:00Z", json.at("/changed").asText());
     assertEquals("drover resource cleanup VIP1", json.at("/problems/0/command").asText());
+  }
+
+  @Test
+  void readinessFollowsTheSchemaAndSaysWhenItIsOutdated() throws IOException {
+    var obstacle =
+        new FaultPrediction.Obstacle("b is in standby", "End that.", "drover node unstandby b");
+    List<FaultPrediction> predictions =
+        List.of(
+            new FaultPrediction(
+                FaultPrediction.Trigger.SERVICE_FAILURE,
+                "a",
+                List.of("a"),
+                Duration.ofMillis(1500),
+                null),
+            new FaultPrediction(
+                FaultPrediction.Trigger.POWER_LOSS, "a", List.of(), Duration.ZERO, obstacle));
+    ClusterReadiness readiness =
+        new ClusterReadiness(
+                List.of(new ServiceReadiness("web", true, true, true, predictions)), NOW, null)
+            .outdated();
+
+    JsonNode json = new ObjectMapper().readTree(ClusterStatusJson.ofProblems(List.of(), readiness));
+    assertEquals(
+        List.of(),
+        schema().validate(json).stream()
+            .filter(error -> error.toString().contains("readiness"))
+            .toList());
+    assertEquals("not-ready", json.at("/readiness/state").asText());
+    assertEquals("outdated", json.at("/readiness/limitation").asText());
+    assertEquals(2, json.at("/readiness/services/0/faults/0/seconds").asInt());
+    assertEquals(
+        """
+        web cannot fail over. This answer may be outdated or incomplete: the cluster has just changed.
+          * web would stay down if a loses power: b is in standby. End that.
+            $ drover node unstandby b
+        """,
+        ReadinessReport.withProblems(List.of(), readiness));
   }
 
   private static Schema schema() {

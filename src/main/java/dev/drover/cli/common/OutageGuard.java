@@ -1,0 +1,63 @@
+package dev.drover.cli.common;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.OperatorRequest.PredictOutages;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Optional;
+
+/**
+ * Warns before a command takes a service down, or rejects that command.
+ *
+ * @param isSafe whether the operator has given {@code --safe}
+ */
+public record OutageGuard(PrintWriter err, boolean isSafe) {
+  /** Port: sends a request to the leader. */
+  @FunctionalInterface
+  public interface Sender {
+    CommandResponse send(OperatorRequest request) throws IOException;
+  }
+
+  /**
+   * Checks a command that has no other test for {@code --safe}.
+   *
+   * @return the rejection; empty if the command may be sent
+   */
+  public Optional<CommandResponse> check(OperatorRequest command, Sender sender)
+      throws IOException {
+    CommandResponse response = sender.send(new PredictOutages(command.encode()));
+    if (isSafe && response.result().isUnknownCommand()) {
+      return Optional.of(
+          CommandResponse.rejected(
+              "nothing was changed: the leader runs an older release, which cannot tell whether a service would be down\nhint: upgrade it first, or omit `--safe`"));
+    }
+    return judge(response);
+  }
+
+  /**
+   * Checks a change of overrides. With an older leader, only its preview decides about {@code
+   * --safe}.
+   */
+  public Optional<CommandResponse> checkChange(OperatorRequest command, Sender sender)
+      throws IOException {
+    CommandResponse response = sender.send(new PredictOutages(command.encode()));
+    return response.result().isUnknownCommand() ? Optional.empty() : judge(response);
+  }
+
+  private Optional<CommandResponse> judge(CommandResponse response) {
+    if (!response.succeeded()) {
+      // Otherwise the command itself reports invalid names, or a missing leader.
+      return isSafe ? Optional.of(response) : Optional.empty();
+    }
+    if (isSafe && !response.text().isEmpty()) {
+      return Optional.of(
+          CommandResponse.rejected(
+              "nothing was changed, because %s%nhint: omit `--safe` to accept that"
+                  .formatted(response.text())));
+    }
+    response.text().lines().forEach(line -> Diagnostics.warning(err, line));
+    err.flush();
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,132 @@
+package dev.drover.daemon.command;
+
+import dev.drover.controller.protocol.ArgumentBinding;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.CommandArguments;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.OperatorRequest.FenceNode;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PredictOutages;
+import dev.drover.controller.protocol.OperatorRequest.ShowReadiness;
+import dev.drover.controller.protocol.OperatorRequest.StopNodes;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.readiness.LiveCluster;
+import dev.drover.daemon.readiness.OutagePredictor;
+import dev.drover.daemon.readiness.OutagePredictor.Outage;
+import dev.drover.daemon.readiness.ReadinessMonitor;
+import dev.drover.format.report.ReadinessReport;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterReadiness;
+import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Tells operators whether the services can fail over, and which ones a command would take down. */
+record ReadinessHandler(
+    NodeContext context, ReadinessMonitor monitor, StoredConfiguration stored, QueryThread thread) {
+  /** The operator's command waits for the prediction. */
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(15);
+
+  private static final int MAX_CAUSES = 10;
+
+  void show(ShowReadiness command, LeaderCommandContext request) {
+    ClusterReadiness readiness =
+        Objects.requireNonNullElse(
+            monitor.current(), ClusterReadiness.unknown(ClusterReadiness.Limitation.OUTDATED));
+    boolean isReady = readiness.verdict() == ClusterReadiness.Verdict.READY;
+    request.respond(
+        CommandResponse.of(
+            isReady ? CommandResponse.OK : CommandResponse.REJECTED,
+            ReadinessReport.of(readiness)));
+  }
+
+  void predictOutages(PredictOutages command, LeaderCommandContext request) {
+    LiveCluster cluster = monitor.reader().read(request.leader());
+    Instant now = context.clock().instant();
+    Instant end = context.monotonicClock().instant().plus(TIME_LIMIT);
+    Function<OutagePredictor, List<Outage>> prediction =
+        predictionOf(command.command(), cluster, now);
+    OutagePredictor predictor =
+        new OutagePredictor(cluster, now, () -> context.monotonicClock().instant().isAfter(end));
+    thread.answer(
+        () -> {
+          try {
+            return CommandResponse.ok(describe(prediction.apply(predictor)));
+          } catch (CancellationException timeIsUp) {
+            return CommandResponse.ok(
+                "a service may be down afterwards: the simulation took longer than %d s"
+                    .formatted(TIME_LIMIT.toSeconds()));
+          }
+        },
+        request.respond());
+  }
+
+  private Function<OutagePredictor, List<Outage>> predictionOf(
+      OperatorRequest.Encoded command, LiveCluster cluster, Instant now) {
+    CommandArguments arguments = command.arguments();
+    String verb = command.verb();
+    if (verb.equals(StopNodes.VERB)) {
+      StopNodes stop = StopNodes.read(arguments);
+      List<String> nodes = stop.isAll() ? context.site().nodeList().names() : stop.nodes();
+      return predictor ->
+          predictor.afterDeparture(nodes, NodeEvent.ShutsDown::new, stop.isForced());
+    }
+    if (verb.equals(OperatorRequest.verbOf(FenceNode.class))) {
+      FenceNode fence = ArgumentBinding.read(FenceNode.class, arguments);
+      return predictor ->
+          predictor.afterDeparture(
+              List.of(fence.node()), NodeEvent.FencingRequested::new, fence.isForced());
+    }
+    Configuration changed = stored.effective(stored.file(), overridesOf(command, cluster, now));
+    return predictor -> predictor.afterChange(changed);
+  }
+
+  private static List<ConfigurationOverride> overridesOf(
+      OperatorRequest.Encoded command, LiveCluster cluster, Instant now) {
+    ClusterState state = cluster.state();
+    return switch (command.verb()) {
+      case OverrideConfiguration.VERB -> OverrideConfiguration.read(command.arguments()).changes();
+      case ChangeLocation.VERB ->
+          List.of(
+              ChangeLocation.read(command.arguments())
+                  .request()
+                  .toOverride(
+                      state.configuration(),
+                      () -> cluster.planner().plan(state, now).decision().assessment(),
+                      now));
+      default ->
+          throw new IllegalArgumentException(
+              "found the command `%s`, expected one that moves services, or stops or fences nodes"
+                  .formatted(command.verb()));
+    };
+  }
+
+  /** Returns a line for each cause. */
+  private static String describe(List<Outage> outages) {
+    Map<String, List<String>> servicesByCause = new LinkedHashMap<>();
+    outages.forEach(
+        each ->
+            servicesByCause
+                .computeIfAbsent(each.cause(), first -> new ArrayList<>())
+                .add(each.service()));
+    return servicesByCause.entrySet().stream()
+        .limit(MAX_CAUSES)
+        .map(
+            cause ->
+                "%s would be down afterwards: %s"
+                    .formatted(ReadinessReport.join(cause.getValue()), cause.getKey()))
+        .collect(Collectors.joining("\n"));
+  }
+}

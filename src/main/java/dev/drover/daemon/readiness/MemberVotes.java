@@ -1,0 +1,73 @@
+package dev.drover.daemon.readiness;
+
+import dev.drover.model.status.FaultPrediction.Obstacle;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/**
+ * Decides from the live membership whether the cluster continues without some nodes.
+ *
+ * @param voters the members and witnesses that have a vote in the log
+ * @param problems why a member or witness has no working vote, by its name
+ * @param isPair whether the two voters take over from each other by fencing
+ * @param powerFenceable the members of a pair whose power the other one has a device to cut
+ */
+public record MemberVotes(
+    List<String> voters,
+    SortedMap<String, String> problems,
+    boolean isPair,
+    Set<String> powerFenceable) {
+  /** Returns why no leader would remain after the sudden loss of a node. */
+  Optional<Obstacle> findObstacleToLoss(String node) {
+    return findMissingVotes(List.of(node)).or(() -> findMissingFencing(node));
+  }
+
+  /** Returns why the other members would be too few without some nodes. */
+  Optional<Obstacle> findMissingVotes(Collection<String> nodes) {
+    long remaining =
+        voters.stream()
+            .filter(voter -> !nodes.contains(voter) && !problems.containsKey(voter))
+            .count();
+    if (isPair ? remaining > 0 : 2 * remaining > voters.size()) {
+      return Optional.empty();
+    }
+    String missing =
+        problems.entrySet().stream()
+            .filter(problem -> !nodes.contains(problem.getKey()))
+            .map(Map.Entry::getValue)
+            .collect(Collectors.joining(", and "));
+    return Optional.of(
+        missing.isEmpty()
+            ? new Obstacle(
+                "the other members would have no majority",
+                "Add a member or a witness.",
+                "drover cluster node list")
+            : new Obstacle(
+                missing + ", so no majority would remain",
+                "Bring back each member that is away or has a fault; it regains its vote by itself.",
+                "drover cluster wait --ready"));
+  }
+
+  /** Whether the other member continues only after it has fenced this node. */
+  boolean needsFencing(String node) {
+    return isPair && voters.contains(node);
+  }
+
+  private Optional<Obstacle> findMissingFencing(String node) {
+    if (!needsFencing(node) || powerFenceable.contains(node)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Obstacle(
+            "one of two members continues only after it has cut the power of the other, and it cannot do that to "
+                + node,
+            "Enable fencing with a device that cuts the power of %s, or add a witness."
+                .formatted(node),
+            "drover stonith config"));
+  }
+}

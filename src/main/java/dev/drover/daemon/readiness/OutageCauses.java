@@ -1,0 +1,150 @@
+package dev.drover.daemon.readiness;
+
+import dev.drover.daemon.readiness.DeviceResults.BrokenDevice;
+import dev.drover.format.ShellCommand;
+import dev.drover.format.report.StateReferenceCommands;
+import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.plan.StateReference;
+import dev.drover.model.plan.StoppedResource;
+import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
+import dev.drover.model.status.FaultPrediction.Obstacle;
+import dev.drover.simulator.exploration.Effect;
+import dev.drover.simulator.exploration.RehearsalResult;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Explains why a service is down at the end of a simulation, and finds the remedy. */
+final class OutageCauses {
+  /** The search for a remedy takes further decisions, so only the first services get one. */
+  private static final int MAX_SEARCHES = 10;
+
+  private static final int MAX_CLAUSES = 3;
+
+  /** The settings that operators turn on for a while. Any other one may protect the service. */
+  private static final Set<String> TEMPORARY_SETTINGS =
+      Set.of("standby", "maintenance", "maintenance-mode", "is-managed", "target-role");
+
+  private final DeviceResults devices;
+  private final Map<List<String>, String> commands = new HashMap<>();
+
+  OutageCauses(DeviceResults devices) {
+    this.devices = devices;
+  }
+
+  /** Returns why a node is still not fenced at the end of a simulation; empty if all are. */
+  Optional<Obstacle> findUnfencedNode(RehearsalResult result) {
+    return result.finalView().stream()
+        .flatMap(view -> view.assessment().uncleanNodes().stream())
+        .findFirst()
+        .map(this::explainUnfenced);
+  }
+
+  private Obstacle explainUnfenced(String node) {
+    List<BrokenDevice> broken = devices.findBroken(node);
+    return broken.isEmpty()
+        ? new Obstacle(
+            "no device or watchdog can fence " + node,
+            "Configure a fencing device for %s.".formatted(node),
+            "drover cluster verify")
+        : broken.get(0).toObstacle(node);
+  }
+
+  /** Explains an effect by which a service stays down. */
+  Obstacle explain(Effect effect, RehearsalResult result) {
+    String service = effect.service();
+    String cause = causeOf(effect, result);
+    String fallback = "drover why " + ShellCommand.quote(service);
+    List<String> key = List.of(service, cause);
+    if (!commands.containsKey(key) && commands.size() < MAX_SEARCHES) {
+      commands.put(key, findCommand(service, explanationOf(result)).orElse(fallback));
+    }
+    String command = commands.getOrDefault(key, fallback);
+    return new Obstacle(
+        cause,
+        command.equals(fallback) ? "Remove that cause, or wait until it has ended." : "",
+        command);
+  }
+
+  /** Returns why a service stays down, as a clause. */
+  static String causeOf(Effect effect, RehearsalResult result) {
+    String reason = Objects.requireNonNullElse(effect.reason(), "the cluster does not recover it");
+    return explanationOf(result).stoppedResources().stream()
+        .filter(stopped -> stopped.sentence().equals(reason))
+        .findFirst()
+        .map(stopped -> describeOtherNodes(stopped, result).orElse(stopped.reason()))
+        .orElse(reason.replaceFirst("\\.$", ""));
+  }
+
+  /**
+   * Leaves out the node of the imagined fault, which the usual reason describes as a past event.
+   */
+  private static Optional<String> describeOtherNodes(
+      StoppedResource stopped, RehearsalResult result) {
+    List<NodeSuitability> nodes =
+        explanationOf(result)
+            .explainBriefly(stopped.resource())
+            .map(SubjectExplanation::nodes)
+            .orElse(List.of());
+    List<Optional<String>> obstacles =
+        nodes.stream()
+            .filter(node -> !result.hasRemoved(node.node()))
+            .map(
+                node ->
+                    Optional.ofNullable(
+                        stopped.lacksPromotion() && node.obstacle() == null
+                            ? node.promotionObstacle()
+                            : node.obstacle()))
+            .toList();
+    if (obstacles.size() == nodes.size() || obstacles.contains(Optional.<String>empty())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        obstacles.isEmpty()
+            ? "there is no other node"
+            : obstacles.stream()
+                .flatMap(Optional::stream)
+                .distinct()
+                .limit(MAX_CLAUSES)
+                .collect(Collectors.joining(", and ")));
+  }
+
+  private static DecisionExplanation explanationOf(RehearsalResult result) {
+    return result
+        .finalView()
+        .map(view -> view.decision().explanation())
+        .orElse(DecisionExplanation.NONE);
+  }
+
+  /** The advice of an explanation is left out, because it may concern the imagined fault. */
+  private static Optional<String> findCommand(String service, DecisionExplanation explanation) {
+    return explanation.explain(service).stream()
+        .flatMap(found -> found.changes().stream())
+        .filter(together -> together.stream().allMatch(OutageCauses::isSafeToRemove))
+        .flatMap(together -> toCommand(together).stream())
+        .findFirst();
+  }
+
+  private static boolean isSafeToRemove(StateReference reference) {
+    return switch (reference.kind()) {
+      case FAILURES, CONSTRAINT -> true;
+      case NODE_ATTRIBUTE, RESOURCE_OPTION, CLUSTER_OPTION ->
+          TEMPORARY_SETTINGS.contains(reference.name());
+      case NODE, QUORUM, TICKET, PROMOTION_SCORE, UTILIZATION -> false;
+    };
+  }
+
+  /** Returns the commands for some changes; empty if any of them has none. */
+  private static Optional<String> toCommand(List<StateReference> changes) {
+    List<Optional<String>> parts =
+        changes.stream().map(StateReferenceCommands::of).distinct().toList();
+    return parts.isEmpty() || parts.contains(Optional.<String>empty())
+        ? Optional.empty()
+        : Optional.of(parts.stream().flatMap(Optional::stream).collect(Collectors.joining(" && ")));
+  }
+}

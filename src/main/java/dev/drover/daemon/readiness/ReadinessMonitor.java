@@ -1,0 +1,259 @@
+package dev.drover.daemon.readiness;
+
+import dev.drover.controller.ClusterController;
+import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.leader.LeadershipManager;
+import dev.drover.model.status.ClusterReadiness;
+import dev.drover.model.status.ClusterReadiness.Limitation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the readiness current while this member leads. It simulates on a thread of its own, once
+ * the cluster is idle after a change, and gives way to the next transition. On the event loop only.
+ */
+public final class ReadinessMonitor {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  /** How long the cluster must be idle and unchanged. A new voter can take over after this time. */
+  private static final Duration QUIET_TIME = Duration.ofSeconds(1);
+
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
+
+  /** Rules may depend on the time, or on measured values, in ways that no takeover plan shows. */
+  private static final Duration MAX_AGE = Duration.ofMinutes(15);
+
+  /** The pause after a prediction is this many times as long as it took. */
+  private static final int PREDICTION_PAUSE_FACTOR = 1;
+
+  /** The same for a comparison of takeover plans, and for a prediction without any change. */
+  private static final int ROUTINE_PAUSE_FACTOR = 20;
+
+  /**
+   * The cluster at one moment.
+   *
+   * @param token identifies the leader's latest decision
+   */
+  private record Basis(
+      ActiveLeader leader, LiveCluster cluster, List<Object> rulesVersion, LeaderToken token) {
+    boolean differsFrom(@Nullable Basis earlier) {
+      return earlier == null
+          || leader != earlier.leader
+          || !rulesVersion.equals(earlier.rulesVersion)
+          || ClusterChanges.isSignificant(earlier.cluster, cluster);
+    }
+  }
+
+  /** A prediction, with the plans of the same moment; they are null if it has failed. */
+  private record Result(ClusterReadiness readiness, @Nullable TakeoverPlans plans) {}
+
+  private final NodeContext context;
+  private final LeadershipManager leadership;
+  private final LiveClusterReader reader;
+  private final ReadinessEvents events = new ReadinessEvents();
+
+  /** Null unless this monitor was started. */
+  private @Nullable ExecutorService thread;
+
+  /** The cluster at the last poll; null if this member did not lead. */
+  private @Nullable Basis observed;
+
+  private Result result = noResult();
+  private boolean isOutdated = true;
+
+  /** The latest decision for which the result is known to hold. */
+  private LeaderToken confirmedToken = LeaderToken.NONE;
+
+  /** Tells the running task to end; null if none runs. */
+  private @Nullable AtomicBoolean cancellation;
+
+  private Instant quietSince = Instant.MIN;
+  private Instant nextPrediction = Instant.MIN;
+  private Instant nextComparison = Instant.MIN;
+  private Instant expiry = Instant.MAX;
+
+  public ReadinessMonitor(
+      NodeContext context, LeadershipManager leadership, LiveClusterReader reader) {
+    this.context = context;
+    this.leadership = leadership;
+    this.reader = reader;
+  }
+
+  private static Result noResult() {
+    return new Result(ClusterReadiness.unknown(Limitation.OUTDATED), null);
+  }
+
+  public void start() {
+    thread = context.machine().newThread("readiness");
+    context.loop().repeat(POLL_INTERVAL, this::poll);
+  }
+
+  public LiveClusterReader reader() {
+    return reader;
+  }
+
+  /** Returns what this member knows now; null unless this monitor was started. */
+  public @Nullable ClusterReadiness current() {
+    if (thread == null) {
+      return null;
+    }
+    if (observe() == null) {
+      return ClusterReadiness.unknown(Limitation.NO_LEADER);
+    }
+    return isOutdated ? result.readiness.outdated() : result.readiness;
+  }
+
+  /**
+   * Notes changes since the last call, and returns the present cluster; null unless this member
+   * leads.
+   */
+  private @Nullable Basis observe() {
+    ActiveLeader leader = leadership.activeLeader();
+    Basis earlier = observed;
+    if (earlier != null && earlier.leader != leader) {
+      result = noResult();
+      events.reset();
+      outdate();
+    }
+    if (leader == null) {
+      observed = null;
+      return null;
+    }
+    ClusterController controller = leader.clusterController();
+    Basis present =
+        new Basis(leader, reader.read(leader), reader.rulesVersion(), controller.token());
+    if (controller.isBusy()
+        || controller.executionPolicy().isEmpty()
+        || present.differsFrom(earlier)) {
+      outdate();
+    }
+    observed = present;
+    return present;
+  }
+
+  private void outdate() {
+    isOutdated = true;
+    quietSince = now();
+    cancel();
+  }
+
+  private void cancel() {
+    if (cancellation != null) {
+      cancellation.set(true);
+    }
+  }
+
+  private void poll() {
+    Basis present = observe();
+    Instant now = now();
+    if (present == null
+        || cancellation != null
+        || Objects.requireNonNull(thread).isShutdown()
+        || now.isBefore(quietSince.plus(QUIET_TIME))
+        || reader.awaitsDeviceCheck()) {
+      return;
+    }
+    if (isOutdated ? !now.isBefore(nextPrediction) : now.isAfter(expiry)) {
+      predict(present);
+    } else if (!isOutdated
+        && !present.token.equals(confirmedToken)
+        && !now.isBefore(nextComparison)) {
+      comparePlans(present);
+    }
+  }
+
+  private void predict(Basis basis) {
+    Instant time = context.clock().instant();
+    run(
+        mustEnd -> {
+          TakeoverPlans plans = findPlans(basis.cluster, time, mustEnd);
+          return new Result(ReadinessPredictor.predict(basis.cluster, time, mustEnd), plans);
+        },
+        failure -> {
+          context.logger().warn("readiness: the simulation has failed: " + failure);
+          return new Result(ClusterReadiness.unknown(Limitation.FAILED), null);
+        },
+        (found, duration) -> {
+          result = found;
+          isOutdated = false;
+          confirmedToken = basis.token;
+          nextPrediction = now().plus(duration.multipliedBy(PREDICTION_PAUSE_FACTOR));
+          expiry = now().plus(MAX_AGE).plus(duration.multipliedBy(ROUTINE_PAUSE_FACTOR));
+          events.changesTo(found.readiness).forEach(basis.leader::addEvent);
+        });
+  }
+
+  private void comparePlans(Basis basis) {
+    Instant time = context.clock().instant();
+    TakeoverPlans known = result.plans;
+    run(
+        mustEnd -> known != null && !known.equals(findPlans(basis.cluster, time, mustEnd)),
+        failure -> true,
+        (hasChanged, duration) -> {
+          isOutdated = hasChanged;
+          confirmedToken = basis.token;
+          nextComparison = now().plus(duration.multipliedBy(ROUTINE_PAUSE_FACTOR));
+        });
+  }
+
+  /** Returns null if the time is up. */
+  private static @Nullable TakeoverPlans findPlans(
+      LiveCluster cluster, Instant time, BooleanSupplier mustEnd) {
+    try {
+      return TakeoverPlans.of(cluster.withCheck(LiveCluster.endingIf(mustEnd)), time);
+    } catch (CancellationException ended) {
+      return null;
+    }
+  }
+
+  /**
+   * Runs a task on the other thread, and drops its result if the cluster changes meanwhile.
+   *
+   * @param task gets the condition on which it must end
+   * @param onResult receives the result and the duration, on the event loop
+   */
+  private <T> void run(
+      Function<BooleanSupplier, T> task,
+      Function<Throwable, T> onFailure,
+      BiConsumer<T, Duration> onResult) {
+    AtomicBoolean isCancelled = new AtomicBoolean();
+    cancellation = isCancelled;
+    Instant start = now();
+    BooleanSupplier mustEnd = () -> isCancelled.get() || now().isAfter(start.plus(TIME_LIMIT));
+    context
+        .loop()
+        .whenComplete(
+            CompletableFuture.supplyAsync(() -> task.apply(mustEnd), Objects.requireNonNull(thread))
+                .exceptionally(onFailure),
+            found -> {
+              observe();
+              cancellation = null;
+              if (!isCancelled.get()) {
+                onResult.accept(found, Duration.between(start, now()));
+              }
+            });
+  }
+
+  private Instant now() {
+    return context.monotonicClock().instant();
+  }
+
+  public void close() {
+    cancel();
+    if (thread != null) {
+      thread.shutdownNow();
+    }
+  }
+}

@@ -1,0 +1,323 @@
+package dev.drover.daemon.readiness;
+
+import dev.drover.format.ShellCommand;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.StoppedResource;
+import dev.drover.model.status.ClusterReadiness;
+import dev.drover.model.status.ClusterReadiness.Limitation;
+import dev.drover.model.status.FaultPrediction;
+import dev.drover.model.status.FaultPrediction.Obstacle;
+import dev.drover.model.status.FaultPrediction.Trigger;
+import dev.drover.model.status.ServiceReadiness;
+import dev.drover.simulator.exploration.Effect;
+import dev.drover.simulator.exploration.FaultRehearsal;
+import dev.drover.simulator.exploration.RehearsalResult;
+import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
+import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Simulates for each service that it fails, and that its machine loses its power or its network.
+ */
+public final class ReadinessPredictor {
+  /** With more primitives than this, those of different services fail in the same simulation. */
+  private static final int MAX_SINGLE_FAILURES = 20;
+
+  /** Limits the memory of one simulation. */
+  private static final int MAX_FAILURES_TOGETHER = 200;
+
+  private static final Comparator<FaultPrediction> BY_HARM =
+      Comparator.comparing(FaultPrediction::staysDown).thenComparing(FaultPrediction::downtime);
+
+  /** A running service, and what is known of it so far. */
+  private static final class Service {
+    final ResourceConfig config;
+    final List<String> hosts;
+    final Map<Trigger, FaultPrediction> worst = new EnumMap<>(Trigger.class);
+    boolean needsFailover = true;
+    int openSimulations;
+
+    Service(ResourceConfig config, List<String> hosts) {
+      this.config = config;
+      this.hosts = hosts;
+      openSimulations = 2 * hosts.size();
+    }
+
+    void add(FaultPrediction prediction) {
+      worst.merge(prediction.trigger(), prediction, BinaryOperator.maxBy(BY_HARM));
+      openSimulations--;
+    }
+  }
+
+  private record Failure(Service service, String primitive, String node) {}
+
+  private final LiveCluster cluster;
+  private final Runnable checkLimit;
+  private final FaultRehearsal rehearsal;
+  private final RehearsalResult present;
+  private final Decision decision;
+  private final DeviceResults devices;
+  private final OutageCauses causes;
+  private final FailingChecks checks;
+  private final IntendedPlacement intended;
+  private final Map<String, Service> running = new LinkedHashMap<>();
+
+  private ReadinessPredictor(LiveCluster cluster, Instant now, Runnable checkLimit) {
+    this.cluster = cluster;
+    this.checkLimit = checkLimit;
+    rehearsal = cluster.createRehearsal(now);
+    present = rehearsal.run(List.of(), List.of());
+    decision = cluster.planner().plan(cluster.state(), now).decision();
+    devices = new DeviceResults(cluster, decision.assessment());
+    causes = new OutageCauses(devices);
+    checks = new FailingChecks(cluster.state().status());
+    intended = new IntendedPlacement(cluster, now);
+  }
+
+  /**
+   * Predicts the effects of all faults.
+   *
+   * @param mustEnd is asked before each decision; once it is true, the result stays incomplete
+   */
+  public static ClusterReadiness predict(
+      LiveCluster cluster, Instant now, BooleanSupplier mustEnd) {
+    Runnable checkLimit = LiveCluster.endingIf(mustEnd);
+    try {
+      List<ServiceReadiness> services =
+          new ReadinessPredictor(cluster.withCheck(checkLimit), now, checkLimit).predictAll();
+      boolean isComplete = services.stream().allMatch(ServiceReadiness::isComplete);
+      return new ClusterReadiness(services, now, isComplete ? null : Limitation.INCOMPLETE);
+    } catch (CancellationException beforeFirstFault) {
+      return new ClusterReadiness(List.of(), now, Limitation.INCOMPLETE);
+    }
+  }
+
+  private List<ServiceReadiness> predictAll() {
+    Set<String> down = findServicesThatAreDown();
+    for (ResourceConfig config : rehearsal.services()) {
+      checkLimit.run();
+      List<String> hosts = present.effectOn(config).nodes();
+      if (!hosts.isEmpty() && !down.contains(config.id())) {
+        running.put(config.id(), new Service(config, hosts));
+      }
+    }
+    simulateFaults();
+    List<ServiceReadiness> services = new ArrayList<>();
+    for (ResourceConfig config : rehearsal.services()) {
+      Service service = running.get(config.id());
+      if (service != null) {
+        services.add(
+            new ServiceReadiness(
+                config.id(),
+                true,
+                service.needsFailover,
+                service.openSimulations == 0,
+                List.copyOf(service.worst.values())));
+      } else if (down.contains(config.id())) {
+        services.add(new ServiceReadiness(config.id(), false, true, true, List.of()));
+      }
+    }
+    return List.copyOf(services);
+  }
+
+  /** Returns the services with a part that should run or be promoted, but is not. */
+  private Set<String> findServicesThatAreDown() {
+    Set<String> stopped =
+        decision.explanation().stoppedResources().stream()
+            .map(StoppedResource::resource)
+            .collect(Collectors.toSet());
+    return decision.assessment().resources().stream()
+        .filter(root -> root.selfAndDescendants().anyMatch(part -> stopped.contains(part.id())))
+        .map(ResourceAssessment::id)
+        .collect(Collectors.toSet());
+  }
+
+  private void simulateFaults() {
+    List<List<Failure>> failures = planFailures();
+    Set<String> hosts = new TreeSet<>();
+    running.values().forEach(service -> hosts.addAll(service.hosts));
+    try {
+      for (String host : hosts) {
+        if (present.isAnswering(host)) {
+          loseNode(Trigger.POWER_LOSS, host, new NodeEvent.LosesPower(host));
+          // The others cannot tell a machine without a network from one without a daemon.
+          loseNode(Trigger.NETWORK_LOSS, host, new NodeEvent.DaemonFails(host));
+        }
+      }
+      failures.forEach(this::failTogether);
+    } catch (CancellationException limitReached) {
+      // The services with open simulations are reported as incomplete.
+    }
+  }
+
+  /** Returns the failures of each simulation. It has at most one failure of each service. */
+  private List<List<Failure>> planFailures() {
+    List<List<Failure>> rounds = new ArrayList<>();
+    for (Service service : running.values()) {
+      String host = service.hosts.get(0);
+      List<String> primitives =
+          present.primitivesOn(host, service.config).stream().filter(rehearsal::canFail).toList();
+      service.openSimulations += primitives.size();
+      for (int i = 0; i < primitives.size(); i++) {
+        if (i == rounds.size()) {
+          rounds.add(new ArrayList<>());
+        }
+        rounds.get(i).add(new Failure(service, primitives.get(i), host));
+      }
+    }
+    int size =
+        rounds.stream().mapToInt(List::size).sum() <= MAX_SINGLE_FAILURES
+            ? 1
+            : MAX_FAILURES_TOGETHER;
+    List<List<Failure>> simulations = new ArrayList<>();
+    for (List<Failure> round : rounds) {
+      for (int from = 0; from < round.size(); from += size) {
+        simulations.add(round.subList(from, Math.min(round.size(), from + size)));
+      }
+    }
+    return simulations;
+  }
+
+  private void loseNode(Trigger trigger, String node, ScenarioEvent loss) {
+    List<Service> hosted =
+        running.values().stream().filter(each -> each.hosts.contains(node)).toList();
+    Optional<Obstacle> leaderless =
+        cluster.votes().findObstacleToLoss(node).or(this::findPendingFencing);
+    if (leaderless.isPresent()) {
+      hosted.forEach(
+          service -> record(service, withoutTakeover(service, trigger, node, leaderless.get())));
+      return;
+    }
+    List<ScenarioEvent> events = new ArrayList<>(deviceFailures(node));
+    events.add(loss);
+    RehearsalResult result = rehearsal.run(events, List.of(node));
+    boolean lacksFencing =
+        cluster.votes().needsFencing(node) && !result.fencedNodes().contains(node);
+    for (Service service : hosted) {
+      FaultPrediction simulated = judge(service, trigger, node, result);
+      record(
+          service,
+          lacksFencing && !simulated.staysDown()
+              ? withoutTakeover(
+                  service, trigger, node, causes.findUnfencedNode(result).orElse(notFenced(node)))
+              : simulated);
+    }
+  }
+
+  private static Obstacle notFenced(String node) {
+    return new Obstacle(
+        "one of two members continues only after it has fenced the other, and the rules do not fence "
+            + node,
+        "",
+        "drover cluster verify");
+  }
+
+  /** The simulator would fence such a node at once, whereas the cluster has not managed to. */
+  private Optional<Obstacle> findPendingFencing() {
+    return decision.assessment().uncleanNodes().stream()
+        .findFirst()
+        .map(
+            node ->
+                new Obstacle(
+                    node + " is not fenced yet", "", "drover why " + ShellCommand.quote(node)));
+  }
+
+  /** Nothing starts. Only a member of a pair keeps the instances that it runs already. */
+  private FaultPrediction withoutTakeover(
+      Service service, Trigger trigger, String node, Obstacle obstacle) {
+    List<String> others = service.hosts.stream().filter(host -> !host.equals(node)).toList();
+    return cluster.votes().isPair() && !others.isEmpty()
+        ? new FaultPrediction(trigger, node, others, Duration.ZERO, null)
+        : staysDown(trigger, node, obstacle);
+  }
+
+  private List<ScenarioEvent> deviceFailures(String target) {
+    return devices.findBroken(target).stream()
+        .<ScenarioEvent>map(device -> new AgentEvent.FencingDeviceFails(device.name()))
+        .toList();
+  }
+
+  private void failTogether(List<Failure> failures) {
+    List<ScenarioEvent> events = new ArrayList<>();
+    failures.stream()
+        .map(Failure::node)
+        .distinct()
+        .forEach(node -> events.addAll(deviceFailures(node)));
+    failures.forEach(
+        failure -> events.addAll(rehearsal.failureOf(failure.primitive, failure.node)));
+    RehearsalResult result = rehearsal.run(events, List.of());
+    for (Failure failure : failures) {
+      // A failure may lead to the fencing of its node.
+      Optional<Obstacle> obstacle =
+          result.fencedNodes().contains(failure.node)
+              ? cluster.votes().findObstacleToLoss(failure.node)
+              : Optional.empty();
+      record(
+          failure.service,
+          obstacle
+              .or(this::findPendingFencing)
+              .map(
+                  found ->
+                      withoutTakeover(
+                          failure.service, Trigger.SERVICE_FAILURE, failure.node, found))
+              .orElseGet(
+                  () -> judge(failure.service, Trigger.SERVICE_FAILURE, failure.node, result)));
+    }
+  }
+
+  private FaultPrediction judge(
+      Service service, Trigger trigger, String node, RehearsalResult result) {
+    checkLimit.run();
+    Effect effect = result.effectOn(service.config);
+    if (effect.nodes().isEmpty() || effect.kind() == Effect.Kind.BLOCKED) {
+      return staysDown(
+          trigger,
+          node,
+          causes.findUnfencedNode(result).orElseGet(() -> causes.explain(effect, result)));
+    }
+    if (effect.nodes().stream()
+        .anyMatch(host -> !host.equals(node) && service.hosts.contains(host))) {
+      return new FaultPrediction(trigger, node, effect.nodes(), Duration.ZERO, null);
+    }
+    return effect.nodes().stream()
+        .filter(target -> !target.equals(node))
+        .flatMap(target -> checks.findObstacle(service.config, target).stream())
+        .findFirst()
+        .map(obstacle -> staysDown(trigger, node, obstacle))
+        .orElseGet(
+            () ->
+                new FaultPrediction(
+                    trigger, node, effect.nodes(), result.recoveryTimeOf(service.config), null));
+  }
+
+  private static FaultPrediction staysDown(Trigger trigger, String node, Obstacle obstacle) {
+    return new FaultPrediction(trigger, node, List.of(), Duration.ZERO, obstacle);
+  }
+
+  private void record(Service service, FaultPrediction prediction) {
+    if (prediction.staysDown()
+        && prediction.trigger() == Trigger.POWER_LOSS
+        && service.hosts.size() == 1) {
+      checkLimit.run();
+      service.needsFailover = !intended.dependsOn(service.config, prediction.node());
+    }
+    service.add(prediction);
+  }
+}

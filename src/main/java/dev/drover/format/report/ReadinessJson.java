@@ -1,0 +1,74 @@
+package dev.drover.format.report;
+
+import dev.drover.format.report.ReadinessReport.Risk;
+import dev.drover.model.status.ClusterReadiness;
+import dev.drover.model.status.ClusterReadiness.Limitation;
+import dev.drover.model.status.FaultPrediction;
+import dev.drover.model.status.FaultPrediction.Obstacle;
+import dev.drover.model.status.ServiceReadiness;
+import java.io.IOException;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the member {@code readiness} of the status. */
+public final class ReadinessJson {
+  private final JsonObjectWriter json;
+
+  private ReadinessJson(JsonObjectWriter json) {
+    this.json = json;
+  }
+
+  static void writeMember(JsonObjectWriter json, @Nullable ClusterReadiness readiness)
+      throws IOException {
+    if (readiness != null) {
+      json.startObject("readiness");
+      new ReadinessJson(json).write(readiness);
+      json.endObject();
+    }
+  }
+
+  /** Returns the name of a fault in JSON and in metrics. */
+  public static String labelOf(FaultPrediction.Trigger trigger) {
+    return DecisionJson.toKebabCase(trigger);
+  }
+
+  private void write(ClusterReadiness readiness) throws IOException {
+    Limitation limitation = readiness.limitation();
+    Instant computedAt = readiness.computedAt();
+    json.writeText("state", DecisionJson.toKebabCase(readiness.verdict()));
+    json.writeText("sentence", ReadinessReport.summarize(readiness));
+    json.writeText("limitation", limitation == null ? null : DecisionJson.toKebabCase(limitation));
+    json.writeText("computed", computedAt == null ? null : computedAt.toString());
+    json.writeList("risks", ReadinessReport.findRisks(readiness), this::write);
+    json.writeList("services", readiness.services(), this::write);
+  }
+
+  private void write(Risk risk) throws IOException {
+    json.writeTextList("services", risk.services());
+    json.writeText("sentence", risk.sentence());
+    json.writeText("remedy", risk.remedy().isEmpty() ? null : risk.remedy());
+    json.writeText("command", risk.command());
+  }
+
+  private void write(ServiceReadiness service) throws IOException {
+    json.writeText("name", service.service());
+    json.writeBoolean("isAtRisk", service.isAtRisk());
+    json.writeBoolean("isRunning", service.isRunning());
+    json.writeBoolean("needsFailover", service.needsFailover());
+    json.writeBoolean("isComplete", service.isComplete());
+    json.writeList("faults", service.predictions(), this::write);
+  }
+
+  private void write(FaultPrediction prediction) throws IOException {
+    Obstacle obstacle = prediction.obstacle();
+    json.writeText("fault", labelOf(prediction.trigger()));
+    json.writeText("node", prediction.node());
+    json.writeText("result", ReadinessReport.describeResult(prediction));
+    if (obstacle == null) {
+      json.writeTextList("runsOn", prediction.nodes());
+      json.writeNumber("seconds", ReadinessReport.secondsOf(prediction));
+    } else {
+      json.writeText("cause", obstacle.cause());
+    }
+  }
+}

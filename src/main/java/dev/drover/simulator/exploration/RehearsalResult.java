@@ -1,0 +1,146 @@
+package dev.drover.simulator.exploration;
+
+import dev.drover.controller.transition.FencingEffects;
+import dev.drover.model.Role;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.task.Task;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.StepReport.PartitionView;
+import dev.drover.simulator.cluster.PerformedAction;
+import dev.drover.simulator.cluster.ServiceNames;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tells what a {@link FaultRehearsal} has done to the services. */
+public final class RehearsalResult {
+  private final Instant startTime;
+  private final List<PerformedAction> actions;
+  private final List<String> answeringNodes;
+  private final Set<String> lostNodes;
+  private final boolean hasSettled;
+
+  /**
+   * All steps as one, without the states in between, which are slow to search in a large cluster.
+   */
+  private final StepReport summary;
+
+  RehearsalResult(
+      List<StepReport> steps, Collection<String> lostNodes, List<String> answeringNodes) {
+    StepReport first = steps.get(0);
+    StepReport last = steps.get(steps.size() - 1);
+    Map<String, Map<String, Role>> reachable = new LinkedHashMap<>(last.servicesAfter());
+    lostNodes.forEach(reachable::remove);
+    this.answeringNodes = answeringNodes;
+    this.lostNodes = Set.copyOf(lostNodes);
+    startTime = first.startTime();
+    hasSettled = steps.stream().allMatch(step -> step.errors().isEmpty());
+    actions =
+        steps.stream()
+            .flatMap(step -> step.performedActions().stream())
+            .filter(PerformedAction::succeeded)
+            .toList();
+    summary =
+        new StepReport(
+            last.step(),
+            startTime,
+            last.endTime(),
+            List.of(),
+            last.configuration(),
+            List.of(),
+            last.views(),
+            List.of(),
+            first.servicesBefore(),
+            reachable,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of());
+  }
+
+  /** Returns where a service runs afterwards, or why it does not. The effect has no downtime. */
+  public Effect effectOn(ResourceConfig service) {
+    return hasSettled
+        ? new EffectFinder(service, List.of(summary)).find(List.of())
+        : new Effect(
+            service.id(),
+            Effect.Kind.STAYS_DOWN,
+            List.of(),
+            Duration.ZERO,
+            "the cluster does not come to rest",
+            null);
+  }
+
+  /**
+   * Returns the time until the last start or promotion of a service has ended; zero without one.
+   */
+  public Duration recoveryTimeOf(ResourceConfig service) {
+    List<String> primitives =
+        ServiceNames.primitivesOf(summary.configuration(), service.id()).toList();
+    List<PerformedAction> activations =
+        actions.stream()
+            .filter(each -> each.action().task().isStartOrPromote())
+            .filter(each -> isPartOf(each.service(), primitives))
+            .toList();
+    // A former primary may start again long after another instance was promoted.
+    boolean isPromoted =
+        activations.stream().anyMatch(each -> each.action().task() == Task.PROMOTE);
+    return activations.stream()
+        .filter(each -> !isPromoted || each.action().task() == Task.PROMOTE)
+        .map(each -> Duration.between(startTime, each.endTime()))
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
+  }
+
+  /** Returns the primitives of a service that run on a node afterwards, by their agents' names. */
+  public List<String> primitivesOn(String node, ResourceConfig service) {
+    List<String> primitives =
+        ServiceNames.primitivesOf(summary.configuration(), service.id()).toList();
+    return summary.servicesAfter().getOrDefault(node, Map.of()).keySet().stream()
+        .filter(name -> isPartOf(name, primitives))
+        .toList();
+  }
+
+  private static boolean isPartOf(@Nullable String name, List<String> primitives) {
+    return name != null
+        && primitives.stream().anyMatch(each -> ServiceNames.isInstanceOf(name, each));
+  }
+
+  public List<String> fencedNodes() {
+    return actions.stream()
+        .map(PerformedAction::action)
+        .filter(
+            action -> action.kind() == ExecutorKind.FENCE && !FencingEffects.isUnfencing(action))
+        .flatMap(action -> Stream.ofNullable(action.node()))
+        .distinct()
+        .toList();
+  }
+
+  /** Whether a node was lost or fenced in the simulation. */
+  public boolean hasRemoved(String node) {
+    return lostNodes.contains(node) || fencedNodes().contains(node);
+  }
+
+  /** Whether a node runs a daemon afterwards. Only such a node can get a fault. */
+  public boolean isAnswering(String node) {
+    return answeringNodes.contains(node);
+  }
+
+  /** Returns the final state and decision of the remaining nodes; empty if none is left. */
+  public Optional<PartitionView> finalView() {
+    return summary.views().stream().findFirst();
+  }
+
+  public Instant endTime() {
+    return summary.endTime();
+  }
+}
