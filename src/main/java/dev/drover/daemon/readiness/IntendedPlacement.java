@@ -45,7 +45,7 @@ final class IntendedPlacement {
     this.now = now;
   }
 
-  /** Whether a service is meant to stay down without a node. */
+  /** Whether the configuration leaves a service no place without a node. */
   boolean dependsOn(ResourceConfig service, String node) {
     Comparison comparison = comparisons.computeIfAbsent(node, this::compare);
     return !comparison.withNode.effectOn(service).nodes().isEmpty()
