@@ -102,6 +102,7 @@ final class ClusterMetrics {
     setVotesAndLinks(observation);
     setProblems(observation);
     setUnhealthyResources(observation);
+    ReadinessMetrics.report(undecided.get().readiness(), this::set);
   }
 
   /** Decides again only if something has changed, or may have expired. */

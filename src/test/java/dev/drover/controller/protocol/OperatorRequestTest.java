@@ -128,6 +128,11 @@ class OperatorRequestTest {
           entry("checks-try {name=c.yaml, text=x}", new TryChangedChecks("c.yaml", "x")),
           entry("nodes-show {}", new ShowNodes()),
           entry("state-show {}", new ShowState()),
+          entry("readiness {}", new OperatorRequest.ShowReadiness()),
+          entry(
+              "outage-plan {command=node-stop, nodes=a}",
+              new OperatorRequest.PredictOutages(
+                  new StopNodes(List.of("a"), false, false).encode())),
           entry("state-export {}", new ExportState()),
           entry("fence-test {device=power}", new TestDevice("power")));
 

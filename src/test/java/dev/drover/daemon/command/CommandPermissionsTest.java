@@ -41,7 +41,8 @@ class CommandPermissionsTest {
       administer: policy-support
       operate: checks-run
       administer: checks-try
-      read: nodes-show
+      read: nodes-show readiness
+      operate: outage-plan
       administer: nodes-change nodes-cancel skip-wait fence-node fence-result
       administer: migration-state migration-finish
       """;
