@@ -17,6 +17,9 @@ record EndState(
     List<ActiveCheck> sickChecks,
     @Nullable PairObstacle pairWait,
     List<PairObstacle> ignoredObstacles) {
+  /** The end of a simulation without sick checks, in which no pair has to wait. */
+  static final EndState PLAIN = new EndState(List.of(), null, List.of());
+
   static EndState of(ScenarioSimulator simulator, FaultSequence faults) {
     // Nothing is wrong with a service whose value has stopped everywhere.
     boolean hasSickChecks = faults.kinds().contains(Fault.Kind.CHECK_FAILURE);

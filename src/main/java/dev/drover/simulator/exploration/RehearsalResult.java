@@ -70,7 +70,7 @@ public final class RehearsalResult {
   /** Returns where a service runs afterwards, or why it does not. The effect has no downtime. */
   public Effect effectOn(ResourceConfig service) {
     return hasSettled
-        ? new EffectFinder(service, List.of(summary)).find(List.of())
+        ? new EffectFinder(service, List.of(summary), EndState.PLAIN).find(List.of())
         : new Effect(
             service.id(),
             Effect.Kind.STAYS_DOWN,
