@@ -7,6 +7,7 @@ import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
 import dev.drover.format.Prose;
+import dev.drover.format.foreign.ForeignFormat;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
@@ -55,6 +56,9 @@ public final class FileStore implements ConfigurationStore {
   /** Reads a cluster file or CIB. */
   public static ConfigurationText read(Path file) throws IOException, InputException {
     String text = readText(file);
+    if (!InputFile.isXml(text)) {
+      ForeignFormat.reject(text, file.toString(), "a cluster file or a CIB");
+    }
     if (!InputFile.isXml(text) && ScenarioReader.isScenario(text, file.toString())) {
       throw new InputException(file.toString(), new Prose("a scenario"), "a cluster file or a CIB");
     }

@@ -13,8 +13,10 @@ import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailureTimes;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.RememberedStart;
 import dev.drover.model.status.TrackedCondition;
 import dev.drover.model.task.Task;
 import java.time.Instant;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Keeps the cluster's memory up to date. The memory changes together with the rest of the state,
@@ -73,6 +76,7 @@ final class MemoryRecorder {
     for (NodeState node : current.state().status().nodes()) {
       node.history()
           .forEach(history -> history.operations().forEach(each -> times.add(each.lastChange())));
+      times.add(TimeUnit.MILLISECONDS.toSeconds(node.get(NodeFlag.JOINED_AT, 0L)));
       FailureTimes.read(node.attributes()).forEach(each -> each.seconds().forEach(times::add));
     }
     set(memory().at(now.toEpochMilli(), times.build().map(TimeUnit.SECONDS::toMillis)));
@@ -133,7 +137,7 @@ final class MemoryRecorder {
         .orElse(reason);
   }
 
-  /** Records the move or restart that a successful operation completes, if any. */
+  /** Records the start, move or restart that a successful operation completes, if any. */
   void recordSuccess(PlannedOperation operation, Instant now) {
     Role role =
         switch (operation.entry().task().known()) {
@@ -144,6 +148,9 @@ final class MemoryRecorder {
     String resource = operation.entry().resource();
     if (role != Role.UNKNOWN) {
       set(DestinationUpdate.afterArrival(memory(), resource, operation.node(), role));
+    }
+    if (operation.entry().task() == Task.START) {
+      set(memory().withStart(new RememberedStart(resource, operation.node(), now.toEpochMilli())));
     }
     Location last = memory().locations().get(resource);
     MoveCause cause = last == null ? null : last.departure();
@@ -172,12 +179,20 @@ final class MemoryRecorder {
     DepartureReasons reasons = new DepartureReasons(decision.decision(), postponed);
     LocationUpdate update = new LocationUpdate(state, decision, reasons, now.toEpochMilli());
     ClusterAssessment assessment = decision.decision().assessment();
+    Set<String> nodes =
+        assessment.nodes().stream().map(NodeAssessment::name).collect(Collectors.toSet());
+    Set<String> resources =
+        assessment
+            .allResources()
+            .filter(each -> !each.removed())
+            .flatMap(each -> Stream.of(each.id(), each.baseName()))
+            .collect(Collectors.toSet());
     set(
         update
             .apply()
-            .retain(
-                assessment.nodes().stream().map(NodeAssessment::name).collect(Collectors.toSet()),
-                resource -> assessment.resourcesNamed(resource).anyMatch(each -> !each.removed())));
+            .retain(nodes, resources::contains)
+            .retainStarts(
+                start -> nodes.contains(start.node()) && resources.contains(start.resource())));
     return update.hasNewLocation();
   }
 

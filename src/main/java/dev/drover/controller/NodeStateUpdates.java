@@ -81,6 +81,12 @@ final class NodeStateUpdates {
       // the new daemon has to report its watchdog again
       node.remove(NodeFlag.SELF_FENCING_TIME);
     }
+    if (isNewStart
+        || recorded == null
+        || !recorded.belongsToCluster()
+        || !recorded.hadDaemonOnline()) {
+      node.set(NodeFlag.JOINED_AT, now.toEpochMilli());
+    }
     node.set(NodeFlag.PACEMAKER, report.pacemaker());
     node.markOnline();
   }

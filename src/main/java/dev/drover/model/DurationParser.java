@@ -77,6 +77,15 @@ public final class DurationParser {
         });
   }
 
+  /**
+   * Returns a duration that a user has typed, which may be a {@link CompoundDuration}.
+   *
+   * @return empty if the text is not a duration
+   */
+  public static Optional<Duration> parseTyped(String text) {
+    return parse(CompoundDuration.simplify(text));
+  }
+
   private static Optional<Duration> parseIso(String text) {
     Matcher matcher = ISO.matcher(text);
     if (matcher.matches()) {

@@ -9,6 +9,7 @@ import dev.drover.model.fact.ConditionHolds;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.MustStop;
+import dev.drover.model.fact.PassedChecks;
 import dev.drover.model.fact.PastMove;
 import dev.drover.model.fact.Placed;
 import dev.drover.model.fact.RecheckAt;
@@ -132,6 +133,7 @@ final class WaitFacts {
     if (!names.isEmpty()) {
       names.removeAll(InvalidConclusionFinder.resourceNames(session));
       names.removeAll(memory.locations().keySet());
+      memory.lastStarts().forEach(start -> names.remove(start.resource()));
     }
     if (!names.isEmpty()) {
       throw new IllegalArgumentException(
@@ -222,6 +224,7 @@ final class WaitFacts {
             .orElse(null),
         session.isReadByRules(LastFencing.class),
         session.isReadByRules(LastLocation.class) || session.isReadByRules(PastMove.class),
+        session.isReadByRules(PassedChecks.class),
         findConditions());
   }
 

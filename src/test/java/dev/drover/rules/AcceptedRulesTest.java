@@ -3,6 +3,7 @@ package dev.drover.rules;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.model.fact.ClusterOption;
+import dev.drover.model.fact.FailureIsFatal;
 import dev.drover.model.fact.Online;
 import dev.drover.model.sample.Seen;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
@@ -38,6 +39,30 @@ class AcceptedRulesTest {
       session.fireStage("1-a");
       assertEquals(Set.of("true as text", "true", "'true'"), session.firedRules());
       assertEquals(List.of(new Online("n1")), session.facts(Online.class));
+    }
+  }
+
+  @Test
+  void unknownTaskAndSkippedFileKeepTheirMeaning() {
+    String rule =
+        RuleFolderWriter.ruleText(
+            "misspelt", "  Seen()", "  insertLogical(new FailureIsFatal(\"strat\"));");
+    Path folder =
+        RuleFolderWriter.writeFolder(temp, "1-a/a.drl", "import dev.drover.model.fact.*;\n" + rule);
+    List<RuleProblem> warnings = new ArrayList<>();
+    RuleEngine.loadAccepted(folder, null, warnings::add);
+    RuleFolderWriter.writeFolder(
+        temp, "1-a/b/c/d/e.drl", RuleFolderWriter.ruleText("deep", "", ""));
+
+    RuleEngine accepted = RuleEngine.loadAccepted(folder, null, warnings::add);
+
+    assertEquals(
+        List.of("strat", "1-a/b/c/d/e.drl"), warnings.stream().map(RuleProblem::found).toList());
+    try (RuleSession session = accepted.openSession()) {
+      session.insertAll(List.of(new Seen("n1", true)));
+      session.fireStage("1-a");
+      assertEquals(Set.of("misspelt"), session.firedRules());
+      assertEquals(List.of(new FailureIsFatal("strat")), session.facts(FailureIsFatal.class));
     }
   }
 

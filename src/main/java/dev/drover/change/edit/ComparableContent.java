@@ -2,6 +2,7 @@ package dev.drover.change.edit;
 
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Score;
 import dev.drover.model.task.Task;
@@ -64,7 +65,9 @@ final class ComparableContent {
       Map<String, String> settings = OperationChanges.allSettings(operation);
       settings.put(
           "interval",
-          Long.toString(DurationParser.parseMillisOrZero(settings.getOrDefault("interval", "0"))));
+          Long.toString(
+              DurationParser.parseMillisOrZero(
+                  CompoundDuration.simplify(settings.getOrDefault("interval", "0")))));
       operations.add(List.of(String.valueOf(YamlNodes.getText(operation, "operation")), settings));
     }
     Map<String, Object> content = ofMap(primitive);

@@ -4,6 +4,7 @@ import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Role;
 import dev.drover.model.task.Task;
@@ -116,7 +117,9 @@ final class OperationChanges {
   static List<String> unnamedSettings(YamlNode.Mapping item, NamedOperation change) {
     Map<String, String> settings = allSettings(item);
     settings.keySet().removeAll(change.settings().keySet());
-    if (DurationParser.parseMillisOrZero(settings.getOrDefault(INTERVAL, "0")) == 0) {
+    if (DurationParser.parseMillisOrZero(
+            CompoundDuration.simplify(settings.getOrDefault(INTERVAL, "0")))
+        == 0) {
       settings.remove(INTERVAL);
     }
     return settings.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
@@ -193,9 +196,9 @@ final class OperationChanges {
                 given -> {
                   String value = settings.getOrDefault(given.getKey(), "");
                   return value.equals(given.getValue())
-                      || (DurationParser.parse(value).isPresent()
-                          && DurationParser.parse(value)
-                              .equals(DurationParser.parse(given.getValue())));
+                      || (DurationParser.parseTyped(value).isPresent()
+                          && DurationParser.parseTyped(value)
+                              .equals(DurationParser.parseTyped(given.getValue())));
                 });
   }
 
@@ -251,8 +254,8 @@ final class OperationChanges {
     String interval = YamlNodes.getText(operation, INTERVAL);
     String other = change.settings().get(INTERVAL);
     return other != null
-        && DurationParser.parse(other)
-            .equals(DurationParser.parse(interval == null ? "0" : interval));
+        && DurationParser.parseTyped(other)
+            .equals(DurationParser.parseTyped(interval == null ? "0" : interval));
   }
 
   private static boolean isSameRole(YamlNode.Mapping operation, NamedOperation change) {

@@ -29,8 +29,8 @@ final class PcsAliases {
   static boolean namesOperation(String id, String resource, OperationConfig operation) {
     String prefix = "%s-%s-interval-".formatted(resource, operation.name());
     return id.startsWith(prefix)
-        && DurationParser.parse(id.substring(prefix.length()))
-            .equals(DurationParser.parse(operation.interval()));
+        && DurationParser.parseTyped(id.substring(prefix.length()))
+            .equals(DurationParser.parseTyped(operation.interval()));
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.drover.cli.common.UsageException;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.format.InputException;
+import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
@@ -96,7 +97,7 @@ public final class ResourceDebugCommand implements Callable<Integer> {
               .formatted(task, String.join(", ", READ_ONLY_TASKS)));
     }
     long limit =
-        DurationParser.parseMillis(timeout)
+        DurationParser.parseMillis(CompoundDuration.simplify(timeout))
             .orElseThrow(() -> UsageException.unknownWord(timeout, "a duration", List.of("20s")));
     if (limit == 0) {
       throw UsageException.unknownWord(timeout, "a duration above 0", List.of("20s"));

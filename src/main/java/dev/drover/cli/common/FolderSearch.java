@@ -1,14 +1,15 @@
 package dev.drover.cli.common;
 
+import dev.drover.format.FolderWalk;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
+import dev.drover.format.SetAsideFiles;
 import dev.drover.rules.source.PolicyManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Expands the files and directories that a user specifies. */
 public final class FolderSearch {
@@ -45,12 +46,11 @@ public final class FolderSearch {
 
   private static List<Path> findBelow(Path folder, FileFilter filter) throws IOException {
     List<Path> found = new ArrayList<>();
-    // The dot makes a link to a directory count as that directory.
-    try (Stream<Path> files = Files.walk(folder.resolve("."))) {
-      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-        if (PolicyManifest.read(file).isEmpty() && filter.accepts(file)) {
-          found.add(file.normalize());
-        }
+    for (Path file : FolderWalk.list(folder, any -> true)) {
+      // Editors mark an open file by a hidden link that leads nowhere.
+      boolean isLock = !Files.exists(file) && SetAsideFiles.contains(file);
+      if (!isLock && PolicyManifest.read(file).isEmpty() && filter.accepts(file)) {
+        found.add(file.normalize());
       }
     }
     return found;

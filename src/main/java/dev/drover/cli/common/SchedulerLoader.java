@@ -89,7 +89,7 @@ public final class SchedulerLoader {
     renamedWords(engine, rules).ifPresent(warnings);
     if (!engine.isPackaged() && !Policy.isAt(rules)) {
       new SafetyRules(BuiltInRules.read())
-          .findGaps(RuleFolder.read(rules))
+          .findGaps(RuleFolder.readAccepted(rules))
           .ifPresent(
               gaps ->
                   warnings.accept(

@@ -13,7 +13,7 @@ public final class Seconds implements ITypeConverter<Integer> {
       return Integer.valueOf(text);
     }
     String problem = "found `" + text + "`, expected whole seconds, such as `90` or `2min`";
-    return DurationParser.parse(text)
+    return DurationParser.parseTyped(text)
         .filter(time -> time.getNano() == 0 && time.toSeconds() <= Integer.MAX_VALUE)
         .map(time -> (int) time.toSeconds())
         .orElseThrow(() -> new TypeConversionException(problem));

@@ -6,6 +6,7 @@ import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
 import dev.drover.format.Prose;
 import dev.drover.format.cib.CibReader;
+import dev.drover.format.foreign.ForeignFormat;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;

@@ -63,7 +63,7 @@ public record TypedTime(Instant start, Duration precision) {
     }
     Optional<Duration> sum = Optional.of(Duration.ZERO);
     for (String part : text.split("(?<=[a-z]) ?(?=\\d)", -1)) {
-      sum = sum.flatMap(known -> DurationParser.parse(part).map(known::plus));
+      sum = sum.flatMap(known -> DurationParser.parseTyped(part).map(known::plus));
     }
     return sum.filter(age -> age.compareTo(MAX_AGE) < 0);
   }

@@ -15,6 +15,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
+import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
 import java.io.IOException;
 import java.time.Duration;
@@ -97,7 +98,7 @@ public final class AttributeCommand extends CommandWithSubcommands {
       @Nullable String value)
       throws IOException, InputException {
     long dampeningMs =
-        DurationParser.parseMillis(dampening)
+        DurationParser.parseMillis(CompoundDuration.simplify(dampening))
             .orElseThrow(
                 () ->
                     new UsageException("found `" + dampening + "`, expected a time such as `5s`"));

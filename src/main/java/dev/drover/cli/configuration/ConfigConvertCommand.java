@@ -2,13 +2,13 @@ package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.ForeignFormat;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.cib.CibWriter;
 import dev.drover.format.configuration.ConfigurationWithTemplates;
+import dev.drover.format.foreign.ForeignFormat;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.format.yaml.ProblemCollector;

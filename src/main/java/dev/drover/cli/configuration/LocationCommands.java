@@ -61,7 +61,7 @@ public final class LocationCommands {
       String text = time;
       return text == null
           ? null
-          : DurationParser.parse(text)
+          : DurationParser.parseTyped(text)
               .filter(duration -> duration.compareTo(MIN) >= 0 && duration.compareTo(MAX) <= 0)
               .orElseThrow(
                   () ->

@@ -48,7 +48,7 @@ final class WaitOption {
 
   /** Parses a time to wait, and reports an invalid one as a usage error. */
   static Duration parse(String text) {
-    return DurationParser.parse(text)
+    return DurationParser.parseTyped(text)
         .orElseThrow(
             () -> new UsageException("found `" + text + "`, expected a duration such as `30s`"));
   }

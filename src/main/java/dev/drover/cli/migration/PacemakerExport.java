@@ -10,6 +10,7 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.Prose;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.configuration.ConfigurationWithTemplates;
+import dev.drover.format.foreign.ForeignFormat;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
@@ -22,6 +23,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeState;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +43,9 @@ import java.util.stream.Stream;
  */
 record PacemakerExport(
     ClusterState state, ConfigurationWithTemplates content, List<String> omissions) {
+  /** How much of a file tells its format. */
+  private static final int FORMAT_BYTES = 64 << 10;
+
   static final String MAINTENANCE_MODE = "maintenance-mode";
 
   /** Properties that describe Pacemaker itself, or the migration. */
@@ -59,6 +64,8 @@ record PacemakerExport(
       throws IOException, InputException {
     try (InputFile input = InputFile.open(file)) {
       if (!input.isXml()) {
+        byte[] beginning = input.content().readNBytes(FORMAT_BYTES);
+        ForeignFormat.reject(new String(beginning, StandardCharsets.UTF_8), input.name(), "a CIB");
         throw new InputException(
             input.name(),
             new Prose("a file that is no XML"),

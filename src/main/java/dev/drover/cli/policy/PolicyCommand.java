@@ -15,10 +15,12 @@ import dev.drover.format.Prose;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
+import dev.drover.rules.source.SkippedRuleFiles;
 import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,6 +97,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
   }
 
   private StoredRules readRules(Path folder) throws IOException {
+    SkippedRuleFiles.reject(folder);
     Optional<Policy> policy = Policy.read(folder);
     return policy.isPresent()
         ? StoredRules.of(policy.get())
@@ -138,7 +141,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
 
   private Map<String, String> readRuleFiles(Path folder) throws IOException {
     Map<String, String> files = new TreeMap<>();
-    try (Stream<Path> paths = Files.walk(folder)) {
+    try (Stream<Path> paths = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
       List<Path> rules =
           paths
               .filter(Files::isRegularFile)

@@ -15,6 +15,7 @@ import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.SafetyRules;
+import dev.drover.rules.source.SkippedRuleFiles;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.rules.upgrade.CopyConversion;
 import java.io.IOException;
@@ -94,6 +95,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
 
   private int upgradeDirectory(Path source) throws IOException, InputException {
     PrintWriter out = spec.commandLine().getOut();
+    SkippedRuleFiles.reject(source);
     if (Policy.isAt(source)) {
       out.println("Nothing to convert: " + source + " is a policy");
       return ExitCode.OK.number();

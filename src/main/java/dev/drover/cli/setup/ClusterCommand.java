@@ -189,7 +189,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
     }
 
     private Duration readNodeTimeout() {
-      return DurationParser.parse(nodeTimeout)
+      return DurationParser.parseTyped(nodeTimeout)
           .filter(
               time -> time.toSeconds() >= 1 && time.compareTo(SiteConfiguration.Timeouts.MAX) <= 0)
           .orElseThrow(

@@ -140,7 +140,7 @@ public final class ExploreCommand implements Callable<Integer> {
 
   private Explorer.Limits readLimits() {
     Duration time =
-        DurationParser.parse(timeLimit)
+        DurationParser.parseTyped(timeLimit)
             .filter(limit -> !limit.isZero())
             .orElseThrow(
                 () ->

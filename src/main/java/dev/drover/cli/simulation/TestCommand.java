@@ -1,13 +1,16 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.UsageException;
+import dev.drover.format.FolderWalk;
 import dev.drover.format.InputException;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.SkippedRuleFiles;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.FeatureSentences;
 import dev.drover.simulator.reader.FeatureSentences.Sentence;
@@ -15,6 +18,7 @@ import dev.drover.simulator.reader.FeatureSentences.SentenceKind;
 import dev.drover.simulator.reader.TagFilter;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,6 +134,8 @@ public final class TestCommand implements Callable<Integer> {
             ? () -> SchedulerLoader.createWithCoverage(rules, coverage, err)
             : SchedulerLoader.loadInBackground(rulesFolder, err);
     ExitCode exitCode = suite.run(scheduler, () -> false).orElseThrow();
+    UnusedFiles.find(tests, rules, suite.sources())
+        .forEach(unused -> Diagnostics.warning(err, unused.toString()));
     if (Policy.isAt(rules) && exitCode != ExitCode.BAD_DATA) {
       int warnings =
           RuleWarnings.print(rules, err)
@@ -151,6 +157,9 @@ public final class TestCommand implements Callable<Integer> {
 
   /** Lets a policy's directory name both its rules and its tests, if the user names only one. */
   private void useTestsOfPolicy() throws IOException {
+    if (rulesFolder == null && paths.size() == 1 && hasManifest(paths.get(0))) {
+      SkippedRuleFiles.reject(paths.get(0));
+    }
     if (rulesFolder == null && paths.size() == 1 && Policy.isAt(paths.get(0))) {
       rulesFolder = paths.get(0);
     } else if (rulesFolder != null
@@ -159,6 +168,13 @@ public final class TestCommand implements Callable<Integer> {
         && TestFiles.existBelow(rulesFolder)) {
       paths = List.of(rulesFolder);
     }
+  }
+
+  /** Returns whether a directory has a manifest, perhaps with a wrong name. */
+  private static boolean hasManifest(Path folder) throws IOException {
+    return Files.isDirectory(folder)
+        && FolderWalk.list(folder, below -> false).stream()
+            .anyMatch(SkippedRuleFiles::looksLikeManifest);
   }
 
   private TagFilter parseTags(String text) {

@@ -2,10 +2,13 @@ package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.FolderSearch;
 import dev.drover.cli.common.SimulationInput;
+import dev.drover.format.FolderWalk;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.Prose;
+import dev.drover.format.SetAsideFiles;
 import dev.drover.format.ShellCommand;
+import dev.drover.rules.source.SkippedRuleFiles;
 import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
@@ -26,11 +29,15 @@ final class TestFiles {
       Pattern.compile(
           "(?m)^[\\xef\\xbb\\xbf\\xfe\\xff]*(\\{\\s*)?[\"']?(scenario|steps)[\"']?\\s*:");
 
+  private static final Pattern LINE_WITHOUT_CONTENT = Pattern.compile("\\s*(---\\s*)?(#.*|@.*)?");
+  private static final Pattern FEATURE_NAME =
+      Pattern.compile("(?is).*\\.(features|feature\\W.*|gherkin)");
+
   private TestFiles() {}
 
   /**
-   * Replaces each directory by the features and scenarios below it, sorted by path. Other files
-   * there are ignored.
+   * Replaces each directory by the features and scenarios below it, sorted by path. A file also
+   * counts if it only looks like one, so that its mistakes are reported.
    *
    * @throws InputException if a directory contains no such file
    */
@@ -38,7 +45,7 @@ final class TestFiles {
     checkExistence(paths);
     return FolderSearch.find(
         paths,
-        file -> FeatureReader.isFeature(file) || isScenario(file),
+        file -> isFeature(file) || isScenario(file),
         "no test",
         "a directory with features (`*.feature`) or scenarios (`*.yaml`)");
   }
@@ -60,17 +67,50 @@ final class TestFiles {
     }
   }
 
-  /** Returns whether a file names a scenario, even if it contains mistakes. */
+  /** Returns whether a file has the name or the beginning of a feature. */
+  private static boolean isFeature(Path file) {
+    if (FeatureReader.isFeature(file)) {
+      return true;
+    }
+    // A pipe can be read only once.
+    return Files.isRegularFile(file)
+        && !SetAsideFiles.contains(file)
+        && (FEATURE_NAME.matcher(file.getFileName().toString()).matches()
+            || firstLine(FolderWalk.readBeginning(file)).startsWith("Feature:"));
+  }
+
+  /** Returns whether a file looks like a scenario, even if it is empty or has mistakes. */
   private static boolean isScenario(Path file) throws IOException {
-    if (!file.toString().matches("(?i).*\\.ya?ml")) {
-      return false;
+    if (!isYaml(file)) {
+      return !SetAsideFiles.contains(file)
+          && SCENARIO_KEY.matcher(firstLine(FolderWalk.readBeginning(file))).lookingAt();
     }
     if (!Files.isReadable(file)) {
       return true;
     }
-    String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
     // Without its zeros, UTF-16 has the same letters.
-    return SCENARIO_KEY.matcher(text.replace("\0", "")).find();
+    String text =
+        new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).replace("\0", "");
+    if (SCENARIO_KEY.matcher(text).find()) {
+      return true;
+    }
+    String firstLine = firstLine(FolderWalk.readBeginning(file));
+    return !SetAsideFiles.contains(file)
+        && !SkippedRuleFiles.looksLikeManifest(file)
+        && (firstLine.isEmpty() || SCENARIO_KEY.matcher(firstLine).lookingAt());
+  }
+
+  static boolean isYaml(Path file) {
+    return file.toString().matches("(?is).*\\.ya?ml");
+  }
+
+  /** Returns the first line that is neither a comment nor a tag; empty if there is none. */
+  private static String firstLine(String text) {
+    return text.lines()
+        .filter(LINE_WITHOUT_CONTENT.asMatchPredicate().negate())
+        .findFirst()
+        .orElse("")
+        .strip();
   }
 
   /**
@@ -81,7 +121,7 @@ final class TestFiles {
    */
   static List<Scenario> read(Path file, Consumer<InputProblem> onWarning)
       throws IOException, InputException {
-    if (FeatureReader.isFeature(file)) {
+    if (isFeature(file)) {
       return FeatureReader.read(file, onWarning);
     }
     if (SimulationInput.read(file) instanceof SimulationInput.ScenarioInput input) {

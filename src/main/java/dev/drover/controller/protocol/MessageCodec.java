@@ -52,9 +52,9 @@ public final class MessageCodec {
    * Since version 2, a move or ban can be limited to a role, and a cluster file can ask for the
    * power status during a fencing delay, and the list of nodes can be replicated. Since version 3,
    * members report their health. Since version 4, they know watchdog levels and requests for
-   * fencing.
+   * fencing. Since version 5, they read durations with a fraction or several units.
    */
-  public static final int VERSION = 4;
+  public static final int VERSION = 5;
 
   /** The type with number 1 comes first; new types are added at the end. */
   private static final List<Class<? extends ClusterMessage>> MESSAGE_TYPES =

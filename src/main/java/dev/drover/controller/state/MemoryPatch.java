@@ -7,6 +7,7 @@ import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.SkippedWaits;
 import dev.drover.model.status.Destination;
 import dev.drover.model.status.RememberedAttributes;
+import dev.drover.model.status.RememberedStart;
 import dev.drover.model.status.TrackedCondition;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,8 @@ public record MemoryPatch(
     @Nullable MapPatch<Long> reboots,
     @Nullable ClockLag clockLag,
     @Nullable MapPatch<TrackedCondition> conditions,
-    @Nullable MapPatch<Destination> destinations) {
+    @Nullable MapPatch<Destination> destinations,
+    @Nullable MapPatch<RememberedStart> starts) {
 
   /**
    * The changes of one map.
@@ -99,7 +101,8 @@ public record MemoryPatch(
         MapPatch.between(before == null ? null : before.reboots(), after.reboots()),
         before != null && before.clockLag().equals(after.clockLag()) ? null : after.clockLag(),
         MapPatch.between(before == null ? null : conditionsOf(before), conditionsOf(after)),
-        betweenDestinations(before, after));
+        betweenDestinations(before, after),
+        MapPatch.between(before == null ? null : startsOf(before), startsOf(after)));
   }
 
   private static @Nullable MapPatch<Destination> betweenDestinations(
@@ -111,6 +114,10 @@ public record MemoryPatch(
     return Objects.requireNonNullElse(memory.destinations(), Map.of());
   }
 
+  private static Map<String, RememberedStart> startsOf(ClusterMemory memory) {
+    return Objects.requireNonNullElse(memory.starts(), Map.of());
+  }
+
   private static Map<String, TrackedCondition> conditionsOf(ClusterMemory memory) {
     return Objects.requireNonNullElse(memory.conditions(), Map.of());
   }
@@ -118,6 +125,7 @@ public record MemoryPatch(
   ClusterMemory applyTo(ClusterMemory before) {
     Map<String, TrackedCondition> tracked = MapPatch.apply(conditions, conditionsOf(before));
     Map<String, Destination> planned = MapPatch.apply(destinations, destinationsOf(before));
+    Map<String, RememberedStart> started = MapPatch.apply(starts, startsOf(before));
     return new ClusterMemory(
         MapPatch.apply(fencings, before.fencings()),
         MapPatch.apply(locations, before.locations()),
@@ -127,6 +135,7 @@ public record MemoryPatch(
         clockLag == null ? before.clockLag() : clockLag,
         tracked.isEmpty() ? null : tracked,
         planned.isEmpty() ? null : planned,
+        started.isEmpty() ? null : started,
         null);
   }
 
@@ -137,7 +146,8 @@ public record MemoryPatch(
         || MapPatch.canSplit(skippedWaits)
         || MapPatch.canSplit(reboots)
         || MapPatch.canSplit(conditions)
-        || MapPatch.canSplit(destinations);
+        || MapPatch.canSplit(destinations)
+        || MapPatch.canSplit(starts);
   }
 
   MemoryPatch half(boolean isFirst) {
@@ -149,6 +159,7 @@ public record MemoryPatch(
         MapPatch.half(reboots, isFirst),
         clockLag,
         MapPatch.half(conditions, isFirst),
-        MapPatch.half(destinations, isFirst));
+        MapPatch.half(destinations, isFirst),
+        MapPatch.half(starts, isFirst));
   }
 }

@@ -78,6 +78,8 @@ public final class OperationEffects {
     }
     updateShutdownLock(node, plannedOperation, result, asExpected);
     if (entry.task() == Task.STOP && asExpected) {
+      // The service may come back without a start: by hand, or by a live migration.
+      outdatePass(node, entry.resource());
       node.removeOperations(entry.historyName(), OperationEffects::isRecurring);
       node.removeOperations(
           entry.historyName(), operation -> isCompletedMigration(status, operation));
@@ -90,6 +92,10 @@ public final class OperationEffects {
    */
   private static void outdateCheckResults(NodeDraft node, String resource) {
     node.attributes().remove(CheckConfig.FAILING_AT + resource);
+    outdatePass(node, resource);
+  }
+
+  private static void outdatePass(NodeDraft node, String resource) {
     String passedAt = node.attributes().get(CheckConfig.PASSED_AT + resource);
     if (passedAt != null) {
       node.attributes().put(CheckConfig.OUTDATED_PASS + resource, passedAt);

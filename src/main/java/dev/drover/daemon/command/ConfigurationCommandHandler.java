@@ -157,6 +157,11 @@ record ConfigurationCommandHandler(
     }
     checkLevels(file, configuration);
     compatibilityCheck.checkAddedAliases(file.name(), file.text(), present.snapshot());
+    compatibilityCheck.checkAddedDurations(
+        file.name(),
+        file.text(),
+        present.snapshot().configurationName(),
+        present.snapshot().configurationText());
     compatibilityCheck.checkAddedOptions(
         file.name(),
         configuration,

@@ -226,6 +226,7 @@ public final class RecordingMask {
             memory.clockLag(),
             null,
             memory.destinations(),
+            memory.starts(),
             memory.guarded())
         .withConditions(memory.trackedConditions().stream().map(this::maskCondition).toList());
   }

@@ -10,6 +10,7 @@ import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.model.status.Destination;
 import dev.drover.model.status.RememberedAttributes.Value;
+import dev.drover.model.status.RememberedStart;
 import dev.drover.model.status.TrackedCondition;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -79,6 +80,13 @@ final class MemoryElement {
     memory
         .reboots()
         .forEach((node, time) -> element.add("rebooted").with("host", node).with("at-ms", time));
+    for (RememberedStart start : memory.lastStarts()) {
+      element
+          .add("started")
+          .with("primitive", start.resource())
+          .with("host", start.node())
+          .with("at-ms", start.time());
+    }
     for (TrackedCondition each : memory.trackedConditions()) {
       XmlElement tracked =
           element
@@ -114,6 +122,7 @@ final class MemoryElement {
     Map<String, Map<String, Value>> attributes = new TreeMap<>();
     List<TrackedCondition> conditions = new ArrayList<>();
     List<Destination> destinations = new ArrayList<>();
+    List<RememberedStart> lastStarts = new ArrayList<>();
     for (XmlElement child : element.children()) {
       long time = document.number(child, "at-ms", 0);
       String node = child.get("host", "");
@@ -141,6 +150,8 @@ final class MemoryElement {
                   child.get("reason"),
                   moves(document, child, "restarted").stream().findFirst().orElse(null)));
         }
+        case "started" ->
+            lastStarts.add(new RememberedStart(child.get("primitive", ""), node, time));
         case "reported" ->
             attributes
                 .computeIfAbsent(node, first -> new TreeMap<>())
@@ -181,7 +192,7 @@ final class MemoryElement {
           memory.withSkippedWait(
               skipped.get(i).get("for", ""), document.number(skipped.get(i), "until-ms", 0));
     }
-    return memory.withConditions(conditions).withDestinations(destinations);
+    return memory.withConditions(conditions).withDestinations(destinations).withStarts(lastStarts);
   }
 
   private static List<Move> moves(CibDocument document, XmlElement location, String name)

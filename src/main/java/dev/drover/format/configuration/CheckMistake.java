@@ -48,7 +48,9 @@ public record CheckMistake(String key, String found, String expected) {
       case "token" -> isHttp && value.matches("[!-~]+") ? null : "one word, and only with `http`";
       case "startup" -> isDuration ? null : "a duration such as 2min";
       case "interval", "timeout", "advances-within", "publish-interval" ->
-          isDuration && DurationParser.parseMillisOrZero(value) >= 100 ? null : "at least 100ms";
+          isDuration && DurationParser.parseMillisOrZero(value) >= 100
+              ? null
+              : "a duration of at least 100ms, such as 500ms or 2s";
       case "failures" -> value.matches("[1-9]\\d{0,3}") ? null : "an integer from 1 to 9999";
       case "role" -> value.matches("Promoted|Unpromoted") ? null : "Promoted or Unpromoted";
       case "value" -> value.startsWith("/") ? null : "a JSON pointer such as /result/height";

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /** Converts the sections {@code checks} and {@code roles} to resource options, and back. */
 final class CheckSections {
+  private static final List<String> DURATION_KEYS =
+      List.of("interval", "timeout", "startup", "advances-within", "publish-interval");
+
   private CheckSections() {}
 
   /** Returns the options of a primitive, with one more set if it has these sections. */
@@ -41,6 +44,10 @@ final class CheckSections {
     MapReader check = MapReader.open(entry.value(), "a check", CheckConfig.KEYS, problems);
     Map<String, String> settings = MapReader.texts(check);
     settings.keySet().retainAll(CheckConfig.KEYS);
+    for (String key : DURATION_KEYS) {
+      settings.computeIfPresent(
+          key, (same, value) -> problems.simplifyDuration(key, value, check.valuePosition(key)));
+    }
     for (CheckMistake each : CheckMistake.findAll(new CheckConfig(name, settings))) {
       check.reject(each.key(), each.found(), each.expected());
     }

@@ -362,7 +362,10 @@ public final class MapReader {
     return parseValue(
         key,
         OptionType.DURATION.expectation(),
-        text -> DURATION.matcher(text).matches() ? DurationParser.parse(text) : Optional.empty());
+        text ->
+            Optional.of(problems.simplifyDuration(key, text, valuePosition(key)))
+                .filter(DURATION.asMatchPredicate())
+                .flatMap(DurationParser::parse));
   }
 
   /** Returns a word if it is one of the allowed ones; otherwise null. */

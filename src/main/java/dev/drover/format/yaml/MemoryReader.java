@@ -12,6 +12,7 @@ import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.RememberedAttributes;
+import dev.drover.model.status.RememberedStart;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -50,7 +51,10 @@ final class MemoryReader {
   ClusterMemory read(YamlNode node) {
     MapReader memory =
         MapReader.open(
-            node, "a memory", List.of("fencings", "locations", "moves", "attributes"), problems);
+            node,
+            "a memory",
+            List.of("fencings", "locations", "moves", "starts", "attributes"),
+            problems);
     open(memory, "fencings", "a fencing", "node", "at", "reason").forEach(this::readFencing);
     open(memory, "locations", "a location", "resource", "role", "on", "at")
         .forEach(this::readLocation);
@@ -58,7 +62,13 @@ final class MemoryReader {
         .forEach(this::readMove);
     open(memory, "attributes", "an attribute", "node", "name", "value", "at", "erased")
         .forEach(this::readAttribute);
-    return ClusterMemory.of(fencings, locations, attributes);
+    List<RememberedStart> starts =
+        open(memory, "starts", "a start", "resource", "on", "at").stream()
+            .map(
+                entry ->
+                    new RememberedStart(primitive(entry.map), node(entry.map, "on"), entry.time))
+            .toList();
+    return ClusterMemory.of(fencings, locations, attributes).withStarts(starts);
   }
 
   /** Opens the entries of a list, the oldest first. */

@@ -105,30 +105,27 @@ public final class OperationReader {
   }
 
   private OperationConfig readOperation(YamlNode value, String name, String resource) {
-    if (value instanceof YamlNode.Scalar interval && Task.MONITOR.matches(name)) {
-      checkInterval(interval.value(), interval.position());
-      if (DurationParser.parse(interval.value()).filter(Duration::isZero).isPresent()) {
+    if (value instanceof YamlNode.Scalar written && Task.MONITOR.matches(name)) {
+      String interval = readInterval(written.value(), written.position());
+      if (DurationParser.parse(interval).filter(Duration::isZero).isPresent()) {
         problems.addUnlessStored(
-            interval.position(),
-            interval.value(),
+            written.position(),
+            written.value(),
             "an interval above 0, such as 10s, because the resource is not monitored otherwise",
             null);
       }
       return new OperationConfig(
-          resource + "-monitor-" + interval.value(),
-          name,
-          interval.value(),
-          Map.of(),
-          List.of(),
-          List.of());
+          resource + "-monitor-" + interval, name, interval, Map.of(), List.of(), List.of());
     }
     return readOperation(
         MapReader.open(value, "an operation", keys(null), problems), name, resource);
   }
 
   private OperationConfig readOperation(MapReader mapReader, String name, String resource) {
-    String interval = Objects.requireNonNullElse(mapReader.text("interval"), "0");
-    checkInterval(interval, mapReader.valuePosition("interval"));
+    String interval =
+        readInterval(
+            Objects.requireNonNullElse(mapReader.text("interval"), "0"),
+            mapReader.valuePosition("interval"));
     if (Task.MONITOR.matches(name) && !mapReader.hasKey("interval")) {
       problems.addUnlessStored(
           mapReader.position(),
@@ -140,8 +137,8 @@ public final class OperationReader {
     for (OptionDefinition option : OptionCatalogue.load().inScopes(OptionScope.OPERATION)) {
       String value = mapReader.text(option.name());
       if (value != null) {
-        settingReader.checkValue(option, value, mapReader.valuePosition(option.name()));
-        attributes.put(option.name(), value);
+        TextPosition position = mapReader.valuePosition(option.name());
+        attributes.put(option.name(), settingReader.readValue(option, value, position));
       }
     }
     String id = resource + "-" + name + (interval.equals("0") ? "" : "-" + interval);
@@ -155,13 +152,15 @@ public final class OperationReader {
         settingReader.readValues(mapReader.node("parameters"), id + "-parameters"));
   }
 
-  private void checkInterval(String interval, TextPosition position) {
+  private String readInterval(String written, TextPosition position) {
+    String interval = problems.simplifyDuration("interval", written, position);
     String expected = "an interval: " + OptionType.DURATION.expectation();
     if (OptionType.DURATION.wasAccepted(interval)) {
       problems.addUnlessStored(position, interval, expected, null);
     } else if (!OptionType.DURATION.accepts(interval)) {
-      problems.add(position, interval, expected);
+      problems.add(position, written, expected);
     }
+    return interval;
   }
 
   private static List<String> keys(@Nullable String first) {

@@ -3,6 +3,7 @@ package dev.drover.format.yaml;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.Score;
@@ -20,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * values, or a list of sets with an optional score and condition.
  */
 public final class SettingReader {
+  /** The parameter of a fencing device with a duration, or with one for each node. */
+  private static final String DELAY_BY_NODE = "pcmk_delay_base";
+
+  /** The parameter of a connection to a remote node that the cluster reads as a duration. */
+  private static final String RECONNECT_INTERVAL = "reconnect_interval";
+
   private final ProblemCollector problems;
   private final ConditionReader conditionReader;
 
@@ -81,35 +88,55 @@ public final class SettingReader {
   private Map<String, String> checkOptions(MapReader mapReader, OptionScope... scopes) {
     OptionCatalogue catalogue = OptionCatalogue.load();
     Map<String, String> values = MapReader.texts(mapReader);
-    values.forEach(
+    values.replaceAll(
         (name, value) -> {
           Optional<OptionDefinition> option = catalogue.find(name, scopes);
           if (option.isPresent()) {
-            checkValue(option.get(), value, mapReader.valuePosition(name));
-          } else if (!OptionCatalogue.isCustom(name)) {
+            return readValue(option.get(), value, mapReader.valuePosition(name));
+          }
+          if (OptionCatalogue.isCustom(name)) {
+            // It stays as it is written, but rules of earlier releases would misread it.
+            problems.simplifyDuration(name, value, mapReader.valuePosition(name));
+          } else {
             addUnknownOption(mapReader, name, scopes);
           }
+          return value;
         });
     return values;
   }
 
   private Map<String, String> checkReservedNames(MapReader mapReader, OptionScope... scopes) {
     Map<String, String> values = mapReader.textsWithQuotedEmpty();
-    values.forEach(
+    values.replaceAll(
         (name, value) -> {
           Optional<OptionDefinition> option = OptionCatalogue.load().find(name, scopes);
           if (option.isPresent()) {
-            checkValue(option.get(), value, mapReader.valuePosition(name));
-          } else if (name.startsWith("pcmk_")
-              && List.of(scopes).contains(OptionScope.FENCE_DEVICE)) {
+            return readValue(option.get(), value, mapReader.valuePosition(name));
+          }
+          if (name.startsWith("pcmk_") && List.of(scopes).contains(OptionScope.FENCE_DEVICE)) {
             addUnknownOption(mapReader, name, scopes);
           }
+          return name.equals(RECONNECT_INTERVAL)
+              ? problems.simplifyDuration(name, value, mapReader.valuePosition(name))
+              : value;
         });
     return values;
   }
 
+  /** Returns the value of an option, with durations in their simple form, and checks it. */
+  String readValue(OptionDefinition option, String written, TextPosition position) {
+    boolean hasDurations =
+        option.type() == OptionType.DURATION
+            || option.type() == OptionType.SIGNED_DURATION
+            || option.name().equals(DELAY_BY_NODE);
+    String value =
+        hasDurations ? problems.simplifyDuration(option.name(), written, position) : written;
+    checkValue(option, option.accepts(value) ? value : written, position);
+    return value;
+  }
+
   /** Reports a value that an option does not accept. */
-  void checkValue(OptionDefinition option, String value, TextPosition position) {
+  private void checkValue(OptionDefinition option, String value, TextPosition position) {
     checkInstanceCount(option.name(), value, position);
     if (option.accepts(value)) {
       return;

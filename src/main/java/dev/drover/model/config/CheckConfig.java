@@ -33,7 +33,8 @@ public record CheckConfig(String name, Map<String, String> settings) {
   public static final String FAILING_AT = "#check-failing-";
 
   /**
-   * Likewise, for the value of {@link #PASSED_AT} that the resource's latest start has outdated.
+   * Likewise, for the value of {@link #PASSED_AT} that the resource's latest start or stop has
+   * outdated.
    */
   public static final String OUTDATED_PASS = "#check-outdated-";
 

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 
 /**
  * The agent of a primitive advises a timeout for an operation.
@@ -11,4 +13,5 @@ import dev.drover.model.contract.Stage;
  * @param millis the timeout in milliseconds; the shortest if there are several
  */
 @InputFact(from = Stage.VERIFY)
-public record AdvisedTimeout(String resource, String operation, long millis) {}
+public record AdvisedTimeout(
+    String resource, @NamesTask(TaskRange.OPERATION) String operation, long millis) {}

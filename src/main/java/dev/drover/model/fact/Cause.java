@@ -3,7 +3,9 @@ package dev.drover.model.fact;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskRange;
 
 /**
  * Says why a primitive is pinned, blocked or interrupted.
@@ -14,7 +16,7 @@ import dev.drover.model.task.Task;
  * @param task the task of the other resource; empty if none
  */
 @InternalFact(from = Stage.ORDER)
-public record Cause(Kind kind, String subject, String task) {
+public record Cause(Kind kind, String subject, @NamesTask(TaskRange.ANY) String task) {
   /** Creates a cause without a subject. */
   public static Cause of(Kind kind) {
     return new Cause(kind, "", "");
@@ -36,12 +38,12 @@ public record Cause(Kind kind, String subject, String task) {
   }
 
   /** Another resource performs a task that interrupts this one. */
-  public static Cause follows(String resource, String task) {
+  public static Cause follows(String resource, @NamesTask(TaskRange.ANY) String task) {
     return new Cause(Kind.PROVIDER_STARTS, resource, task);
   }
 
   /** A task that must come first is impossible. */
-  public static Cause waitsFor(String resource, String task) {
+  public static Cause waitsFor(String resource, @NamesTask(TaskRange.ANY) String task) {
     return new Cause(Kind.IMPOSSIBLE_TASK, resource, task);
   }
 

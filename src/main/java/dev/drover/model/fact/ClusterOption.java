@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
 import dev.drover.model.FormerName;
 import dev.drover.model.Score;
@@ -17,7 +18,8 @@ import dev.drover.model.contract.Stage;
 public record ClusterOption(String name, String value) {
   /** The value as a duration in milliseconds; 0 if it is not a duration. */
   public long millis() {
-    return DurationParser.parseMillisOrZero(value);
+    return DurationParser.parseMillisOrZero(
+        name.startsWith("x-") ? CompoundDuration.simplify(value) : value);
   }
 
   /** The value as a whole number; 0 if it is not a number. */

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 
 /**
  * States when an operation failed. The last 20 failures of each operation are known until the fail
@@ -15,4 +17,8 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record CountedFailure(
-    String resource, String baseName, String node, String operation, long time) {}
+    String resource,
+    String baseName,
+    String node,
+    @NamesTask(TaskRange.OPERATION) String operation,
+    long time) {}

@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 
 /**
  * One failure of a task sets the fail count to INFINITY.
@@ -11,4 +13,4 @@ import dev.drover.model.contract.Stage;
  */
 @FormerName("FatalFailure")
 @ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
-public record FailureIsFatal(String task) {}
+public record FailureIsFatal(@NamesTask(TaskRange.OPERATION) String task) {}

@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -177,7 +179,7 @@ public record Finding(
   }
 
   /** Points to an operation of its resource. */
-  public Finding atOperation(String name) {
+  public Finding atOperation(@NamesTask(TaskRange.OPERATION) String name) {
     return at(Part.OPERATION, name);
   }
 

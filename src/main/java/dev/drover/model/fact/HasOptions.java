@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
 import dev.drover.model.FormerName;
 import dev.drover.model.IsoDateParser;
@@ -42,7 +43,10 @@ public interface HasOptions {
 
   /** The value of an option as a duration in milliseconds; 0 if it is not set or no duration. */
   default long millis(String name) {
-    return DurationParser.parseMillisOrZero(option(name));
+    // A reader cannot simplify an option of the user's own, which need not be a duration.
+    String value = option(name);
+    return DurationParser.parseMillisOrZero(
+        name.startsWith("x-") ? CompoundDuration.simplify(value) : value);
   }
 
   /** The value of an option as a time in seconds since 1970; −1 if it is not set or no time. */

@@ -11,7 +11,7 @@ import dev.drover.model.contract.Stage;
  * @param resource the primitive's name; with an instance number only in a globally unique clone
  * @param role {@link Role#STARTED} or {@link Role#PROMOTED}
  * @param node the node's id
- * @param since when it arrived there, in seconds since 1970
+ * @param since when it arrived there, in seconds since 1970; see {@link LastStart} for restarts
  */
 @InputFact(from = Stage.ASSESS)
 public record LastLocation(String resource, Role role, String node, long since) {}

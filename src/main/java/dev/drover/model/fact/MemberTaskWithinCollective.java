@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 import java.util.Set;
 
 /**
@@ -24,10 +26,10 @@ import java.util.Set;
 @InternalFact(from = Stage.ORDER)
 public record MemberTaskWithinCollective(
     @FormerName("outer") String collective,
-    @FormerName("begin") String beginTask,
+    @FormerName("begin") @NamesTask(TaskRange.ANY) String beginTask,
     @FormerName("inner") String member,
-    String task,
-    @FormerName("end") String endTask,
+    @NamesTask(TaskRange.ANY) String task,
+    @FormerName("end") @NamesTask(TaskRange.ANY) String endTask,
     @FormerName("atBegin") Set<DependencyType> beginDependency,
     @FormerName("atEnd") Set<DependencyType> endDependency) {
   public MemberTaskWithinCollective {

@@ -9,9 +9,10 @@ import dev.drover.model.contract.Stage;
  *
  * @param node the node's id
  * @param memberSince since when the node has been in the cluster, in seconds since 1970; 0 if it is
- *     not, −1 if it never reported
- * @param onlineSince since when its daemon has answered, in seconds since 1970; 0 if it does not, 1
- *     if the time is unknown
+ *     not, −1 if it never reported, 1 as for {@code onlineSince}
+ * @param onlineSince when the node last joined, after a start of its daemon or after it was lost,
+ *     in seconds since 1970; 0 if its daemon does not answer; 1 if it joined before the simulation
+ *     began, or under a leader of an earlier release
  * @param join the join state: {@code down}, {@code pending}, {@code member}, {@code banned} or
  *     empty
  * @param expected the expected state: {@code down}, {@code member} or empty

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 
 /**
  * A task of a primitive has a mandatory order after a stop or demotion that is impossible.
@@ -12,4 +14,8 @@ import dev.drover.model.contract.Stage;
  * @param firstTask {@code stop} or {@code demote}
  */
 @InputFact(from = Stage.ORDER)
-public record Obstructed(String resource, String task, String first, String firstTask) {}
+public record Obstructed(
+    String resource,
+    @NamesTask(TaskRange.ROLE_CHANGE) String task,
+    String first,
+    @NamesTask(TaskRange.RELEASE) String firstTask) {}

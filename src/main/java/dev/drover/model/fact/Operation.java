@@ -4,7 +4,9 @@ import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskRange;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record Operation(
     String id,
     String resource,
-    String name,
+    @NamesTask(TaskRange.OPERATION) String name,
     long intervalMs,
     boolean configured,
     Map<String, String> options)

@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 
 /**
  * Describes how an operation ended, without its resource, node and time.
@@ -17,10 +19,12 @@ import dev.drover.model.contract.Stage;
  */
 @FormerName("Answer")
 @InputFact(from = Stage.ASSESS)
-public record OperationResultCodes(String operation, int status, int rc, int expected) {
+public record OperationResultCodes(
+    @NamesTask(TaskRange.OPERATION) String operation, int status, int rc, int expected) {
   /** Whether an operation that ended like this has this outcome. */
   @FormerName("isOf")
-  public boolean matches(String operation, int status, int rc, int expected) {
+  public boolean matches(
+      @NamesTask(TaskRange.OPERATION) String operation, int status, int rc, int expected) {
     return this.rc == rc
         && this.expected == expected
         && this.status == status

@@ -4,7 +4,9 @@ import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskRange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 public record OrderPair(
     String id,
     @Nullable String first,
-    @Nullable String firstAction,
+    @NamesTask(TaskRange.ROLE_CHANGE) @Nullable String firstAction,
     @FormerName("firstGate") @Nullable String firstAnyOf,
     @Nullable String next,
-    @Nullable String nextAction,
+    @NamesTask(TaskRange.ROLE_CHANGE) @Nullable String nextAction,
     @FormerName("nextGate") @Nullable String nextAnyOf,
     Kind kind,
     Symmetry symmetry,

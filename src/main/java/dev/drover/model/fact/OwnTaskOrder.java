@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 
 /**
  * Every primitive, group, clone and bundle ends one of its tasks before it begins another.
@@ -10,4 +12,6 @@ import dev.drover.model.contract.Stage;
  * @param nextTask the task that follows, such as {@code start}
  */
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record OwnTaskOrder(String firstTask, String nextTask) {}
+public record OwnTaskOrder(
+    @NamesTask(TaskRange.ORDERABLE) String firstTask,
+    @NamesTask(TaskRange.ORDERABLE) String nextTask) {}

@@ -4,7 +4,9 @@ import dev.drover.model.Role;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskRange;
 
 /**
  * A task of one resource ends before a task of another begins, if both are performed.
@@ -23,18 +25,26 @@ import dev.drover.model.task.Task;
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record Precedes(
     String first,
-    String firstTask,
+    @NamesTask(TaskRange.ORDERABLE) String firstTask,
     String next,
-    String nextTask,
+    @NamesTask(TaskRange.ORDERABLE) String nextTask,
     boolean mandatory,
     String nodeAttribute) {
   /** Creates an order that is always kept. */
-  public static Precedes always(String first, String firstTask, String next, String nextTask) {
+  public static Precedes always(
+      String first,
+      @NamesTask(TaskRange.ORDERABLE) String firstTask,
+      String next,
+      @NamesTask(TaskRange.ORDERABLE) String nextTask) {
     return new Precedes(first, firstTask, next, nextTask, true, "");
   }
 
   /** Creates an order that never prevents a task. */
-  public static Precedes ifPossible(String first, String firstTask, String next, String nextTask) {
+  public static Precedes ifPossible(
+      String first,
+      @NamesTask(TaskRange.ORDERABLE) String firstTask,
+      String next,
+      @NamesTask(TaskRange.ORDERABLE) String nextTask) {
     return new Precedes(first, firstTask, next, nextTask, false, "");
   }
 

@@ -3,7 +3,9 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskRange;
 
 /**
  * Describes the last recorded result of one operation on one node.
@@ -43,7 +45,7 @@ public record RecordedResult(
     @FormerName("failName") String failCountName,
     String node,
     int order,
-    String operation,
+    @NamesTask(TaskRange.OPERATION) String operation,
     long intervalMs,
     int status,
     int rc,
@@ -51,7 +53,7 @@ public record RecordedResult(
     @FormerName("changed") long changedAt,
     boolean lastFailure,
     @FormerName("bundled") boolean inBundle,
-    @FormerName("affected") String operationToRepeat,
+    @FormerName("affected") @NamesTask(TaskRange.OPERATION) String operationToRepeat,
     ParameterChange change,
     boolean interrupted) {
   /** Uses only the number, which is unique, because facts are looked up very often. */

@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 
 /**
  * States how a failed resource is recovered on the node where it failed.
@@ -13,4 +15,5 @@ import dev.drover.model.contract.Stage;
  */
 @FormerName("RecoverBy")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
-public record RecoveryTask(String resource, String node, String task) {}
+public record RecoveryTask(
+    String resource, String node, @NamesTask(TaskRange.RELEASE) String task) {}

@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 
 /**
  * An operation is done again, because its definition changed or its failure expired.
@@ -13,4 +15,5 @@ import dev.drover.model.contract.Stage;
  */
 @FormerName("Redefined")
 @ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
-public record RedoOperation(String resource, String operation, long intervalMs) {}
+public record RedoOperation(
+    String resource, @NamesTask(TaskRange.OPERATION) String operation, long intervalMs) {}

@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
@@ -24,7 +26,7 @@ public record RemoteActionOrder(
     String node,
     @FormerName("deed") RemoteActionKind kind,
     String resource,
-    String task,
+    @NamesTask(TaskRange.ANY) String task,
     @FormerName("bonds") Set<DependencyType> dependencyTypes) {
   /** Keeps the dependency types in the order of the enum, so that every run prints them alike. */
   public RemoteActionOrder {

@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 import java.util.Set;
 
 /**
@@ -20,9 +22,9 @@ import java.util.Set;
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record TaskOrder(
     String first,
-    String firstTask,
+    @NamesTask(TaskRange.ANY) String firstTask,
     String next,
-    String nextTask,
+    @NamesTask(TaskRange.ANY) String nextTask,
     @FormerName("bonds") Set<DependencyType> dependencyTypes) {
   public TaskOrder {
     dependencyTypes = DependencyTypeSetInterner.intern(dependencyTypes);

@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 import java.util.Set;
 
 /**
@@ -24,9 +26,9 @@ import java.util.Set;
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record TaskOrderInSamePlace(
     String first,
-    String firstTask,
+    @NamesTask(TaskRange.ANY) String firstTask,
     String next,
-    String nextTask,
+    @NamesTask(TaskRange.ANY) String nextTask,
     String nodeAttribute,
     @FormerName("bonds") Set<DependencyType> dependencyTypes) {
   public TaskOrderInSamePlace {

@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.task.NamesTask;
+import dev.drover.model.task.TaskRange;
 
 /**
  * A task starts on a node only after all other actions there have completed.
@@ -11,4 +13,4 @@ import dev.drover.model.contract.Stage;
  */
 @FormerName("ComesLast")
 @ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
-public record WaitsForOtherActionsOnNode(String task) {}
+public record WaitsForOtherActionsOnNode(@NamesTask(TaskRange.ANY) String task) {}

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param conditions the conditions that rules have concluded; null if there are none
  * @param destinations where the running transition starts and promotes primitives, by {@link
  *     Destination#key}; null if nowhere. Members of release 0.4.0 and earlier ignore them.
+ * @param starts the last start of each primitive on each node, by {@link RememberedStart#key}; null
+ *     if there is none. Members of release 0.4.0 and earlier ignore them.
  * @param guarded what may not start, in a decision in place of a failed policy; never replicated
  */
 public record ClusterMemory(
@@ -38,11 +40,12 @@ public record ClusterMemory(
     ClockLag clockLag,
     @Nullable Map<String, TrackedCondition> conditions,
     @Nullable Map<String, Destination> destinations,
+    @Nullable Map<String, RememberedStart> starts,
     @Nullable GuardedResources guarded) {
   /** The memory of a new cluster. */
   public static final ClusterMemory EMPTY =
       new ClusterMemory(
-          Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), ClockLag.NONE, null, null, null);
+          Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), ClockLag.NONE, null, null, null, null);
 
   /** The number of moves that are kept of each primitive. */
   public static final int MAX_MOVES = 10;
@@ -191,7 +194,7 @@ public record ClusterMemory(
     Map<String, RememberedAttributes> attributes = new TreeMap<>();
     valuesByNode.forEach((node, values) -> attributes.put(node, new RememberedAttributes(values)));
     return new ClusterMemory(
-        fencings, locations, attributes, Map.of(), Map.of(), ClockLag.NONE, null, null, null);
+        fencings, locations, attributes, Map.of(), Map.of(), ClockLag.NONE, null, null, null, null);
   }
 
   public Collection<TrackedCondition> trackedConditions() {
@@ -213,6 +216,7 @@ public record ClusterMemory(
             clockLag,
             kept,
             destinations,
+            starts,
             guarded));
   }
 
@@ -236,7 +240,45 @@ public record ClusterMemory(
             clockLag,
             conditions,
             kept,
+            starts,
             guarded);
+  }
+
+  public Collection<RememberedStart> lastStarts() {
+    return starts == null ? List.of() : starts.values();
+  }
+
+  /** Returns the memory after a primitive has started. */
+  public ClusterMemory withStart(RememberedStart start) {
+    return withStartsByKey(put(starts == null ? Map.of() : starts, start.key(), start));
+  }
+
+  /** Returns the memory with other starts. */
+  public ClusterMemory withStarts(Collection<RememberedStart> all) {
+    Map<String, RememberedStart> byKey = new TreeMap<>();
+    all.forEach(start -> byKey.put(start.key(), start));
+    return withStartsByKey(byKey);
+  }
+
+  /** Forgets all other starts; returns this object if there are none. */
+  public ClusterMemory retainStarts(Predicate<RememberedStart> isKept) {
+    return lastStarts().stream().allMatch(isKept)
+        ? this
+        : withStarts(lastStarts().stream().filter(isKept).toList());
+  }
+
+  private ClusterMemory withStartsByKey(Map<String, RememberedStart> all) {
+    return new ClusterMemory(
+        fencings,
+        locations,
+        attributes,
+        skippedWaits,
+        reboots,
+        clockLag,
+        conditions,
+        destinations,
+        all.isEmpty() ? null : all,
+        guarded);
   }
 
   /** Returns the memory for a decision in place of a policy that has failed closed. */
@@ -250,6 +292,7 @@ public record ClusterMemory(
         clockLag,
         conditions,
         destinations,
+        starts,
         resources);
   }
 
@@ -265,6 +308,7 @@ public record ClusterMemory(
         clockLag,
         conditions,
         destinations,
+        starts,
         guarded);
   }
 
@@ -280,6 +324,7 @@ public record ClusterMemory(
         clockLag,
         conditions,
         destinations,
+        starts,
         guarded);
   }
 
@@ -308,6 +353,7 @@ public record ClusterMemory(
         clockLag,
         conditions,
         destinations,
+        starts,
         guarded);
   }
 
@@ -322,7 +368,16 @@ public record ClusterMemory(
                 .toList());
     Map<String, SkippedWaits> all = put(skippedWaits, resource, skipped);
     return new ClusterMemory(
-        fencings, locations, attributes, all, reboots, clockLag, conditions, destinations, guarded);
+        fencings,
+        locations,
+        attributes,
+        all,
+        reboots,
+        clockLag,
+        conditions,
+        destinations,
+        starts,
+        guarded);
   }
 
   /** Records the current attributes of a node; returns this object if they have not changed. */
@@ -342,6 +397,7 @@ public record ClusterMemory(
         clockLag,
         conditions,
         destinations,
+        starts,
         guarded);
   }
 
@@ -359,6 +415,7 @@ public record ClusterMemory(
             clockLag,
             conditions,
             destinations,
+            starts,
             guarded));
   }
 
@@ -389,6 +446,7 @@ public record ClusterMemory(
             lag,
             conditions,
             destinations,
+            starts,
             guarded));
   }
 
@@ -396,6 +454,7 @@ public record ClusterMemory(
     LongStream.Builder times = LongStream.builder();
     fencings.values().forEach(fencing -> times.add(fencing.time));
     reboots.values().forEach(times::add);
+    lastStarts().forEach(start -> times.add(start.time()));
     trackedConditions().forEach(condition -> condition.starts().forEach(times::add));
     for (Location location : locations.values()) {
       times.add(location.since);

@@ -23,6 +23,9 @@ public record NodeFlag<T>(
   /** The flag of a node that holds the latest id of a start of its machine. */
   public static final NodeFlag<String> MACHINE_START_ID = text("machine-start");
 
+  /** The flag with the time at which a node last joined, in milliseconds since 1970. */
+  public static final NodeFlag<Long> JOINED_AT = number("joined-at-ms", 18);
+
   /** The flag of a node that holds the id of the daemon start that fencing has completed. */
   public static final NodeFlag<String> FENCED_START_ID = text("fenced-boot");
 

@@ -76,6 +76,25 @@ public record NodeState(
         privateAttributes);
   }
 
+  /** Returns a copy with another value of a flag. */
+  public <T> NodeState withFlag(NodeFlag<T> flag, T value) {
+    Map<String, String> newFlags = new LinkedHashMap<>(flags);
+    newFlags.put(flag.name(), flag.formatter().apply(value));
+    return new NodeState(
+        id,
+        name,
+        remote,
+        membershipStatus,
+        daemonStatus,
+        join,
+        expected,
+        newFlags,
+        attributes,
+        utilization,
+        history,
+        privateAttributes);
+  }
+
   /** Returns a copy with another membership. */
   public NodeState withMembership(ReportedMembership membership) {
     return new NodeState(
@@ -197,11 +216,15 @@ public record NodeState(
         Map.of());
   }
 
-  /** Returns the flags without counters, and with only whether each start id is the latest one. */
+  /**
+   * Returns the flags without counters and times, and with only whether each start id is the latest
+   * one.
+   */
   public SortedMap<String, String> comparableFlags() {
     SortedMap<String, String> comparable = new TreeMap<>(flags);
     comparable.remove(NodeFlag.CLAIMS_CURRENT_AT.name());
     comparable.remove(NodeFlag.REFUSAL_COUNT.name());
+    comparable.remove(NodeFlag.JOINED_AT.name());
     for (NodeFlag<String> flag :
         List.of(
             NodeFlag.DAEMON_START_ID, NodeFlag.FENCED_START_ID, NodeFlag.START_ID_DURING_FENCING)) {

@@ -63,6 +63,11 @@ record Comparison(
       String number = formatAsNumber(valueText, fact);
       String limit = isLiteral(constant) ? unquote(constant) : PrintUtil.printNode(constant);
       boolean hasNumber = !isLiteral(constant) || isNumber(limit);
+      if (constant.isStringLiteralExpr() && limit.contains(".")) {
+        // Such a text is no whole number.
+        number = "TextOrder.compareVersions(%s, \"%s\")".formatted(valueText, limit);
+        limit = "0";
+      }
       return new Advice(
           PrintUtil.printNode(constant),
           "numbers on both sides, because `" + valueText + "` is text, and as text 9 is above 80",

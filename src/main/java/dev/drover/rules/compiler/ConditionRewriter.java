@@ -5,6 +5,7 @@ import static org.drools.mvel.parser.printer.PrintUtil.printNode;
 import com.github.javaparser.ast.expr.BinaryExpr;
 import com.github.javaparser.ast.expr.EnclosedExpr;
 import com.github.javaparser.ast.expr.NameExpr;
+import dev.drover.model.TextPattern;
 import dev.drover.rules.source.RuleSourceText;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * ConditionDifferentialTest} compares the result with plain Java.
  */
 final class ConditionRewriter {
+  private static final String MATCHES = "matches";
+
   private ConditionRewriter() {}
 
   static void rewrite(RuleDescr rule) {
@@ -51,9 +54,10 @@ final class ConditionRewriter {
         rewrite(accumulate.getInput());
         guard = createGuard(accumulate);
       }
+      separateBindingsFromMatches(pattern);
       for (BaseDescr each : List.copyOf(pattern.getDescrs())) {
         if (each instanceof ExprConstraintDescr constraint) {
-          String text = complete(constraint.getExpression());
+          String text = limitMatches(complete(constraint.getExpression()));
           // Drools passes a pattern's own variable first, but declares the parameters in the order
           // of the text. So that variable must come first, or be no parameter.
           if (pattern.getIdentifier() != null) {
@@ -134,6 +138,53 @@ final class ConditionRewriter {
     String binding = parsed.getBind() == null ? "" : parsed.getBind() + " : ";
     // The parser takes all that follows an abbreviation for its right side, even further ones.
     return completed.equals(original) ? text : complete(binding + completed);
+  }
+
+  /** Splits {@code $v : value matches "…"} into the binding and a condition of its own. */
+  private static void separateBindingsFromMatches(PatternDescr pattern) {
+    for (BaseDescr each : List.copyOf(pattern.getDescrs())) {
+      if (each instanceof ExprConstraintDescr constraint
+          && constraint.getExpression().contains(MATCHES)) {
+        DrlxExpression parsed = parse(constraint.getExpression());
+        if (parsed != null
+            && parsed.getBind() != null
+            && RuleConditionWalker.boundPart(parsed.getExpr()) instanceof PointFreeExpr test
+            && isMatch(test)) {
+          constraint.setExpression(parsed.getBind() + " : " + printNode(test.getLeft()));
+          pattern.addConstraint(new ExprConstraintDescr(printNode(parsed.getExpr())));
+        }
+      }
+    }
+  }
+
+  /** Replaces the operator {@code matches}, which Drools would evaluate without a limit. */
+  private static String limitMatches(String text) {
+    DrlxExpression parsed = text.contains(MATCHES) ? parse(text) : null;
+    List<PointFreeExpr> tests =
+        parsed == null
+            ? List.of()
+            : parsed.getExpr().findAll(PointFreeExpr.class, ConditionRewriter::isMatch);
+    if (parsed == null || tests.isEmpty()) {
+      return text;
+    }
+    // Only a node that has a parent can be replaced.
+    EnclosedExpr whole = new EnclosedExpr(parsed.getExpr());
+    for (PointFreeExpr test : tests) {
+      String call =
+          "%s%s.matches(%s, %s)"
+              .formatted(
+                  test.isNegated() ? "!" : "",
+                  TextPattern.class.getName(),
+                  printNode(test.getLeft()),
+                  printNode(test.getRight().get(0)));
+      test.replace(new NameExpr(call));
+    }
+    String binding = parsed.getBind() == null ? "" : parsed.getBind() + " : ";
+    return binding + printNode(whole.getInner());
+  }
+
+  private static boolean isMatch(PointFreeExpr test) {
+    return test.getOperator().asString().equals(MATCHES) && test.getRight().size() == 1;
   }
 
   /**

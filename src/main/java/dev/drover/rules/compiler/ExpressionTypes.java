@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.drools.mvel.parser.ast.expr.NullSafeFieldAccessExpr;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class ExpressionTypes {
   private final FactVocabulary vocabulary;
   private final Map<String, Type> variables = new HashMap<>();
+
+  /** The method whose result each variable is bound to. */
+  private final Map<String, Method> accessors = new HashMap<>();
 
   ExpressionTypes(FactVocabulary vocabulary) {
     this.vocabulary = vocabulary;
@@ -46,6 +50,44 @@ final class ExpressionTypes {
     if (known != null && !known.equals(type)) {
       variables.put(variable, Object.class);
     }
+  }
+
+  /** Binds a variable to a value in the condition on a fact. */
+  void bind(String variable, Expression value, @Nullable Class<?> fact) {
+    Method accessor = accessorOf(value, fact);
+    accessors.compute(variable, (name, earlier) -> accessor);
+    bind(variable, typeOf(value, fact));
+  }
+
+  /** Finds the method without parameters whose result an expression is; null if there is none. */
+  @Nullable Method accessorOf(Expression expression, @Nullable Class<?> fact) {
+    if (expression instanceof EnclosedExpr enclosed) {
+      return accessorOf(enclosed.getInner(), fact);
+    }
+    if (expression instanceof NameExpr name) {
+      String word = name.getNameAsString();
+      return isBound(word) ? accessors.get(word) : findAccessor(fact, word);
+    }
+    if (expression instanceof FieldAccessExpr access) {
+      return findAccessor(ownerClass(access.getScope(), fact), access.getNameAsString());
+    }
+    if (expression instanceof NullSafeFieldAccessExpr access) {
+      return findAccessor(ownerClass(access.getScope(), fact), access.getNameAsString());
+    }
+    return expression instanceof MethodCallExpr call && call.getArguments().isEmpty()
+        ? findAccessor(receiverOf(call, fact), call.getNameAsString())
+        : null;
+  }
+
+  private static @Nullable Method findAccessor(@Nullable Class<?> owner, String name) {
+    if (owner == null) {
+      return null;
+    }
+    String current = FormerFactNames.currentMember(owner, name).orElse(name);
+    return Stream.of(owner.getMethods())
+        .filter(each -> each.getName().equals(current) && each.getParameterCount() == 0)
+        .findFirst()
+        .orElse(null);
   }
 
   /** Finds the class of a fact by its name; null if it is unknown. */

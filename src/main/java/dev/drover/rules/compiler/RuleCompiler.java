@@ -8,6 +8,7 @@ import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
+import dev.drover.rules.source.TaskConstants;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -156,12 +157,18 @@ public final class RuleCompiler {
   }
 
   /**
-   * Replaces the former names of facts by the current ones, and removes the declarations of facts.
+   * Replaces the former names of facts by the current ones and the constants of tasks by their
+   * texts, and removes the declarations of facts.
    *
    * @param formerNameUses receives each name that was replaced
    */
   static RuleFolder translate(RuleFolder folder, List<FormerNameUse> formerNameUses) {
-    return CurrentFactNames.applyTo(DeclaredFacts.removeFrom(folder), formerNameUses);
+    RuleFolder current = CurrentFactNames.applyTo(DeclaredFacts.removeFrom(folder), formerNameUses);
+    return new RuleFolder(
+        current.path(),
+        current.files().stream()
+            .map(file -> file.withText(TaskConstants.inline(file.text())))
+            .toList());
   }
 
   /** Finds conditions that Drools accepts, but that are never true. */
@@ -176,6 +183,8 @@ public final class RuleCompiler {
           parsed.getRules().forEach(rule -> ComparisonCheck.check(rule, facts, locator, problems));
           parsed.getRules().forEach(rule -> AccumulateCheck.check(rule, locator, problems));
           parsed.getRules().forEach(rule -> TimeZoneCheck.check(rule, facts, locator, problems));
+          parsed.getRules().forEach(rule -> TaskCheck.check(rule, facts, locator, problems));
+          parsed.getRules().forEach(rule -> PatternCheck.check(rule, facts, locator, problems));
         });
     return problems;
   }

@@ -12,6 +12,7 @@ import org.drools.drl.ast.descr.PatternDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 import org.drools.model.codegen.execmodel.generator.DrlxParseUtil;
 import org.drools.mvel.parser.ast.expr.DrlxExpression;
+import org.drools.mvel.parser.ast.expr.PointFreeExpr;
 import org.jspecify.annotations.Nullable;
 
 /** Visits the conditions of one rule in their order, and finds the types of its variables. */
@@ -103,7 +104,9 @@ final class RuleConditionWalker {
     }
     visitor.visit(parsed.getExpr(), text, start, types, fact);
     if (parsed.getBind() != null) {
-      types.bind(parsed.getBind().getIdentifier(), types.typeOf(boundPart(parsed.getExpr()), fact));
+      Expression bound = boundPart(parsed.getExpr());
+      Expression value = bound instanceof PointFreeExpr keyword ? keyword.getLeft() : bound;
+      types.bind(parsed.getBind().getIdentifier(), value, fact);
     }
   }
 

@@ -32,7 +32,7 @@ public final class RuleLiterals {
           "Resource\\.id|\\w+\\.(resource|dependent|provider|group|member|parent|outermost|baseName|whole)|Precedes\\.(first|next)|PlacedWith\\.primary");
   private static final Pattern PRIMITIVE_FIELD =
       Pattern.compile(
-          "ConfiguredPrimitive\\.name|(Active|LastLocation|PastMove|ResourceUtilization)\\.resource");
+          "ConfiguredPrimitive\\.name|(Active|LastLocation|LastStart|PassedChecks|PastMove|ResourceUtilization)\\.resource");
   private static final Pattern NODE_FIELD =
       Pattern.compile("Node\\.id|\\w+\\.node|PastMove\\.(source|target)");
 

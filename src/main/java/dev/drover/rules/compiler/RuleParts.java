@@ -5,6 +5,7 @@ import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.RuleSourceText;
+import dev.drover.rules.source.TaskConstants;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -135,7 +136,7 @@ public final class RuleParts {
 
   private Part createPart(
       RuleFile file, int line, int start, int end, String text, SortedSet<String> imports) {
-    List<String> tokens = RuleSourceText.tokens(text);
+    List<String> tokens = RuleSourceText.tokens(TaskConstants.inline(text));
     StringBuilder content =
         new StringBuilder(file.stage()).append('\n').append(usedImports(imports, tokens));
     declaredFacts.forEach(

@@ -108,7 +108,7 @@ public final class SuspiciousRuleFinder {
   }
 
   /**
-   * Reads the rules of a directory, and checks the names of options in them.
+   * Reads the rules of a directory, and checks the names of options and the order of text in them.
    *
    * @param problems receives the problems
    */
@@ -119,6 +119,7 @@ public final class SuspiciousRuleFinder {
         RuleCompiler.translate(folder, new ArrayList<>()),
         (file, parsed) -> {
           problems.addAll(OptionCheck.check(file, parsed, vocabulary));
+          problems.addAll(TextOrderCheck.check(file, parsed, vocabulary));
           outlines.addAll(RuleOutline.read(file, parsed, vocabulary));
         });
     return outlines;

@@ -40,7 +40,7 @@ public record PolicyManifest(
   private static final Pattern KEY_OF_OTHER_FILES =
       Pattern.compile("(?m)^(scenario|steps|cluster|nodes|resources) *:");
 
-  private static final Pattern OWN_KEY = Pattern.compile("(?m)^(disable|replace|fail-closed) *:");
+  static final Pattern OWN_KEY = Pattern.compile("(?m)^(disable|replace|fail-closed) *:");
   private static final Pattern LINE_WITHOUT_CONTENT = Pattern.compile("\\s*(---\\s*)?(#.*)?");
 
   /** What a policy does with a built-in rule. */
@@ -97,12 +97,15 @@ public record PolicyManifest(
     }
     try {
       String text = YamlTreeReader.load(file);
-      return KEY_OF_OTHER_FILES.matcher(text).find() && !OWN_KEY.matcher(text).find()
-          ? Optional.empty()
-          : Optional.of(parse(text, file.toString()));
+      return isOtherFile(text) ? Optional.empty() : Optional.of(parse(text, file.toString()));
     } catch (InputException unreadable) {
       throw new InvalidRulesException(toRuleProblems(unreadable.problems()));
     }
+  }
+
+  /** Returns whether a text is a scenario or a cluster file, whatever its name is. */
+  static boolean isOtherFile(String text) {
+    return KEY_OF_OTHER_FILES.matcher(text).find() && !OWN_KEY.matcher(text).find();
   }
 
   /** Parses the text of a manifest. Its mistakes become part of the result. */

@@ -33,12 +33,12 @@ public record Release(String version, Map<String, Set<String>> fingerprints) {
 
   /**
    * Computes a short hash of a rule's stage, conditions and conclusions. Its name, comments, white
-   * space and the names of its variables do not count.
+   * space, the names of its variables and the spelling of its tasks do not count.
    */
   public static String fingerprint(RuleDescription rule) {
     Map<String, String> variables = new HashMap<>();
     String code =
-        RuleSourceText.tokens(rule.text(), TOKEN)
+        RuleSourceText.tokens(TaskConstants.inline(rule.text()), TOKEN)
             .skip(2) // the keyword and the name
             .map(
                 token ->

@@ -25,14 +25,12 @@ import org.jspecify.annotations.Nullable;
 /** Holds all files of a rules directory, sorted by the number of their stage and by their name. */
 public record RuleFolder(Path path, List<RuleFile> files) {
   private static final int MAX_FILES = 1_000;
+  static final int MAX_DEPTH = 4;
   static final int MAX_FILE_BYTES = 1 << 20;
   private static final long MAX_BYTES = 16 << 20;
 
   private static final Pattern STAGE_NAME = Pattern.compile("[1-9][0-9]?-[a-z]+");
-  private static final List<String> MISSPELT_MANIFESTS =
-      List.of("policy.yml", "Policy.yaml", "Policy.yml");
-  private static final String PATH_FORM =
-      "`<number>-<word>/<concern>.drl`, such as `3-score/location.drl`";
+  static final String PATH_FORM = "`<number>-<word>/<concern>.drl`, such as `3-score/location.drl`";
 
   /**
    * Reads the rules that decide if a user names a directory. For a {@link Policy}, these include
@@ -41,6 +39,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
    * @throws InvalidRulesException if the directory or a file in it cannot be used
    */
   public static RuleFolder read(Path folder) {
+    SkippedRuleFiles.reject(folder);
     List<RuleProblem> problems = new ArrayList<>();
     RuleFolder rules = read(folder, problems::add);
     InvalidRulesException.throwIfAny(problems);
@@ -66,17 +65,6 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   /** Reads a directory without a manifest, which contains all rules, as it is written. */
   public static RuleFolder readWholeCopy(Path folder) {
     RuleFolder rules = readFiles(folder);
-    if (!rules.hasAllStages()) {
-      for (String name : MISSPELT_MANIFESTS) {
-        if (Files.exists(folder.resolve(name))) {
-          throw invalid(
-              folder,
-              "`" + name + "`",
-              "a manifest named `" + PolicyManifest.FILE_NAME + "`",
-              "rename the file");
-        }
-      }
-    }
     if (rules.files().isEmpty()) {
       throw invalid(folder, "no rule files", PATH_FORM, null);
     }
@@ -146,7 +134,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   }
 
   private static List<Path> listRuleFiles(Path folder) {
-    try (Stream<Path> found = Files.walk(folder, 4, FileVisitOption.FOLLOW_LINKS)) {
+    try (Stream<Path> found = Files.walk(folder, MAX_DEPTH, FileVisitOption.FOLLOW_LINKS)) {
       List<Path> files =
           found
               .filter(path -> path.getFileName().toString().endsWith(".drl"))
@@ -172,6 +160,11 @@ public record RuleFolder(Path path, List<RuleFile> files) {
       Path folder, String found, String expected, @Nullable String suggestion) {
     return new InvalidRulesException(
         RuleProblem.of(folder.toString(), new Prose(found), expected, suggestion));
+  }
+
+  /** Returns whether a directory has the name of a stage. */
+  public static boolean isStage(String name) {
+    return STAGE_NAME.matcher(name).matches();
   }
 
   private static int stageNumber(Path file) {

@@ -5,10 +5,10 @@ import dev.drover.model.DateRange;
 import dev.drover.model.DurationParser;
 import dev.drover.model.IsoDateParser;
 import dev.drover.model.TimeZones;
+import dev.drover.model.VersionNumbers;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.config.ConditionExpression.AttributeTest;
 import dev.drover.model.config.ConditionExpression.DateTest;
-import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -18,7 +18,6 @@ import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
 import java.time.temporal.TemporalField;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +166,6 @@ public final class ConditionEvaluator {
     private static final Pattern INTEGER = Pattern.compile("\\s*([+-]?\\d{1,18})");
     private static final Pattern NUMBER =
         Pattern.compile("\\s*[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
-    private static final Pattern VERSION = Pattern.compile("\\s*(\\d+(?:\\.\\d+)*)");
     private static final Pattern GROUP_REFERENCE = Pattern.compile("%(\\d)");
 
     private AttributeConditions() {}
@@ -250,32 +248,12 @@ public final class ConditionEvaluator {
         return Double.compare(Double.parseDouble(actual), Double.parseDouble(expected));
       }
       return type.equals("version")
-          ? compareVersions(actual, expected)
+          ? VersionNumbers.compare(actual, expected)
           : actual.compareToIgnoreCase(expected);
     }
 
     private static boolean matchBoth(Pattern pattern, String one, String other) {
       return pattern.matcher(one).matches() && pattern.matcher(other).matches();
-    }
-
-    private static int compareVersions(String one, String other) {
-      List<BigInteger> oneSegments = parseVersion(one);
-      List<BigInteger> otherSegments = parseVersion(other);
-      for (int i = 0; i < Math.max(oneSegments.size(), otherSegments.size()); i++) {
-        BigInteger left = i < oneSegments.size() ? oneSegments.get(i) : BigInteger.ZERO;
-        BigInteger right = i < otherSegments.size() ? otherSegments.get(i) : BigInteger.ZERO;
-        if (!left.equals(right)) {
-          return left.compareTo(right);
-        }
-      }
-      return 0;
-    }
-
-    private static List<BigInteger> parseVersion(String version) {
-      Matcher matcher = VERSION.matcher(version);
-      return matcher.lookingAt()
-          ? Arrays.stream(matcher.group(1).split("\\.")).map(BigInteger::new).toList()
-          : List.of();
     }
 
     /**

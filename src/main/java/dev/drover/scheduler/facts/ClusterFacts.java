@@ -22,6 +22,7 @@ import dev.drover.model.fact.SelfFencingNode;
 import dev.drover.model.fact.Ticket;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.fact.WorkerSession;
+import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -51,6 +52,7 @@ final class ClusterFacts {
     facts.add(new Quorum(status.quorate(), status.quorate() || status.fenceWithoutQuorum()));
     options(state, now, defaults)
         .forEach((name, value) -> facts.add(new ClusterOption(name, value)));
+    ClockLag clockLag = status.memory().clockLag();
     FencingCoverage deviceReach = FencingCoverage.of(state.configuration());
     for (NodeTable.NodeEntry node : nodes.entries()) {
       facts.add(new Node(node.id(), node.name(), node.kind(), node.order(), node.score().value()));
@@ -94,11 +96,14 @@ final class ClusterFacts {
           facts.add(new NotifiedOfMaintenance(node.id()));
         }
       } else if (report != null) {
+        long joinedAt = joinedAt(report, clockLag);
         facts.add(
             new NodeMembership(
                 node.id(),
-                memberSince(report.membershipStatus(), now),
-                onlineSince(report.daemonStatus()),
+                memberSince(
+                    report.membershipStatus(),
+                    report.hadDaemonOnline() ? joinedAt : now.getEpochSecond()),
+                onlineSince(report.daemonStatus(), joinedAt),
                 lowerCase(report.join()),
                 lowerCase(report.expected())));
       }
@@ -141,21 +146,27 @@ final class ClusterFacts {
     return options;
   }
 
-  private static long memberSince(@Nullable String reported, Instant now) {
+  /** Returns when a node joined, in seconds since 1970; 1 if no leader has recorded that. */
+  private static long joinedAt(NodeState report, ClockLag clockLag) {
+    Long millis = report.get(NodeFlag.JOINED_AT);
+    return millis == null ? 1 : Math.max(1, MemoryFacts.seconds(clockLag.toPresentClock(millis)));
+  }
+
+  private static long memberSince(@Nullable String reported, long joinedAt) {
     if (reported == null) {
       return -1;
     }
     if (ValueParser.isTrue(reported) && !reported.strip().equals("1")) {
-      return now.getEpochSecond();
+      return joinedAt;
     }
     return ValueParser.isFalse(reported) ? 0 : ValueParser.parseLong(reported, -1);
   }
 
-  private static long onlineSince(@Nullable String reported) {
+  private static long onlineSince(@Nullable String reported, long joinedAt) {
     if (reported == null || reported.equalsIgnoreCase("offline")) {
       return 0;
     }
-    return reported.equalsIgnoreCase("online") ? 1 : ValueParser.parseLong(reported, 0);
+    return reported.equalsIgnoreCase("online") ? joinedAt : ValueParser.parseLong(reported, 0);
   }
 
   private static String lowerCase(@Nullable String text) {

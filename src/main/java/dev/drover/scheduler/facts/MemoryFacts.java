@@ -4,7 +4,9 @@ import dev.drover.model.fact.BecameTrue;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.LastNodeAttribute;
+import dev.drover.model.fact.LastStart;
 import dev.drover.model.fact.LastUnexpectedReboot;
+import dev.drover.model.fact.PassedChecks;
 import dev.drover.model.fact.PastMove;
 import dev.drover.model.fact.TrueSince;
 import dev.drover.model.fact.ValueParser;
@@ -15,6 +17,7 @@ import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.RememberedAttributes;
+import dev.drover.model.status.RememberedStart;
 import dev.drover.model.status.TrackedCondition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** Creates the facts about past fencings, reboots, moves and attribute values. */
+/** Creates the facts about past fencings, reboots, starts, moves, checks and attribute values. */
 public final class MemoryFacts {
   private MemoryFacts() {}
 
@@ -62,6 +65,15 @@ public final class MemoryFacts {
         long since = seconds(lag.toPresentClock(last.since()));
         facts.add(new LastLocation(each.getKey(), last.role(), id(nodes, last.node()), since));
       }
+    }
+    if (isRead.test(LastStart.class)) {
+      for (RememberedStart start : memory.lastStarts()) {
+        long time = seconds(lag.toPresentClock(start.time()));
+        facts.add(new LastStart(start.resource(), id(nodes, start.node()), time));
+      }
+    }
+    if (isRead.test(PassedChecks.class)) {
+      nodes.entries().forEach(node -> facts.addAll(PassedCheckFacts.of(node)));
     }
     if (isRead.test(PastMove.class)) {
       memory.locations().forEach((resource, last) -> addMoves(facts, resource, last, nodes, lag));
@@ -131,7 +143,7 @@ public final class MemoryFacts {
   }
 
   /** Rounds up, so that a wait that counts from this time is never too short. */
-  private static long seconds(long millis) {
+  static long seconds(long millis) {
     return -Math.floorDiv(-millis, 1000);
   }
 }

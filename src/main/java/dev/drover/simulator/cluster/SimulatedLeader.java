@@ -114,6 +114,12 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
     }
   }
 
+  /** Whether the rules of the latest decision read which health checks have passed. */
+  boolean readsPassedChecks() {
+    return latest != null
+        && latest.decision().decision().executionPolicy().timedWaits().readsPassedChecks();
+  }
+
   /** Returns what the rules decide about the current state. */
   public Decision currentDecision() {
     return latest != null && controller.state().equals(latestState)

@@ -116,7 +116,9 @@ public final class SimulatedMembership {
         boolean hadQuorum =
             parents.stream().anyMatch(snapshot -> snapshot.state.status().quorate());
         boolean hasQuorum = quorumCalculator.hasQuorum(newMembers.size(), hadQuorum);
-        updateMembers(partition, first.members, newMembers, nodeReports(parents), hasQuorum);
+        Map<String, NodeState> reports = nodeReports(parents);
+        recordReturns(partition, parents, newMembers, reports);
+        updateMembers(partition, first.members, newMembers, reports, hasQuorum);
         after.add(partition);
       }
     }
@@ -124,6 +126,30 @@ public final class SimulatedMembership {
         .filter(partition -> !after.contains(partition))
         .forEach(partition -> partition.leader().close());
     partitions = after;
+  }
+
+  /** Records that members join now if they were apart from the partition that had quorum. */
+  private void recordReturns(
+      Partition partition,
+      List<PartitionSnapshot> parents,
+      List<String> members,
+      Map<String, NodeState> reports) {
+    List<String> stayed =
+        parents.stream()
+            .filter(snapshot -> snapshot.state.status().quorate())
+            .findFirst()
+            .map(PartitionSnapshot::members)
+            .orElse(members);
+    for (String node : members) {
+      NodeState report = reports.get(node);
+      if (report != null && !stayed.contains(node)) {
+        NodeState joined = report.withFlag(NodeFlag.JOINED_AT, now().toEpochMilli());
+        reports.put(node, joined);
+        if (parents.get(0).members.contains(node)) {
+          partition.updateState(status -> status.node(node).copyChanges(report, joined));
+        }
+      }
+    }
   }
 
   /** Returns what the partition of each member reports about that member. */

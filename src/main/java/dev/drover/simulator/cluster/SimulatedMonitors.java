@@ -87,8 +87,8 @@ public final class SimulatedMonitors {
   }
 
   /**
-   * Lets the checks of a promotable instance pass with the first run of its monitor, unless the
-   * scenario has given one another result. A promotion may wait for that, although no time passes.
+   * Lets the checks of a service pass with the first run of its monitor, unless the scenario has
+   * given one another result. A promotion may wait for that, although no time passes.
    */
   void monitorBegan(OperationAssignment monitor) {
     PlannedOperation operation = monitor.operation();
@@ -101,11 +101,17 @@ public final class SimulatedMonitors {
             .toList();
     if (!applying.isEmpty()
         && OcfExitCode.isRunning(expected)
-        && ResourceConfig.isPromotable(options)
+        && (ResourceConfig.isPromotable(options) || isPassRead(operation))
         && applying.stream().allMatch(check -> passesAtOnce(check, service, operation.node()))) {
       String now = Long.toString(machines.clock().toEpochMilli());
       membership.setAttribute(operation.node(), CheckConfig.PASSED_AT + service, now);
     }
+  }
+
+  /** Without a rule that reads it, the pass of a plain service would only cost a decision. */
+  private boolean isPassRead(PlannedOperation monitor) {
+    return !CheckConfig.NODE_AGENT.equals(monitor.entry().agent())
+        && membership.partitions().stream().anyMatch(each -> each.leader().readsPassedChecks());
   }
 
   private boolean passesAtOnce(CheckConfig check, String service, String node) {

@@ -1,6 +1,7 @@
 package dev.drover.simulator.exploration;
 
 import dev.drover.format.Sha256;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -43,7 +44,9 @@ final class StateFingerprint {
     // Faults change no other part of the configuration.
     text.append(step.configuration().nodes());
     for (PartitionView view : step.views()) {
-      ReportedClusterStatus status = view.state().status();
+      // The histories show the starts that still matter.
+      ClusterMemory memory = view.state().status().memory().withStarts(List.of());
+      ReportedClusterStatus status = view.state().status().withMemory(memory);
       text.append(view.members())
           .append(status.with(status.quorate(), List.of(), status.tickets()));
       status.nodes().stream()

@@ -8,6 +8,8 @@ import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.task.TaskName;
@@ -84,6 +86,9 @@ public record StatusInjections(
     }
     for (String node : nodesUp) {
       lines.add("Bringing node " + node + " online");
+      if (state.status().findNode(node).filter(NodeState::belongsToCluster).isEmpty()) {
+        status.node(node).set(NodeFlag.JOINED_AT, now.toEpochMilli());
+      }
       status.node(node).markOnline();
     }
     for (String node : nodesDown) {

@@ -15,6 +15,7 @@ import io.cucumber.messages.types.Background;
 import io.cucumber.messages.types.Envelope;
 import io.cucumber.messages.types.Feature;
 import io.cucumber.messages.types.FeatureChild;
+import io.cucumber.messages.types.GherkinDocument;
 import io.cucumber.messages.types.Location;
 import io.cucumber.messages.types.ParseError;
 import io.cucumber.messages.types.Pickle;
@@ -29,11 +30,11 @@ import io.cucumber.messages.types.Step;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -41,6 +42,9 @@ import java.util.function.Consumer;
  * Reads the scenarios of feature files. {@code docs/reference/gherkin-steps.md} lists the steps.
  */
 public final class FeatureReader {
+  /** Further scenarios are not read. */
+  private static final int MAX_PROBLEMS = 30;
+
   private static final List<String> KEYWORDS =
       List.of(
           "Feature:",
@@ -91,15 +95,8 @@ public final class FeatureReader {
   }
 
   private List<Scenario> read(String text) throws InputException {
-    List<Envelope> parsed =
-        GherkinParser.builder()
-            .includeSource(false)
-            .build()
-            .parse(
-                Envelope.of(
-                    new Source(
-                        file.toString(), text, SourceMediaType.TEXT_X_CUCUMBER_GHERKIN_PLAIN)))
-            .toList();
+    checkLimits(text);
+    List<Envelope> parsed = parse(text, true);
     Set<InputProblem> problems = new LinkedHashSet<>();
     List<String> lines = text.lines().toList();
     parsed.stream()
@@ -116,12 +113,15 @@ public final class FeatureReader {
                   .run();
             });
     List<Scenario> scenarios = new ArrayList<>();
-    Set<String> names = new HashSet<>();
+    Map<String, Integer> names = new HashMap<>();
     for (Pickle pickle : parsed.stream().flatMap(each -> each.getPickle().stream()).toList()) {
       try {
         scenarios.add(readScenario(pickle, uniqueName(pickle.getName(), names)));
       } catch (InputException invalid) {
         problems.addAll(invalid.problems());
+      }
+      if (problems.size() >= MAX_PROBLEMS) {
+        break;
       }
     }
     if (scenarios.isEmpty() && problems.isEmpty()) {
@@ -135,11 +135,37 @@ public final class FeatureReader {
     return List.copyOf(scenarios);
   }
 
-  /** Adds a number to a name that another example of the same outline has. */
-  private static String uniqueName(String name, Set<String> names) {
+  private void checkLimits(String text) throws InputException {
+    FeatureLimits limits = new FeatureLimits(file.toString());
+    limits.check(text);
+    for (Envelope each : parse(text, false)) {
+      Optional<Feature> feature = each.getGherkinDocument().flatMap(GherkinDocument::getFeature);
+      if (feature.isPresent()) {
+        limits.check(feature.get());
+      }
+    }
+  }
+
+  private List<Envelope> parse(String text, boolean expandsOutlines) {
+    Source source =
+        new Source(file.toString(), text, SourceMediaType.TEXT_X_CUCUMBER_GHERKIN_PLAIN);
+    return GherkinParser.builder()
+        .includeSource(false)
+        .includePickles(expandsOutlines)
+        .build()
+        .parse(Envelope.of(source))
+        .toList();
+  }
+
+  /**
+   * Adds a number to a name that another example of the same outline has.
+   *
+   * @param lastNumbers the last number that was added to each name in use
+   */
+  private static String uniqueName(String name, Map<String, Integer> lastNumbers) {
     String unique = name;
-    for (int i = 2; !names.add(unique); i++) {
-      unique = name + " (" + i + ")";
+    while (lastNumbers.putIfAbsent(unique, 1) != null) {
+      unique = name + " (" + lastNumbers.merge(name, 1, Integer::sum) + ")";
     }
     return unique;
   }

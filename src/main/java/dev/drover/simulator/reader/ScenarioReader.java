@@ -4,6 +4,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
 import dev.drover.format.cib.CibReader;
+import dev.drover.format.foreign.ForeignFormat;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
@@ -25,9 +26,13 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,6 +44,15 @@ import org.jspecify.annotations.Nullable;
  * describes the format.
  */
 public final class ScenarioReader {
+  /** A time with an offset such as {@code Z}, {@code +02}, {@code +0200} or {@code +02:00}. */
+  private static final DateTimeFormatter CLOCK_FORMAT =
+      new DateTimeFormatterBuilder()
+          .parseCaseInsensitive()
+          .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+          .appendPattern("[ ][XXXXX][XXXX][X]")
+          .toFormatter(Locale.ROOT)
+          .withResolverStyle(ResolverStyle.STRICT);
+
   private static final List<String> KEYS =
       List.of(
           "scenario", "about", "tags", "cluster", "start", "quorum", "clock", "always", "steps");
@@ -205,9 +219,9 @@ public final class ScenarioReader {
       if (file.isXml()) {
         return withStart(CibReader.readNew(file.content(), file.name(), onWarning), start);
       }
-      YamlNode root =
-          YamlTreeReader.parse(
-              YamlTreeReader.load(file.content(), clusterFileProblems), clusterFileProblems);
+      String text = YamlTreeReader.load(file.content(), clusterFileProblems);
+      ForeignFormat.reject(text, file.name(), "a cluster file or a CIB");
+      YamlNode root = YamlTreeReader.parse(text, clusterFileProblems);
       ClusterState state = ClusterFileReader.read(root, clusterFileProblems, start);
       clusterFileProblems.throwIfAny();
       return state;
@@ -281,7 +295,7 @@ public final class ScenarioReader {
       return DEFAULT_START_TIME;
     }
     try {
-      return OffsetDateTime.parse(text.replace(' ', 'T')).toInstant();
+      return OffsetDateTime.parse(text.replaceFirst(" ", "T"), CLOCK_FORMAT).toInstant();
     } catch (DateTimeException e) {
       mapReader.reject("clock", text, "a time such as 2026-01-31T12:00:00Z");
       return DEFAULT_START_TIME;

@@ -71,7 +71,7 @@ enum SentenceParameter {
   RESOURCE_STATE("managed|unmanaged|blocked|failed", text -> text),
   TICKET("granted|revoked|in standby", SentenceParameter::withoutIn),
   DURATION(
-      "\\d+ (?:second|minute|hour|day)s?",
+      "\\d+(?:\\.\\d+)? (?:second|minute|hour|day)s?",
       text -> text.substring(0, text.indexOf(' ') + 2).replace(" ", "")),
   TIMES(
       "once|twice|\\d+ times|every time|whenever it is tried",

@@ -8,6 +8,7 @@ import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
+import dev.drover.model.CompoundDuration;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -64,7 +65,9 @@ final class OptionSchema {
         int limit = type == OptionType.PORT ? 65_535 : 999_999_999;
         boolean isSigned = type != OptionType.PORT && type != OptionType.DURATION;
         schema.put("minimum", isSigned ? -limit : 0).put("maximum", limit);
-        schema.put("pattern", "^(" + type.regex() + ")$");
+        boolean isDuration = type == OptionType.DURATION || type == OptionType.SIGNED_DURATION;
+        String compound = isDuration ? "|" + CompoundDuration.REGEX : "";
+        schema.put("pattern", "^(" + type.regex() + compound + ")$");
       }
       case PERCENTAGE -> schema.put("type", "string").put("pattern", "^(" + type.regex() + ")$");
       default -> {

@@ -41,7 +41,7 @@ class TypingMistakesTest {
         "operations: {monitor: {timeout: 20s}} | c:5:27: found a monitor without `interval`, expected that key hint: use `interval: 0` to set the options of a probe",
         "operations: {start: {timeout: -5s}} | c:5:35: found `-5s`, expected a duration such as 30s, 5min or PT1H for timeout",
         "operations: {start: {timeout: 1 min}} | c:5:35: found `1 min`, expected a duration such as 30s, 5min or PT1H for timeout hint: did you mean `60s`?",
-        "operations: {start: {timeout: 1h30m}} | c:5:35: found `1h30m`, expected a duration such as 30s, 5min or PT1H for timeout",
+        "operations: {start: {timeout: 1h30}} | c:5:35: found `1h30`, expected a duration such as 30s, 5min or PT1H for timeout",
         "operations: [{operation: monitor, interval: 60s}, {operation: monitor, interval: 1min}] | c:5:55: found `monitor` again with the interval 1min, expected another interval than on line 5, because only the first one is used",
         "operations: [{operation: monitor, interval: 60s}, {operation: monitor, interval: 60s}] | c:5:17: found monitor with interval 60s twice, expected each operation once with the same interval",
         "operations: {monitor: -10foo} | c:5:27: found `-10foo`, expected an interval: a duration such as 30s, 5min or PT1H",

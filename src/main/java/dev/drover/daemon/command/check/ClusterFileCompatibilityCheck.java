@@ -6,7 +6,9 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.executor.SecretFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.configuration.CheckMistake;
+import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.SimplifiedDuration;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlTreeReader;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +51,7 @@ public record ClusterFileCompatibilityCheck(
 
   private static final int INFINITE_ATTEMPTS_PROTOCOL_VERSION = 3;
   private static final int SECRET_FILES_PROTOCOL_VERSION = 4;
+  private static final int COMPOUND_DURATION_PROTOCOL_VERSION = 5;
   private static final String UPGRADE = "start or upgrade every member first";
 
   /**
@@ -99,6 +103,42 @@ public record ClusterFileCompatibilityCheck(
         && findScalarAlias(present.configurationName(), present.configurationText()).isEmpty()) {
       String found = "%s:%d: found an alias of a single value".formatted(name, alias.get().line());
       rejectOlder(formerMembers, found, "repeat the value, or " + UPGRADE);
+    }
+  }
+
+  /**
+   * Checks the durations with a fraction or several units that the present file does not have.
+   *
+   * @throws IllegalArgumentException if a member may not be able to read them
+   */
+  public void checkAddedDurations(
+      String name, String text, String presentName, String presentText) {
+    List<String> older = membersBefore(COMPOUND_DURATION_PROTOCOL_VERSION);
+    List<SimplifiedDuration> durations =
+        older.isEmpty() ? List.of() : findCompoundDurations(name, text);
+    if (durations.isEmpty()) {
+      return;
+    }
+    // Earlier releases stored some of them, such as in an option of the user's own.
+    Set<List<String>> stored =
+        findCompoundDurations(presentName, presentText).stream()
+            .map(each -> List.of(each.key(), each.written()))
+            .collect(Collectors.toSet());
+    for (SimplifiedDuration each : durations) {
+      if (!stored.contains(List.of(each.key(), each.written()))) {
+        String found = "%s:%d: found `%s`".formatted(name, each.position().line(), each.written());
+        rejectOlder(older, found, "write `%s`, or %s".formatted(each.simple(), UPGRADE));
+      }
+    }
+  }
+
+  private static List<SimplifiedDuration> findCompoundDurations(String name, String text) {
+    try {
+      return ConfigurationTextReader.isCibName(name) || text.isBlank()
+          ? List.of()
+          : ClusterFileReader.findCompoundDurations(text, name);
+    } catch (InputException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
   }
 

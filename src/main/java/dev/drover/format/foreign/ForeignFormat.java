@@ -1,4 +1,4 @@
-package dev.drover.cli.common;
+package dev.drover.format.foreign;
 
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
@@ -11,8 +11,12 @@ public enum ForeignFormat {
   PCS("the output of `pcs config`", "^(Corosync Nodes|Pacemaker Nodes|Fencing Levels):"),
   CRM_SHELL(
       "the output of `crm configure show`",
-      "^(node \\S+|primitive \\S+ \\S+|property \\S+)( \\\\)?$"),
+      "^(node \\S+|primitive \\S+ \\S+|property \\S+)( \\\\)?$|^node \\d+: \\S+( \\\\)?$|^primitive [\\w.-]+ \\S+ (params|op|meta) "),
   COROSYNC("a Corosync configuration (`corosync.conf`)", "^(totem|nodelist|quorum)\\s*\\{"),
+  KEEPALIVED(
+      "a keepalived configuration (`keepalived.conf`)",
+      "^(global_defs|(vrrp_instance|vrrp_script|vrrp_sync_group|virtual_server) [^{\\n]+?)\\s*\\{",
+      "Drover cannot convert it; write a cluster file with an `ocf:heartbeat:IPaddr2` resource for each virtual address, and `checks` for each `vrrp_script`"),
   FEATURE("a feature", "^Feature:", "use `drover test` to run it");
 
   private final String description;
@@ -38,12 +42,21 @@ public enum ForeignFormat {
    * @throws InputException if the text has one of these formats
    */
   public static void reject(String text, String name) throws InputException {
+    reject(text, name, "a cluster file, a scenario or a CIB");
+  }
+
+  /**
+   * Checks a text where only some of Drover's formats are possible.
+   *
+   * @throws InputException if the text has one of these formats
+   */
+  public static void reject(String text, String name, String expected) throws InputException {
     for (ForeignFormat format : values()) {
       if (format.mark.matcher(text).find()) {
         throw new InputException(
             name,
             new Prose(format.description),
-            "a cluster file, a scenario or a CIB",
+            expected,
             format == COROSYNC ? suggestInit(text, name) : format.suggestion);
       }
     }

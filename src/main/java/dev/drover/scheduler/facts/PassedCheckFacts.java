@@ -1,0 +1,49 @@
+package dev.drover.scheduler.facts;
+
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.fact.PassedChecks;
+import dev.drover.model.fact.ValueParser;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the services whose health checks have passed since they started. */
+final class PassedCheckFacts {
+  private PassedCheckFacts() {}
+
+  static List<PassedChecks> of(NodeTable.NodeEntry node) {
+    NodeState report = node.report();
+    if (report == null || report.wasLost() || report.wentOffline()) {
+      return List.of();
+    }
+    List<PassedChecks> facts = new ArrayList<>();
+    for (ResourceHistory history : report.history()) {
+      OperationRecord latest = history.latestOperation().orElse(null);
+      if (latest == null || !history.mayBeActive() || isStartingOrStopping(latest)) {
+        continue;
+      }
+      String resource = latest.resource();
+      long passedAt = time(report, CheckConfig.PASSED_AT + resource);
+      if (passedAt > 0 && passedAt != time(report, CheckConfig.OUTDATED_PASS + resource)) {
+        boolean stillPasses =
+            !latest.hasFailed()
+                && time(report, CheckConfig.FAILED_AT + resource) <= passedAt
+                && time(report, CheckConfig.FAILING_AT + resource) <= passedAt;
+        facts.add(
+            new PassedChecks(resource, node.id(), MemoryFacts.seconds(passedAt), stillPasses));
+      }
+    }
+    return facts;
+  }
+
+  private static boolean isStartingOrStopping(OperationRecord latest) {
+    return latest.runningTask() == Task.START || latest.runningTask() == Task.STOP;
+  }
+
+  private static long time(NodeState report, String attribute) {
+    return ValueParser.parseLong(report.attributes().getOrDefault(attribute, ""), 0);
+  }
+}
