@@ -53,7 +53,7 @@ public final class MessageCodec {
    * power status during a fencing delay, and the list of nodes can be replicated. Since version 3,
    * members report their health. Since version 4, they know watchdog levels and requests for
    * fencing. Since version 5, nodes know more settings of health checks, and answer questions about
-   * them.
+   * them. They also read witnesses, and durations with a fraction or several units.
    */
   public static final int VERSION = 5;
 

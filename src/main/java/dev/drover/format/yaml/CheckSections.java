@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 
 /** Converts the sections {@code checks} and {@code roles} to resource options, and back. */
 public final class CheckSections {
+  private static final List<String> DURATION_KEYS =
+      List.of("interval", "timeout", "startup", "advances-within", "publish-interval");
+
   private CheckSections() {}
 
   /** Returns the options of a primitive, with one more set if it has these sections. */
@@ -52,6 +55,10 @@ public final class CheckSections {
             .filter(value -> CheckConfig.KEYS.contains(key))
             .ifPresent(value -> settings.put(key, value));
       }
+    }
+    for (String key : DURATION_KEYS) {
+      settings.computeIfPresent(
+          key, (same, value) -> problems.simplifyDuration(key, value, check.valuePosition(key)));
     }
     CheckConfig read = new CheckConfig(name, settings);
     for (CheckMistake each : CheckMistake.findAll(read)) {

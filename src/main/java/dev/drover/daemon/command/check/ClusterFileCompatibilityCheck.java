@@ -5,7 +5,9 @@ import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.configuration.CheckMistake;
+import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.SimplifiedDuration;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlTreeReader;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +53,7 @@ public record ClusterFileCompatibilityCheck(
   private static final int WITNESSES_PROTOCOL_VERSION = 5;
   private static final int INFINITE_ATTEMPTS_PROTOCOL_VERSION = 3;
   private static final int SECRET_FILES_PROTOCOL_VERSION = 4;
+  private static final int COMPOUND_DURATION_PROTOCOL_VERSION = 5;
   private static final String UPGRADE = "start or upgrade every member first";
 
   /**
@@ -138,6 +142,42 @@ public record ClusterFileCompatibilityCheck(
           olderNodes(NodeProtocolVersions.CHECK_DETAILS_VERSION, configuration, isInUse),
           name + ": found " + found.get(),
           "start or upgrade every node first");
+    }
+  }
+
+  /**
+   * Checks the durations with a fraction or several units that the present file does not have.
+   *
+   * @throws IllegalArgumentException if a member may not be able to read them
+   */
+  public void checkAddedDurations(
+      String name, String text, String presentName, String presentText) {
+    List<String> older = membersBefore(COMPOUND_DURATION_PROTOCOL_VERSION);
+    List<SimplifiedDuration> durations =
+        older.isEmpty() ? List.of() : findCompoundDurations(name, text);
+    if (durations.isEmpty()) {
+      return;
+    }
+    // Earlier releases stored some of them, such as in an option of the user's own.
+    Set<List<String>> stored =
+        findCompoundDurations(presentName, presentText).stream()
+            .map(each -> List.of(each.key(), each.written()))
+            .collect(Collectors.toSet());
+    for (SimplifiedDuration each : durations) {
+      if (!stored.contains(List.of(each.key(), each.written()))) {
+        String found = "%s:%d: found `%s`".formatted(name, each.position().line(), each.written());
+        rejectOlder(older, found, "write `%s`, or %s".formatted(each.simple(), UPGRADE));
+      }
+    }
+  }
+
+  private static List<SimplifiedDuration> findCompoundDurations(String name, String text) {
+    try {
+      return ConfigurationTextReader.isCibName(name) || text.isBlank()
+          ? List.of()
+          : ClusterFileReader.findCompoundDurations(text, name);
+    } catch (InputException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
   }
 
