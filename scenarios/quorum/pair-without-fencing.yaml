@@ -41,6 +41,8 @@ steps:
       - {runs: web, on: elm}
   - when:
       - comes-up: ash
+    then:
+      - {runs: web, on: elm}
   - step: a member that shuts down hands its services over
     when:
       - shuts-down: elm

@@ -21,6 +21,8 @@ steps:
   - when:
       - network: heals
       - comes-up: ash
+    then:
+      - {runs: web, on: elm}
   - when:
       - loses-power: arbiter
     then:

@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.model.task.Task;
 import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
@@ -255,14 +256,8 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
     world.machines().stopAnswering(node, node + " leaves the cluster");
     partition.setMembers(
         partition.members().stream().filter(member -> !member.equals(node)).toList());
-    world
-        .timer()
-        .schedule(
-            Duration.ZERO,
-            () -> {
-              world.pair().memberIsOff(partition, node);
-              world.membership().update();
-            });
+    world.pair().memberHasLeft(node);
+    world.timer().schedule(Duration.ZERO, () -> world.membership().update());
   }
 
   @Override

@@ -76,7 +76,14 @@ public final class SimulatedPair {
     }
   }
 
-  /** Lets the other member continue alone, because a node has left, or is certainly off. */
+  /** Lets the other member continue alone, because a node has shut down in order. */
+  void memberHasLeft(String node) {
+    if (members.contains(node)) {
+      soleVoter = partnerOf(node);
+    }
+  }
+
+  /** Lets the other member continue alone, because a node is certainly off. */
   public void memberIsOff(Partition partition, String node) {
     if (members.contains(node) && partition.contains(partnerOf(node))) {
       soleVoter = partnerOf(node);

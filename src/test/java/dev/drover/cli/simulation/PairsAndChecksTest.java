@@ -3,6 +3,7 @@ package dev.drover.cli.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
