@@ -108,7 +108,7 @@ final class PlanBasis {
     return decision
         .executionPolicy()
         .withTimedWaits(
-            new TimedWaits(List.of(), null, all.readsFencings(), false, false, all.conditions()));
+            new TimedWaits(List.of(), null, all.readsFencings(), false, all.conditions()));
   }
 
   /** What an executed action does, without the reason for it. */

@@ -9,7 +9,6 @@ import dev.drover.model.fact.ConditionHolds;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.MustStop;
-import dev.drover.model.fact.PassedChecks;
 import dev.drover.model.fact.PastMove;
 import dev.drover.model.fact.Placed;
 import dev.drover.model.fact.RecheckAt;
@@ -224,7 +223,6 @@ final class WaitFacts {
             .orElse(null),
         session.isReadByRules(LastFencing.class),
         session.isReadByRules(LastLocation.class) || session.isReadByRules(PastMove.class),
-        session.isReadByRules(PassedChecks.class),
         findConditions());
   }
 

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param nextDecision when the cluster must decide again; null if no rule waits for a time
  * @param readsFencings whether a rule reads past fencings, so that fencing needs a new decision
  * @param readsLocations whether a rule reads past locations or moves
- * @param readsPassedChecks whether a rule reads which health checks have passed
  * @param conditions the conditions whose duration the cluster is to remember
  */
 public record TimedWaits(
@@ -21,11 +20,9 @@ public record TimedWaits(
     @Nullable Instant nextDecision,
     boolean readsFencings,
     boolean readsLocations,
-    boolean readsPassedChecks,
     Set<ConditionHolds> conditions) {
   /** No rule waits or reads the cluster's memory. */
-  public static final TimedWaits NONE =
-      new TimedWaits(List.of(), null, false, false, false, Set.of());
+  public static final TimedWaits NONE = new TimedWaits(List.of(), null, false, false, Set.of());
 
   /**
    * A time before which a resource may not start.
