@@ -1,6 +1,5 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.model.task.Task;
 import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
