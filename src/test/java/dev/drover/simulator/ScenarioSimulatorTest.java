@@ -168,7 +168,7 @@ class ScenarioSimulatorTest {
     ScenarioSimulator simulator = createTwoNodeCluster();
     StepReport step = runStep(simulator, new AgentEvent.OperationHangs("shop", "start", null, 1));
     assertEquals(
-        List.of("start shop on dock (failed)", "start shop on dock", "monitor shop on dock"),
+        List.of("start shop on dock (timed out)", "start shop on dock", "monitor shop on dock"),
         describeActions(step));
     assertEquals(Duration.ofSeconds(22), Duration.between(START_TIME, step.endTime()));
   }
