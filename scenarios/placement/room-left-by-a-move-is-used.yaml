@@ -26,6 +26,8 @@ cluster:
 steps:
   - when:
       - fails: {resource: build, operation: monitor, on: n3, code: 7, times: 1}
+    then:
+      - {stopped: build}
   - when:
       - fails: {resource: db, operation: monitor, on: n1, code: 7, times: 1}
     then:
