@@ -135,7 +135,9 @@ class RealFailoverTest {
       cluster.shutDownTogether("a", "b", "c");
 
       assertEquals(0, exitCode.get(1, TimeUnit.MINUTES), out::toString);
-      assertEquals("a, b, c have stopped\n", out.toString());
+      assertEquals(
+          "warning: web would be down afterwards: no node is left\na, b, c have stopped\n",
+          out.toString());
       assertEquals(
           List.of(),
           Stream.of("a", "b", "c").filter(node -> cluster.isRunning("web", node)).toList());
