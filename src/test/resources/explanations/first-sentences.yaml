@@ -596,8 +596,8 @@ steps:
   - when: [{fence-device-fails: san}]
 ---
 scenario: check-fails-on-all-nodes
-# why app: app runs on n2: it keeps restarting, last at 2026-01-01 00:19:24Z, because its check `up` fails on n1 and n2.
-# formerly app: app runs on n2: it moved there at 2026-01-01 00:02:48Z, after it or a colocated resource failed on n1.
+# why app: app runs on n2: it keeps restarting, last at 2026-01-01 00:19:47Z, because its check `up` fails on n1 and n2.
+# formerly app: app runs on n2: it moved there at 2026-01-01 00:01:48Z, after it or a colocated resource failed on n1.
 cluster:
   nodes: [n1, n2]
   defaults: {resource: {resource-stickiness: 100, migration-threshold: 2}}
@@ -609,7 +609,7 @@ steps:
   - when: [{check: {name: up, fails: true}}, {time-passes: 20min}]
 ---
 scenario: check-passes-again
-# why app: app runs on n2: it moved there at 2026-01-01 00:02:48Z, after its check `up` failed on n1; it stays because of its `resource-stickiness`.
+# why app: app runs on n2: it moved there at 2026-01-01 00:01:48Z, after its check `up` failed on n1; it stays because of its `resource-stickiness`.
 cluster:
   nodes: [n1, n2]
   defaults: {resource: {resource-stickiness: 100, migration-threshold: 2}}
@@ -622,8 +622,8 @@ steps:
   - when: [{check: {name: up}}, {time-passes: 2min}]
 ---
 scenario: check-of-a-member-fails-on-all-nodes
-# why site: site runs on n2: app keeps restarting, last at 2026-01-01 00:19:27Z, because its check `up` fails on n1 and n2.
-# why ip: ip runs on n2: it moved there at 2026-01-01 00:02:50Z, after the check `up` of app failed on n1.
+# why site: site runs on n2: app keeps restarting, last at 2026-01-01 00:19:50Z, because its check `up` fails on n1 and n2.
+# why ip: ip runs on n2: it moved there at 2026-01-01 00:01:50Z, after the check `up` of app failed on n1.
 cluster:
   nodes: [n1, n2]
   defaults: {resource: {resource-stickiness: 100, migration-threshold: 2}}
@@ -635,7 +635,7 @@ steps:
   - when: [{check: {name: up, fails: true}}, {time-passes: 20min}]
 ---
 scenario: check-of-a-clone-fails-on-all-nodes
-# why apps: apps runs on n1 and n2: app keeps restarting, last at 2026-01-01 00:19:24Z, because its check `up` fails on n1 and n2.
+# why apps: apps runs on n1 and n2: app keeps restarting, last at 2026-01-01 00:19:47Z, because its check `up` fails on n1 and n2.
 cluster:
   nodes: [n1, n2]
   defaults: {resource: {resource-stickiness: 100, migration-threshold: 2}}
@@ -647,7 +647,7 @@ steps:
   - when: [{check: {name: up, fails: true}}, {time-passes: 20min}]
 ---
 scenario: check-of-one-instance-keeps-failing
-# why apps: apps runs on n1 and n2: app keeps restarting, last at 2026-01-01 00:19:24Z, because a check fails on n1 (check `up` failed: no response).
+# why apps: apps runs on n1 and n2: app keeps restarting, last at 2026-01-01 00:19:47Z, because a check fails on n1 (check `up` failed: no response).
 cluster:
   nodes: [n1, n2]
   defaults: {resource: {resource-stickiness: 100}}
@@ -659,7 +659,7 @@ steps:
   - when: [{check: {name: up, fails: true, on: n1}}, {time-passes: 20min}]
 ---
 scenario: check-of-one-instance-has-failed-once
-# why apps: apps runs on n1 and n2: app was restarted at 2026-01-01 00:01:25Z, after a check failed on n1 (check `up` failed: no response), and has not passed since.
+# why apps: apps runs on n1 and n2: app was restarted at 2026-01-01 00:00:25Z, after a check failed on n1 (check `up` failed: no response), and has not passed since.
 cluster:
   nodes: [n1, n2]
   defaults: {resource: {resource-stickiness: 100}}

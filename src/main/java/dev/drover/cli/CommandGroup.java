@@ -31,7 +31,7 @@ record CommandGroup(String title, String names) {
           new CommandGroup("Configure", "create update delete meta op utilization defaults"),
           new CommandGroup("Groups and clones", "group ungroup clone promotable master unclone"),
           new CommandGroup("Control", "enable disable restart move ban clear manage unmanage"),
-          new CommandGroup("Recover", "cleanup refresh skip-wait unguard debug"),
+          new CommandGroup("Recover", "check cleanup refresh skip-wait unguard debug"),
           new CommandGroup("Find agents", "agents describe standards providers"));
   static final Map<String, List<CommandGroup>> BY_COMMAND =
       Map.of("drover", TOP, "resource", RESOURCE);

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Explains why a service is down at the end of a simulation, and finds the remedy. */
@@ -25,10 +24,6 @@ final class OutageCauses {
   private static final int MAX_SEARCHES = 10;
 
   private static final int MAX_CLAUSES = 3;
-
-  /** The settings that operators turn on for a while. Any other one may protect the service. */
-  private static final Set<String> TEMPORARY_SETTINGS =
-      Set.of("standby", "maintenance", "maintenance-mode", "is-managed", "target-role");
 
   private final DeviceResults devices;
   private final Map<List<String>, String> commands = new HashMap<>();
@@ -134,7 +129,7 @@ final class OutageCauses {
     return switch (reference.kind()) {
       case FAILURES, CONSTRAINT -> true;
       case NODE_ATTRIBUTE, RESOURCE_OPTION, CLUSTER_OPTION ->
-          TEMPORARY_SETTINGS.contains(reference.name());
+          StateReferenceCommands.isTemporarySetting(reference);
       case NODE, QUORUM, TICKET, PROMOTION_SCORE, UTILIZATION -> false;
     };
   }

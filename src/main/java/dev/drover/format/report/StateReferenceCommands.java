@@ -6,6 +6,7 @@ import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation.Advice;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -14,7 +15,15 @@ import java.util.stream.Collectors;
  * there is no command for that.
  */
 public final class StateReferenceCommands {
+  private static final Set<String> TEMPORARY_SETTINGS =
+      Set.of("standby", "maintenance", "maintenance-mode", "is-managed", "target-role");
+
   private StateReferenceCommands() {}
+
+  /** Whether operators turn a setting on for a while. Any other one may protect the service. */
+  public static boolean isTemporarySetting(StateReference setting) {
+    return TEMPORARY_SETTINGS.contains(setting.name());
+  }
 
   /** Returns a command, ready to be copied; empty if no command can do that. */
   public static Optional<String> of(StateReference reference) {
