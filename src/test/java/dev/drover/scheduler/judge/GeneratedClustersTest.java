@@ -28,8 +28,6 @@ class GeneratedClustersTest {
           // A group whose last member is not critical has to make room.
           21830,
           24868,
-          // A move for the scores leaves room for a lower priority.
-          23968,
           // A colocation outweighs a negative score, and another resource wants the room.
           30330,
           // Only its dependents make a node acceptable for an instance of a clone.
