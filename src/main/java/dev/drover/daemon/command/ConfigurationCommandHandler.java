@@ -168,6 +168,7 @@ record ConfigurationCommandHandler(
         configuration,
         present.snapshot().configurationName(),
         present.state().configuration());
+    compatibilityCheck.checkAddedKeysOfChecks(file.name(), file.text(), present.snapshot());
     return configuration;
   }
 

@@ -62,7 +62,7 @@ public record RequestAgent(ProgramRunner programs, EndpointClient endpoints)
     return result.errorOutput().isEmpty()
         ? result
         : result.withOutput(
-            result.output(), Secrets.ofCommand(command).maskKnown(result.errorOutput()));
+            result.output(), Secrets.ofCommand(command).maskText(result.errorOutput()));
   }
 
   private static AgentResult toResult(EndpointClient.Outcome outcome, CheckSecrets secrets) {

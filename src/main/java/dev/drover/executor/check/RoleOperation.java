@@ -31,6 +31,7 @@ public final class RoleOperation {
   private final Duration startTime;
   private RunningCall running = () -> {};
   private boolean isCancelled;
+  private boolean wasSeenRunning;
 
   public RoleOperation(
       ResourceAgent agents, TaskTimer timer, AgentCall call, Consumer<AgentResult> whenEnded) {
@@ -164,7 +165,11 @@ public final class RoleOperation {
   /** A service that has exited never answers, and another node may be waiting to take over. */
   private void awaitRoleUnlessExited(String role, AgentResult state) {
     OperationResult result = state.operationResult();
-    if (result.status() == OperationResult.DONE && result.exitCode() == OcfExitCode.NOT_RUNNING) {
+    wasSeenRunning |= RequestAgent.findProblem(state) == null;
+    // An init script can return from its start before its status finds the service.
+    if ((wasSeenRunning || call.task() != Task.START)
+        && result.status() == OperationResult.DONE
+        && result.exitCode() == OcfExitCode.NOT_RUNNING) {
       reportExit(state);
     } else {
       timer.schedule(QUERY_INTERVAL, () -> awaitRole(role));

@@ -81,14 +81,26 @@ public final class CheckSections {
 
   /** Whether a check in a file has a map or list as {@code post}, which 0.4.0 cannot read. */
   public static boolean hasStructuredBody(YamlNode node) {
+    return findChecks(node)
+        .map(check -> YamlNodes.get(check, "post"))
+        .anyMatch(body -> body != null && !(body instanceof YamlNode.Scalar));
+  }
+
+  /** Returns the keys of all checks in a file, also those of templates that nothing uses. */
+  public static Stream<String> findKeys(YamlNode node) {
+    return findChecks(node).flatMap(check -> check.entries().keySet().stream());
+  }
+
+  private static Stream<YamlNode.Mapping> findChecks(YamlNode node) {
     if (node instanceof YamlNode.Mapping map) {
-      return YamlNodes.asMap(YamlNodes.get(map, "checks")).entries().values().stream()
-              .map(check -> YamlNodes.get(YamlNodes.asMap(check.value()), "post"))
-              .anyMatch(body -> body != null && !(body instanceof YamlNode.Scalar))
-          || map.entries().values().stream().anyMatch(entry -> hasStructuredBody(entry.value()));
+      return Stream.concat(
+          YamlNodes.asMap(YamlNodes.get(map, "checks")).entries().values().stream()
+              .map(check -> YamlNodes.asMap(check.value())),
+          map.entries().values().stream().flatMap(entry -> findChecks(entry.value())));
     }
     return node instanceof YamlNode.Sequence list
-        && list.items().stream().anyMatch(CheckSections::hasStructuredBody);
+        ? list.items().stream().flatMap(CheckSections::findChecks)
+        : Stream.empty();
   }
 
   private static YamlNode writeCheck(CheckConfig check) {

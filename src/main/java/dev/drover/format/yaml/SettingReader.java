@@ -116,9 +116,11 @@ public final class SettingReader {
           if (name.startsWith("pcmk_") && List.of(scopes).contains(OptionScope.FENCE_DEVICE)) {
             addUnknownOption(mapReader, name, scopes);
           }
-          return name.equals(RECONNECT_INTERVAL)
-              ? problems.simplifyDuration(name, value, mapReader.valuePosition(name))
-              : value;
+          if (name.equals(RECONNECT_INTERVAL)) {
+            // It stays as it is written, because another text would restart the resource.
+            problems.simplifyDuration(name, value, mapReader.valuePosition(name));
+          }
+          return value;
         });
     return values;
   }

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.facts;
 
+import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.ResourceConfig;
@@ -355,7 +356,9 @@ public final class DecisionInput {
             parameters.resolve(primitive, node.id()).getOrDefault("reconnect_interval", "");
         facts.add(
             new RemoteConnection(
-                primitive.name(), node.id(), DurationParser.parseMillisOrZero(reconnect)));
+                primitive.name(),
+                node.id(),
+                DurationParser.parseMillisOrZero(CompoundDuration.simplify(reconnect))));
       }
     }
     implied.replicas().values().forEach(facts::addAll);

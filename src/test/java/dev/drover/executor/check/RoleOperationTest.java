@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -96,6 +97,20 @@ class RoleOperationTest implements TaskTimer {
 
     assertThat(run(task, Duration.ofMinutes(2), agents)).containsExactly(expected);
     assertThat(now).isEqualTo(exitTime);
+  }
+
+  @Test
+  void startWaitsForAServiceThatAppearsLate() {
+    ResourceAgent agents =
+        (call, whenEnded) -> {
+          boolean isMissing = call.task() != Task.START && now.toSeconds() < 3;
+          String role = now.toSeconds() < 3 ? "" : "unpromoted";
+          return ResourceAgent.completeWithoutRunning(
+              new AgentResult(OperationResult.exited(isMissing ? 7 : 0), role, Duration.ZERO),
+              whenEnded);
+        };
+
+    assertThat(run(Task.START, Duration.ofMinutes(2), agents)).containsExactly(0);
   }
 
   /** Runs an operation to its end, and returns the exit codes that it has reported. */

@@ -132,6 +132,22 @@ public record ClusterFileCompatibilityCheck(
     }
   }
 
+  /**
+   * Checks the new keys of checks that no resource gets, such as those of an unused template.
+   *
+   * @throws IllegalArgumentException if a member may not be able to read them
+   */
+  public void checkAddedKeysOfChecks(String name, String text, ClusterStateSnapshot present) {
+    List<String> older = membersBefore(NodeProtocolVersions.CHECK_DETAILS_VERSION);
+    Optional<String> key =
+        older.isEmpty() ? Optional.empty() : NewCheckSettings.findKeyIn(name, text);
+    if (key.isPresent()
+        && NewCheckSettings.findKeyIn(present.configurationName(), present.configurationText())
+            .isEmpty()) {
+      rejectOlder(older, "%s: found `%s` in a check".formatted(name, key.get()), UPGRADE);
+    }
+  }
+
   /** An older node would report such a check as invalid, and so restart its service. */
   private void checkNewCheckSettings(
       String name, Configuration configuration, Configuration present) {

@@ -59,4 +59,19 @@ final class NewCheckSettings {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
   }
+
+  /** Returns the first new key of a check in a cluster file, even if it has no effect. */
+  static Optional<String> findKeyIn(String name, String text) {
+    if (ConfigurationTextReader.isCibName(name) || !text.contains("checks")) {
+      return Optional.empty();
+    }
+    try {
+      return CheckSections.findKeys(
+              YamlTreeReader.parse(text, ProblemCollector.forStoredText(name)))
+          .filter(key -> KEYS.contains(key) || key.equals(CheckConfig.HEADERS))
+          .findFirst();
+    } catch (InputException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
+    }
+  }
 }

@@ -137,6 +137,7 @@ class ClusterFileCompatibilityCheckTest {
             "http: 'https://a', ca-file: /a",
             "http: 'https://a', server-name: b",
             "http: 'http://a', status: 401",
+            "http: 'http://a', headers: {}",
             "http: 'http://a', post: {id: 1}",
             "http: 'http://a', headers: {X-Key: 'secret-file:/a'}",
             "http: 'http://a', user: a, password: 'secret-file:/a'",
@@ -159,6 +160,7 @@ class ClusterFileCompatibilityCheckTest {
         ClusterFileReader.read(text, "test").configuration(),
         "c.yaml",
         Configuration.EMPTY);
+    check.checkAddedKeysOfChecks("c.yaml", text, ClusterStateSnapshot.empty());
   }
 
   private static void checkParameter(int version, String agent, String parameter) throws Exception {
