@@ -34,7 +34,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Simulates for each service that it fails, and that its machine loses its power or its network.
+ * Simulates the failure of each service, and the loss of the power or the network of its machine.
  */
 public final class ReadinessPredictor {
   /** With more primitives than this, those of different services fail in the same simulation. */
