@@ -15,5 +15,13 @@ resources:
         demote: validator-identity set unstaked
         query: validator-identity role
       operations: {start: {timeout: 2min}}
-  - {primitive: fence-pcmk1, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: pcmk1, ip: 192.0.2.201}}
-  - {primitive: fence-pcmk2, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: pcmk2, ip: 192.0.2.202}}
+  - primitive: fence-pcmk1
+    agent: stonith:fence_ipmilan
+    parameters: {pcmk_host_list: pcmk1, ip: 192.0.2.201}
+    options: {failure-timeout: 2min}
+    operations: {monitor: 1min}
+  - primitive: fence-pcmk2
+    agent: stonith:fence_ipmilan
+    parameters: {pcmk_host_list: pcmk2, ip: 192.0.2.202}
+    options: {failure-timeout: 2min}
+    operations: {monitor: 1min}

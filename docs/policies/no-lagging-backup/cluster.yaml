@@ -57,12 +57,17 @@ resources:
         agent: systemd:ctz
         checks: {height: *height}
 
+  # The monitors show a dead device before it is needed. A device that has failed is tried again after two minutes.
   - primitive: fence-pcmk1
     agent: stonith:fence_ipmilan
     parameters: {pcmk_host_list: pcmk1, ip: 192.0.2.201}
+    options: {failure-timeout: 2min}
+    operations: {monitor: 1min}
   - primitive: fence-pcmk2
     agent: stonith:fence_ipmilan
     parameters: {pcmk_host_list: pcmk2, ip: 192.0.2.202}
+    options: {failure-timeout: 2min}
+    operations: {monitor: 1min}
 
 constraints:
   # Peer is placed first. Ctz runs on the other node, or nowhere if only one node is available.

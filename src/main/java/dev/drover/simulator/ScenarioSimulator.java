@@ -209,7 +209,7 @@ public final class ScenarioSimulator {
       List<AppliedEvent> appliedEvents,
       Map<String, Map<String, Role>> servicesBefore) {
     List<PartitionView> views =
-        world.membership().partitions().stream().map(ScenarioSimulator::createView).toList();
+        world.membership().partitions().stream().map(this::createView).toList();
     List<StateChange> stateChanges = machines.takeStateChanges();
     return new StepReport(
         step,
@@ -245,8 +245,17 @@ public final class ScenarioSimulator {
         didAnything ? List.copyOf(logged.performedActions()) : List.of());
   }
 
-  private static PartitionView createView(Partition partition) {
-    return new PartitionView(
-        partition.members(), partition.state(), partition.leader().currentDecision());
+  private PartitionView createView(Partition partition) {
+    Decision decision = partition.leader().currentDecision();
+    Decision explained =
+        world
+            .pair()
+            .findWait(partition)
+            .map(
+                wait ->
+                    decision.withExplanation(
+                        new WaitingPairExplanation(decision.explanation(), wait)))
+            .orElse(decision);
+    return new PartitionView(partition.members(), partition.state(), explained);
   }
 }

@@ -56,11 +56,17 @@ class DecisionsOfFirstReleaseTest {
         decisions.getFileName().toString().replaceFirst("_", "/").replaceFirst("\\.txt$", ""));
   }
 
+  /** Returns the shipped scenario, or its earlier form if its cluster has changed since. */
+  private static Path inputOf(Path decisions) {
+    Path shipped = scenarioOf(decisions);
+    Path earlier = FORMATS.resolve("inputs-1").resolve(Path.of("scenarios").relativize(shipped));
+    return Files.exists(earlier) ? earlier : shipped;
+  }
+
   /** Plays the scenario that the name of a file with decisions stands for. */
   private String simulate(Path decisions, String... options) {
-
     List<String> arguments =
-        Stream.concat(Stream.of("simulate", scenarioOf(decisions).toString()), Stream.of(options))
+        Stream.concat(Stream.of("simulate", inputOf(decisions).toString()), Stream.of(options))
             .toList();
     int exitCode =
         Drover.run(new PrintWriter(out), new PrintWriter(err), arguments.toArray(String[]::new));

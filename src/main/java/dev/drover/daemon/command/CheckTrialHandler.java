@@ -1,6 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.change.CheckSelection;
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.JsonResponse;
 import dev.drover.controller.protocol.NameCheck;
@@ -21,6 +22,7 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +32,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Has nodes run health checks once, and responds with the results. On the event loop only. */
 record CheckTrialHandler(
-    NodeContext context, StoredConfiguration stored, ClusterRules rules, NodeSurvey survey) {
+    NodeContext context,
+    StoredConfiguration stored,
+    ClusterRules rules,
+    NodeSurvey survey,
+    QueryThread queryThread) {
 
   private static final int MAX_TRIALS = 100;
   private static final Duration TIMEOUT = CheckTrial.MAX_TIMEOUT.plusSeconds(5);
@@ -54,7 +60,7 @@ record CheckTrialHandler(
         CheckSelection.select(configuration, command.resource(), command.check());
     String node = command.node();
     if (node == null) {
-      run(findPlaces(checks, configuration, request.state()), request);
+      runWhereActive(checks, configuration, request);
     } else {
       NameCheck.checkNode(configuration, node);
       run(checks.stream().map(check -> new Place(check, node)).toList(), request);
@@ -65,13 +71,27 @@ record CheckTrialHandler(
     Configuration after = stored.effective(stored.read(command.name(), command.text()), List.of());
     List<ResourceCheck> checks =
         ResourceCheck.changedBetween(request.state().configuration(), after);
-    run(findPlaces(checks, after, request.state()), request);
+    runWhereActive(checks, after, request);
   }
 
-  private List<Place> findPlaces(
-      List<ResourceCheck> checks, Configuration configuration, ClusterState state) {
-    ClusterAssessment assessment =
-        rules.plannerForReports().plan(state, context.clock().instant()).decision().assessment();
+  private void runWhereActive(
+      List<ResourceCheck> checks, Configuration configuration, LeaderCommandContext request) {
+    ClusterState state = request.state();
+    TransitionPlanner planner = rules.plannerForReports();
+    Instant now = context.clock().instant();
+    queryThread.compute(
+        () ->
+            findPlaces(
+                checks, configuration, state, planner.plan(state, now).decision().assessment()),
+        places -> run(places, request),
+        request.respond());
+  }
+
+  private static List<Place> findPlaces(
+      List<ResourceCheck> checks,
+      Configuration configuration,
+      ClusterState state,
+      ClusterAssessment assessment) {
     List<Place> places = new ArrayList<>();
     for (ResourceCheck check : checks) {
       List<String> nodes =

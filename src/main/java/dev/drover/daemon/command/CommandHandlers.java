@@ -98,7 +98,7 @@ final class CommandHandlers {
             dependencies.messaging().pendingRequests(),
             appender);
     cleanup = new CleanupHandler(context.clock(), rules);
-    checkTrials = new CheckTrialHandler(context, stored, rules, survey);
+    checkTrials = new CheckTrialHandler(context, stored, rules, survey, queryThread);
     waits = new SkipWaitHandler(context.clock(), rules);
     attributes = new AttributeCommandHandler(context, leadership);
     tickets = new TicketCommandHandler(context);

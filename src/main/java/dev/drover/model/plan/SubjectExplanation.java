@@ -53,6 +53,23 @@ public record SubjectExplanation(
         history);
   }
 
+  /** Returns a copy with another answer, which also takes the place of the detail and the parts. */
+  public SubjectExplanation withOnlySentence(String answer) {
+    return new SubjectExplanation(
+        subject,
+        answer,
+        null,
+        goal,
+        changes,
+        proof,
+        advice,
+        nodes,
+        causes,
+        List.of(),
+        scoreRules,
+        history);
+  }
+
   /** Lists what changes can achieve for the subject. */
   public enum Effect {
     RUN,

@@ -195,10 +195,15 @@ public final class SimulatedPair {
   /** Returns why a member waits for an operator; empty if none does. */
   public Optional<PairObstacle> findWait() {
     return world.membership().partitions().stream()
-        .filter(partition -> isEnforced)
-        .flatMap(partition -> findObstacle(partition).stream())
-        .filter(obstacle -> obstacle != PairObstacle.FENCING_PENDING)
+        .flatMap(partition -> findWait(partition).stream())
         .findFirst();
+  }
+
+  /** Returns why the member of a partition waits for an operator; empty if it does not. */
+  public Optional<PairObstacle> findWait(Partition partition) {
+    return isEnforced
+        ? findObstacle(partition).filter(obstacle -> obstacle != PairObstacle.FENCING_PENDING)
+        : Optional.empty();
   }
 
   /** Returns and forgets the obstacles that the simulation has ignored since the last call. */

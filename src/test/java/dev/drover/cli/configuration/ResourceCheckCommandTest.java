@@ -63,6 +63,19 @@ class ResourceCheckCommandTest {
   }
 
   @Test
+  void masksSecretsInTheErrorsOfACommand() throws IOException {
+    Path errors =
+        Files.writeString(folder.resolve("errors"), "refused: password=hunter2, -a sesame");
+    assertThat(
+            run(
+                "ann",
+                "resource check web --file "
+                    + file("true -a sesame; cat " + errors + " >&2; exit 7")))
+        .contains("exit code 7", "refused")
+        .doesNotContain("hunter2", "sesame");
+  }
+
+  @Test
   void failingCheckIsNoticedBeforeItIsApplied() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a")) {
       cluster.addOperator("rita", OperatorRole.READ);

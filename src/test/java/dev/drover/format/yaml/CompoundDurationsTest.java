@@ -94,4 +94,14 @@ class CompoundDurationsTest {
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 5, true));
     PLACES.forEach(place -> check.checkAddedDurations("c", file(place, "1m30s"), "c", ""));
   }
+
+  /** Another text would count as a changed parameter, and restart the connection. */
+  @Test
+  void reconnectIntervalStaysAsItIsWritten() throws InputException {
+    String connection =
+        "resources: [{primitive: r, agent: 'ocf:pacemaker:remote', parameters: {reconnect_interval: TIME}}]";
+    assertThat(ClusterFileReader.read(file(connection, "1m30s"), "c").configuration().toString())
+        .contains("1m30s")
+        .doesNotContain("90s");
+  }
 }

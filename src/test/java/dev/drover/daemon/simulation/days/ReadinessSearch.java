@@ -24,6 +24,8 @@ public final class ReadinessSearch {
 
   private static final double MAX_SHARE_OF_FALSE_ALARMS = 0.02;
 
+  private static final int TRIALS_PER_REPORT = 100;
+
   private ReadinessSearch() {}
 
   static Result runTrial(long seed, Consumer<String> trace) {
@@ -41,6 +43,10 @@ public final class ReadinessSearch {
           || result.verdict() == Verdict.WRONGLY_CAN
           || result.verdict() == Verdict.WRONGLY_CANNOT) {
         System.out.printf("seed %d: %s: %s%n", seed, result.verdict(), result.description());
+      }
+      long done = seed - first + 1;
+      if (done % TRIALS_PER_REPORT == 0 && done < count) {
+        System.out.printf("after %d trials: %s%n", done, counts);
       }
     }
     System.out.println(counts);

@@ -35,6 +35,7 @@ final class ReadinessTrial {
   record Result(Verdict verdict, String description) {}
 
   private static final Duration QUIET_TIME = Duration.ofSeconds(25);
+  private static final Duration DEVICE_MONITOR_INTERVAL = Duration.ofMinutes(1);
   private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(120);
 
   /** The faults that may also last. Drover cannot observe the others before it needs the part. */
@@ -50,7 +51,8 @@ final class ReadinessTrial {
           Kind.HALT_CHAIN,
           Kind.LAG,
           Kind.LOSE_DATABASE,
-          Kind.CHECKS_FAIL);
+          Kind.CHECKS_FAIL,
+          Kind.AGENT_FAILS);
 
   private final ShippedCluster shipped;
   private final SplittableRandom random;
@@ -110,6 +112,13 @@ final class ReadinessTrial {
                 shipped.service.main(),
                 0));
       }
+      return;
+    }
+    if (shipped.isValidator() && random.nextInt(10) == 0) {
+      // These files monitor their devices, so Drover learns of the fault within an interval.
+      schedule(
+          new Step(cluster.time.millis(), Step.Trigger.NOW, Kind.DEVICE_FAILS, Step.HOST, "", 0));
+      cluster.time.runFor(DEVICE_MONITOR_INTERVAL);
       return;
     }
     List<OrdinaryEvent> events = OrdinaryEvent.of(shipped);

@@ -1,0 +1,79 @@
+package dev.drover.simulator;
+
+import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.plan.StoppedResource;
+import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.simulator.cluster.PairObstacle;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Explains the last decision of a member that waits for an operator. The rules do not know of that
+ * wait, and would say that a service starts now.
+ */
+final class WaitingPairExplanation implements DecisionExplanation {
+  private final DecisionExplanation byRules;
+  private final PairObstacle obstacle;
+
+  WaitingPairExplanation(DecisionExplanation byRules, PairObstacle obstacle) {
+    this.byRules = byRules;
+    this.obstacle = obstacle;
+  }
+
+  @Override
+  public List<StoppedResource> stoppedResources() {
+    return byRules.stoppedResources().stream().map(this::withWait).toList();
+  }
+
+  @Override
+  public List<StoppedResource> stoppedPartsOf(String resource) {
+    return byRules.stoppedPartsOf(resource).stream().map(this::withWait).toList();
+  }
+
+  @Override
+  public Stream<String> sentencesAbout(String name) {
+    return Stream.concat(findWait(name).stream(), byRules.sentencesAbout(name));
+  }
+
+  @Override
+  public Optional<SubjectExplanation> explain(String name) {
+    return byRules.explain(name).map(this::withWait);
+  }
+
+  @Override
+  public Optional<SubjectExplanation> explainWithProof(String name) {
+    return byRules.explainWithProof(name).map(this::withWait);
+  }
+
+  @Override
+  public Optional<SubjectExplanation> explainBriefly(String name) {
+    return byRules.explainBriefly(name).map(this::withWait);
+  }
+
+  private StoppedResource withWait(StoppedResource stopped) {
+    return stopped.isStarting()
+        ? new StoppedResource(
+            stopped.resource(),
+            stopped.name(),
+            obstacle.sentence(),
+            false,
+            stopped.lacksPromotion())
+        : stopped;
+  }
+
+  private SubjectExplanation withWait(SubjectExplanation explanation) {
+    return findWait(explanation.subject()).map(explanation::withOnlySentence).orElse(explanation);
+  }
+
+  /** Returns the sentence for a resource that only the wait keeps from starting or promoting. */
+  private Optional<String> findWait(String name) {
+    Stream<StoppedResource> unpromoted =
+        byRules.stoppedResources().stream()
+            .filter(stopped -> stopped.lacksPromotion() && stopped.name().equals(name));
+    return Stream.concat(unpromoted, byRules.stoppedPartsOf(name).stream())
+        .filter(StoppedResource::isStarting)
+        .findFirst()
+        .map(stopped -> withWait(stopped).sentence());
+  }
+}
