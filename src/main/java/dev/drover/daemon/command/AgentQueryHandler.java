@@ -24,11 +24,14 @@ import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.NaturalOrder;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.scheduler.facts.MaskedDigests;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -172,9 +175,22 @@ final class AgentQueryHandler {
     ClusterState state = withLeader(request.state());
     String xpath = command.xpath();
     ClusterMemory memory = request.state().status().memory();
+    Instant now = context.clock().instant();
     answer(
-        () -> xpath == null ? CibQuery.all(state.withMemory(memory)) : CibQuery.find(state, xpath),
+        () ->
+            xpath == null
+                ? CibQuery.all(withoutSecrets(state.withMemory(memory), now))
+                : CibQuery.find(state, xpath),
         request);
+  }
+
+  /** Adapts the digests, so that a simulation of the result restarts nothing for a masked value. */
+  private static ClusterState withoutSecrets(ClusterState state, Instant now) {
+    Configuration masked =
+        Secrets.replace(state.configuration(), Secrets.WITHOUT_METADATA, secret -> Secrets.MASK);
+    return masked.equals(state.configuration())
+        ? state
+        : MaskedDigests.replace(state, new ClusterState(masked, state.status()), now);
   }
 
   /** Adds that this member leads, which the replicated state does not contain. */

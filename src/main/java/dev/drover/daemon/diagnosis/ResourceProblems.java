@@ -199,11 +199,13 @@ final class ResourceProblems extends ProblemSearch {
                 .formatted(consequence, whatFailed(failed), nodes, time, reason(failed.result()))
             + (isUnhealthy ? " Its health checks have not passed since." : "")
             + describeFailCount(name);
+    // A cleanup does not heal a service that runs and fails its checks.
+    String remedy = isUnhealthy && !isBlocked && !isStopped ? "check" : "cleanup";
     // A cleanup would cancel the fencing, which is the recovery from that failure.
     String command =
         hasFailedOnNodeBeingFenced(name)
             ? null
-            : "drover resource cleanup " + ShellCommand.quote(name);
+            : "drover resource %s %s".formatted(remedy, ShellCommand.quote(name));
     if (isRemoved) {
       error(
           name,

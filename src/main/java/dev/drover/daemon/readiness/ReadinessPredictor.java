@@ -264,11 +264,11 @@ public final class ReadinessPredictor {
         failure -> events.addAll(rehearsal.failureOf(failure.primitive, failure.node)));
     RehearsalResult result = rehearsal.run(events, List.of());
     for (Failure failure : failures) {
-      // A failure may lead to the fencing of its node.
+      // A failure may lead to the fencing of its node. Even a restart must be committed first.
       Optional<Obstacle> obstacle =
           result.fencedNodes().contains(failure.node)
               ? cluster.votes().findObstacleToLoss(failure.node)
-              : Optional.empty();
+              : cluster.votes().findMissingVotes(List.of());
       record(
           failure.service,
           obstacle

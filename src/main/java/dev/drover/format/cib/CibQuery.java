@@ -64,7 +64,7 @@ public final class CibQuery {
   private static XmlElement toPublicTree(ClusterState state) {
     XmlElement tree = CibWriter.toTree(state);
     tree.selfAndDescendants()
-        .filter(element -> element.is("instance_attributes"))
+        .filter(element -> element.is("instance_attributes", "meta_attributes"))
         .flatMap(parameters -> parameters.children("nvpair"))
         .forEach(CibQuery::maskValue);
     String leader = tree.get("dc-uuid");

@@ -45,7 +45,8 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
   private volatile @Nullable HttpResponse response;
 
   /** What has not happened yet, for a request that ends too early. */
-  private volatile String missingStep = "the lookup of the host's name has not finished";
+  private volatile String missingStep =
+      "the lookup of the host's name, or the preparation of TLS, has not finished";
 
   Exchange(CheckConfig check) {
     this.check = check;

@@ -32,6 +32,7 @@ class CibQueryTest {
               - primitive: db
                 agent: ocf:heartbeat:mysql
                 parameters: {test_passwd: geheim, user: ann}
+                checks: {up: {http: "http://192.0.2.1/", token: geheim}, login: {command: "mysql -pgeheim"}}
             """,
             "c.yaml");
     StatusDraft draft = new StatusDraft(configured);

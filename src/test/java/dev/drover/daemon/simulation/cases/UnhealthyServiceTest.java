@@ -79,6 +79,7 @@ class UnhealthyServiceTest {
       cluster.start(withWeb(cluster, "priority: 10"));
       refuseChecks(cluster, true, "n1");
       cluster.awaitLog("web on n1: start succeeded", 2);
+      assertThat(problems(cluster)).contains("$ drover resource check web");
 
       cluster.succeed("cleanup", Map.of("resource", "web"));
       assertUnhealthyFor(cluster, "web", 5);

@@ -36,6 +36,10 @@ final class ReadinessTrial {
 
   private static final Duration QUIET_TIME = Duration.ofSeconds(25);
   private static final Duration DEVICE_MONITOR_INTERVAL = Duration.ofMinutes(1);
+
+  /** The shipped checks count a height as stalled after 30 s, and three more runs. */
+  private static final Duration STALL_DETECTION_TIME = Duration.ofSeconds(50);
+
   private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(120);
 
   /** The faults that may also last. Drover cannot observe the others before it needs the part. */
@@ -123,13 +127,17 @@ final class ReadinessTrial {
     }
     List<OrdinaryEvent> events = OrdinaryEvent.of(shipped);
     boolean lasts = random.nextBoolean();
-    for (Step step :
-        events.get(random.nextInt(events.size())).steps(shipped, cluster.time.millis())) {
+    List<Step> steps =
+        events.get(random.nextInt(events.size())).steps(shipped, cluster.time.millis());
+    for (Step step : steps) {
       schedule(
           lasts && OBSERVABLE.contains(step.kind())
               ? new Step(
                   step.atMillis(), step.trigger(), step.kind(), step.node(), step.argument(), 0)
               : step);
+    }
+    if (steps.stream().anyMatch(step -> step.kind() == Kind.LOSE_DATABASE)) {
+      cluster.time.runFor(STALL_DETECTION_TIME);
     }
   }
 
