@@ -90,7 +90,8 @@ final class ReadinessTrial {
     SimulatedMachine host = truth.lastHost();
     Optional<ClusterReadiness> readiness = readReadiness();
     boolean isPromised = readiness.filter(found -> promises(found, trigger)).isPresent();
-    boolean recovers = truth.isAvailable() && recoversFrom(trigger, host);
+    // Each promise is put to the test, also one for a service that is sick already.
+    boolean recovers = (isPromised || truth.isAvailable()) && recoversFrom(trigger, host);
     Verdict right = recovers ? Verdict.RIGHTLY_CAN : Verdict.RIGHTLY_CANNOT;
     Verdict wrong = isPromised ? Verdict.WRONGLY_CAN : Verdict.WRONGLY_CANNOT;
     return new Result(
