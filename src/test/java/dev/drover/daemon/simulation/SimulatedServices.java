@@ -118,6 +118,11 @@ public final class SimulatedServices {
     return agents.stream().anyMatch(agent -> agent.during != null);
   }
 
+  /** Whether a call waits for its timeout. */
+  public boolean hasHangingCall() {
+    return agents.stream().anyMatch(agent -> agent.isHanging);
+  }
+
   public boolean runs(String service) {
     return state(service) == State.STARTED || state(service) == State.PROMOTED;
   }
@@ -234,6 +239,8 @@ public final class SimulatedServices {
     /** Whether the target of this migration has a paused copy of the service. */
     private boolean isSending;
 
+    boolean isHanging;
+
     /** Whether this is a job of systemd that has outlived its daemon. A stop replaces it. */
     private boolean isOrphan;
 
@@ -275,8 +282,10 @@ public final class SimulatedServices {
       }
       boolean isQuick = during == null && call.task() != Task.MIGRATE_TO;
       boolean isSlow = cluster.setup.has(Setup.Feature.SLOW_AGENTS);
-      if (!hangingTasks.contains(call.task().text())
-          && !hangingOnce.remove(call.task() + " " + service)) {
+      isHanging =
+          hangingTasks.contains(call.task().text())
+              || hangingOnce.remove(call.task() + " " + service);
+      if (!isHanging) {
         step(
             callTimes.getOrDefault(
                 call.task() + " " + service,

@@ -118,6 +118,10 @@ final class DaemonTrial implements AutoCloseable {
   }
 
   private void observe() {
+    // The daemons react only after the timeout, which may take minutes.
+    if (nodes.stream().anyMatch(node -> node.services.hasHangingCall())) {
+      lastChangeMillis = cluster.time.millis();
+    }
     services.forEach(
         (service, primitives) -> {
           List<State> states = new ArrayList<>();

@@ -57,7 +57,7 @@ class ExploreMatchesDaemonsTest {
           "validator-pair pair: (pcmk1 loses|pcmk1 stops|the network|peerservice dies).*",
           "validator-pair witness: (the network cuts off pcmk1|q loses power)",
           "role-commands three-members: pcmk1 enters standby",
-          "postgresql pair: the network splits",
+          "postgresql pair: (the network splits|monitor of db hangs on node2)",
           "no-lagging-backup pair: (check height of peerservice stalls on.*|block-height.*)");
 
   private static final Pattern SELECTED =
