@@ -179,18 +179,21 @@ final class AgentQueryHandler {
     answer(
         () ->
             xpath == null
-                ? CibQuery.all(withoutSecrets(state.withMemory(memory), now))
+                ? CibQuery.all(withMaskedDigests(state.withMemory(memory), now))
                 : CibQuery.find(state, xpath),
         request);
   }
 
   /** Adapts the digests, so that a simulation of the result restarts nothing for a masked value. */
-  private static ClusterState withoutSecrets(ClusterState state, Instant now) {
+  private static ClusterState withMaskedDigests(ClusterState state, Instant now) {
     Configuration masked =
         Secrets.replace(state.configuration(), Secrets.WITHOUT_METADATA, secret -> Secrets.MASK);
-    return masked.equals(state.configuration())
-        ? state
-        : MaskedDigests.replace(state, new ClusterState(masked, state.status()), now);
+    if (masked.equals(state.configuration())) {
+      return state;
+    }
+    ClusterState adapted =
+        MaskedDigests.replace(state, new ClusterState(masked, state.status()), now);
+    return new ClusterState(state.configuration(), adapted.status());
   }
 
   /** Adds that this member leads, which the replicated state does not contain. */

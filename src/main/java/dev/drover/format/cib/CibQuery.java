@@ -64,8 +64,14 @@ public final class CibQuery {
   private static XmlElement toPublicTree(ClusterState state) {
     XmlElement tree = CibWriter.toTree(state);
     tree.selfAndDescendants()
-        .filter(element -> element.is("instance_attributes", "meta_attributes"))
+        .filter(element -> element.is("instance_attributes"))
         .flatMap(parameters -> parameters.children("nvpair"))
+        .forEach(CibQuery::maskValue);
+    // The commands of checks and roles stay, because a lost cluster is recovered from this state.
+    tree.selfAndDescendants()
+        .filter(element -> element.is("meta_attributes"))
+        .flatMap(options -> options.children("nvpair"))
+        .filter(option -> Secrets.isSecretName(option.get("name", "")))
         .forEach(CibQuery::maskValue);
     String leader = tree.get("dc-uuid");
     tree.selfAndDescendants()

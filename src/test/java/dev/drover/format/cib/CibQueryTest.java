@@ -32,7 +32,7 @@ class CibQueryTest {
               - primitive: db
                 agent: ocf:heartbeat:mysql
                 parameters: {test_passwd: geheim, user: ann}
-                checks: {up: {http: "http://192.0.2.1/", token: geheim}, login: {command: "mysql -pgeheim"}}
+                checks: {up: {http: "http://192.0.2.1/", token: geheim}, login: {command: "mysqladmin ping"}}
             """,
             "c.yaml");
     StatusDraft draft = new StatusDraft(configured);
@@ -91,6 +91,7 @@ class CibQueryTest {
     assertTrue(all.startsWith("<cib "), all);
     assertFalse(all.contains("geheim"), all);
     assertNull(find("//nvpair[@value='geheim']"));
+    assertTrue(all.contains("mysqladmin ping"), all);
   }
 
   @ParameterizedTest
