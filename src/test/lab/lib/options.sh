@@ -7,7 +7,11 @@ take_options() {
   export LAB_WORKLOAD=${STACK_WORKLOAD:-plain} LAB_WATCHDOG=${STACK_WATCHDOG-} LAB_WITNESS=''
   [[ $LAB_WORKLOAD =~ ^(plain|full)$ ]] || reject "\`workload=$LAB_WORKLOAD\`; expected \`plain\` or \`full\`"
   [[ $LAB_WATCHDOG =~ ^([1-9][0-9]{0,2})?$ ]] || reject "\`watchdog=$LAB_WATCHDOG\`; expected 1 to 999 seconds"
-  [[ $fencing =~ ^(devices|watchdog|levels)$ ]] || reject "\`fencing=$fencing\`; expected \`devices\`, \`watchdog\` or \`levels\`"
+  [[ $fencing =~ ^(devices|watchdog|levels|marked|disabled)$ ]] ||
+    reject "\`fencing=$fencing\`; expected \`devices\`, \`watchdog\`, \`levels\`, \`marked\` or \`disabled\`"
+  [[ ${STACK_SERVICE:-once}/$fencing =~ ^(once/.*|haproxy/marked)$ ]] ||
+    reject "\`service=$STACK_SERVICE\`; expected \`once\`, or \`haproxy\` with \`fencing=marked\`"
+  [ "$fencing" != marked ] || [ "$LAB_WORKLOAD" = plain ] || reject "\`fencing=marked\` cannot run \`workload=full\`"
   [[ ${STACK_RECORDINGS:-on} =~ ^(on|off)$ ]] || reject "\`recordings=$STACK_RECORDINGS\`; expected \`on\` or \`off\`"
   [[ ${STACK_FENCING_DELAY-} =~ ^([1-9][0-9]?s)?$ ]] || reject "\`fencing_delay=$STACK_FENCING_DELAY\`; expected 1s to 99s"
   [[ ${STACK_FLAP_WATCH-} =~ ^([1-9][0-9]?)?$ ]] || reject "\`flap_watch=$STACK_FLAP_WATCH\`; expected 1 to 99 seconds"
@@ -25,7 +29,7 @@ take_options() {
     reject "\`from=$STACK_FROM\`; expected the whole path of a checkout, with the program \`drover\`"
   [ "$fencing" = devices ] || [ "$1" = drover ] ||
     reject "\`fencing=$fencing\` needs the stack \`drover\`"
-  [ "$fencing" = devices ] || [ -n "$LAB_WATCHDOG" ] ||
+  [[ ! $fencing =~ ^(watchdog|levels)$ ]] || [ -n "$LAB_WATCHDOG" ] ||
     reject "\`fencing=$fencing\`, and no node has a watchdog; hint: add \`--option watchdog=5\`"
 }
 
@@ -47,6 +51,10 @@ reason_against() {
     echo "needs \`--stack drover\`"
   elif needs fencing=levels "$1" && [ "${STACK_FENCING-}" != levels ]; then
     echo "needs \`--option fencing=levels\`"
+  elif needs fencing=marked "$1" && [ "${STACK_FENCING-}" != marked ]; then
+    echo "needs \`--option fencing=marked\`"
+  elif needs fencing=disabled "$1" && [ "${STACK_FENCING-}" != disabled ]; then
+    echo "needs \`--option fencing=disabled\`"
   elif needs node_timeout=20s "$1" && [ "${STACK_NODE_TIMEOUT-}" != 20s ]; then
     echo "needs \`--option node_timeout=20s\`"
   elif needs nodes=2 "$1" && [ "$voters" != 2 ]; then

@@ -274,8 +274,10 @@ public final class ClusterMember
     String from = peer.name();
     parts.health.sendTo(from);
     parts.leadershipManager.logStatusReceived(from, status);
+    parts.splitWinner.statusReceived(status);
     // The status may make this member write to its disk, or restart. It is repeated.
-    if (!parts.disk.isWritable()
+    if (parts.splitLoser.postponesRestart(from, status)
+        || !parts.disk.isWritable()
         || parts.voteHandover.postponesRestart(from, parts.nodeWorker.isChangingResources())) {
       return;
     }
@@ -440,6 +442,10 @@ public final class ClusterMember
     }
     parts.voteHandover.check();
     parts.failover.check();
+    parts.splitWinner.check();
+    if (parts.disk.isWritable()) {
+      parts.splitLoser.check();
+    }
     parts.partnerRestart.check();
     parts.nodeListExchange.readLog();
     parts.nodeListUpdater.proceed();

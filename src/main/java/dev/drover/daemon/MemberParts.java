@@ -1,5 +1,7 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.noquorum.SplitLoser;
+import dev.drover.daemon.leader.SplitWinner;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.controller.state.ClusterStateMachine;
@@ -77,6 +79,8 @@ final class MemberParts {
   final LeadershipManager leadershipManager;
   final LeadershipTransfer leadershipTransfer;
   final LogStatusExchange logStatusExchange;
+  final SplitWinner splitWinner;
+  final SplitLoser splitLoser;
   final MemberAdmission memberAdmission;
   final NodeListUpdater nodeListUpdater;
   final NodeListExchange nodeListExchange;
@@ -172,6 +176,7 @@ final class MemberParts {
             nodeWorker,
             fencing,
             environment.hostProbe(),
+            messaging.protocolVersions(),
             member,
             peer -> member.reachabilityChanged(peer, false),
             member::isClosed);
@@ -207,8 +212,11 @@ final class MemberParts {
             () -> leadershipManager.leader() != null,
             nodeWorker::isShutdownRequested,
             failover::isSwitchingOff,
+            () -> SplitWinner.changesAlone(replicatedState.current()),
             health::announceExit,
             member::replicationFailed);
+    splitWinner = new SplitWinner(context, replicatedState, membership, leadershipManager, logStatusExchange, nodeWorker);
+    splitLoser = new SplitLoser(context, log, failover, logStatusExchange, nodeWorker);
     memberAdmission =
         new MemberAdmission(
             context,

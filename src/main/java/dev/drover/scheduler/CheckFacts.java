@@ -1,5 +1,7 @@
 package dev.drover.scheduler;
 
+import dev.drover.model.fact.MarkedServices;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.fencing.FencingTopology;
 import dev.drover.fencing.device.FencingDevice.DeviceDelay;
 import dev.drover.fencing.device.FencingDeviceReader;
@@ -85,6 +87,7 @@ final class CheckFacts {
     if (known.stream().noneMatch(Voters.class::isInstance)) {
       all.addVotersOfFile();
     }
+    all.addMarks();
     all.addAgentsAndOperations();
     all.addDevices();
     state.configuration().nodes().forEach(all::addOverrides);
@@ -96,6 +99,15 @@ final class CheckFacts {
     List<String> members = configuration.memberNodes().stream().map(NodeConfig::name).toList();
     Optional<List<String>> witnesses = StatedWitnesses.of(configuration);
     facts.add(new Voters(members, witnesses.orElse(List.of()), witnesses.isEmpty()));
+  }
+
+  private void addMarks() {
+    if (SafeToRunTwice.isMeantToReplaceFencing(configuration)) {
+      facts.add(
+          new MarkedServices(
+              SafeToRunTwice.unmarkedServices(configuration),
+              SafeToRunTwice.permitsTakeover(configuration)));
+    }
   }
 
   private void addOverrides(NodeConfig node) {

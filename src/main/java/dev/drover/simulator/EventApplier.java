@@ -86,6 +86,7 @@ final class EventApplier {
     runTogether(simultaneous);
     world.runUntilIdle();
     interruptions.endStep();
+    world.pair().clusterIsIdle();
     world.pair().findWait().ifPresent(obstacle -> world.log().addNote(obstacle.sentence()));
     List<AppliedEvent> applied = List.copyOf(appliedEvents);
     appliedEvents.clear();

@@ -36,6 +36,20 @@ import org.junit.jupiter.api.io.TempDir;
 class BuiltInChecksTest {
   private static final String NO_FENCING = "option: fencing-enabled: false";
   private static final String NO_FAILOVER = "pair-never-fails-over";
+  private static final String MARK_WEB =
+      "critical: true => critical: true, x-drover-safe-to-run-twice: true";
+
+  /** Leaves only services that are safe to run twice. */
+  private static final List<Object> ALL_MARKED =
+      List.of(
+          NO_FENCING,
+          MARK_WEB,
+          "primitive: ip, => primitive: ip, options: {x-drover-safe-to-run-twice: true},",
+          "    options: {promotable: true}\n => ",
+          "primitive: db => primitive: db\n      options: {x-drover-safe-to-run-twice: true}",
+          "with-role: Promoted,  => ",
+          "promote db-clone => db-clone");
+
   private static final String NO_DELAY = "delay: 15s => delay: 0";
   private static final String WATCHDOG = "option: fencing-watchdog-timeout: -1";
   private static final String LEVELS =
@@ -108,6 +122,10 @@ class BuiltInChecksTest {
     return new Case(check, subject, List.of(changes), List.of(), false);
   }
 
+  private static Object[] allMarked(Object... further) {
+    return Stream.concat(ALL_MARKED.stream(), Stream.of(further)).toArray();
+  }
+
   private static String ofWeb(String options) {
     return "critical: true => " + options;
   }
@@ -145,6 +163,12 @@ class BuiltInChecksTest {
           reports("fencing-disabled", "", NO_FENCING, "witnesses: [w]").fixed(),
           reports(NO_FAILOVER, "", NO_FENCING).fixed().unless("witnesses: [w]").unless(THIRD_NODE),
           reports(NO_FAILOVER, "", NO_FENCING, "witnesses: []").fixed().unless(WITH_WITNESS),
+          reports(NO_FAILOVER, "", NO_FENCING, MARK_WEB, PAIR)
+              .butNot(allMarked(PAIR))
+              .butNot(MARK_WEB, PAIR),
+          reports(NO_FAILOVER, "", allMarked(PAIR, new WithoutReach("a")))
+              .butNot(allMarked(WITH_WITNESS, new WithoutReach("a"))),
+          reports(NO_FAILOVER, "", allMarked(PAIR, THIRD_NODE)).butNot(allMarked(THIRD_NODE)),
           reports(NO_FAILOVER, "off-a", "fence_apc => fence_scsi")
               .unless(WITH_WITNESS)
               .butNot(PAIR),

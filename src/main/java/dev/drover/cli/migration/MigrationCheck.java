@@ -1,5 +1,7 @@
 package dev.drover.cli.migration;
 
+import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.model.fact.Voters;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.configuration.ClusterVerifyCommand;
@@ -89,6 +91,25 @@ final class MigrationCheck {
       throw MigratingCluster.rejection(
           "nothing was changed: these findings block the takeover%n%s%nhint: fix them under Pacemaker first, or stop the whole cluster and use `--force`"
               .formatted(describe(blockers)));
+    }
+  }
+
+  /** Rejects a pair that fails over under Pacemaker without fencing, but would not under Drover. */
+  static void requireFailover(Configuration configuration, Voters voters, boolean hasReach)
+      throws IOException {
+    if (voters.isPair()
+        && SafeToRunTwice.isFencingDisabled(configuration)
+        && !(SafeToRunTwice.permitsTakeover(configuration) && hasReach)) {
+      throw MigratingCluster.rejection(
+          """
+          no files were created: this pair has no fencing, so it would never fail over under Drover. Choose one:
+            - Add a fencing device that cuts the power of each member, and enable fencing.
+            - Add a witness on a third machine: `--witness NAME=HOST`.
+            - If every service may run twice for a while, as an address and a proxy may, give each primitive the option
+              `%s=true`, and add `--reach ROUTER`. That is not for signers, or for services with data.
+          hint: see docs/two-members.md; to create the files anyway, and edit them, add `--without-fencing`\
+          """
+              .formatted(SafeToRunTwice.OPTION));
     }
   }
 

@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
     name = "prepare",
     description = {
       "List what cannot be carried over from a Pacemaker cluster, and create the cluster file and a directory for each node.",
-      "No machine is contacted. The exit code is 1 if a finding, such as SBD or DLM, blocks the takeover."
+      "No machine is contacted. The exit code is 1 if a finding, such as SBD or DLM, blocks the takeover, or if a pair has no fencing."
     },
     footer = "  drover migrate prepare cluster.xml corosync.conf --output-dir billing")
 final class PrepareCommand implements Callable<Integer> {
@@ -82,6 +82,12 @@ final class PrepareCommand implements Callable<Integer> {
       description =
           "Create the files despite SBD or DLM, for a cluster that is stopped before the migration.")
   private boolean isForced;
+
+  @Option(
+      names = "--without-fencing",
+      description =
+          "Create the files for a pair without fencing, which does not fail over until you choose a remedy. `--force` does so, too.")
+  private boolean acceptsNoFencing;
 
   @Option(
       names = "--cluster",
@@ -171,6 +177,9 @@ final class PrepareCommand implements Callable<Integer> {
         found.select(Severity.DANGER, Severity.WARNING, Severity.ADVICE));
     if (!isForced) {
       MigrationCheck.requireNoBlockers(found);
+    }
+    if (!isForced && !acceptsNoFencing) {
+      MigrationCheck.requireFailover(configuration, nodes.voters(), !networkChecks.isEmpty());
     }
     if (isDryRun) {
       print(

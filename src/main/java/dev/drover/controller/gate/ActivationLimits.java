@@ -1,5 +1,6 @@
 package dev.drover.controller.gate;
 
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.Score;
@@ -93,8 +94,18 @@ public final class ActivationLimits {
             .anyMatch(each -> each.container() != null && each.container().promotedMax() > 0);
   }
 
+  /** Whether a service lacks a valid mark that it is safe to run twice. */
+  boolean mustNeverRunTwice(String primitive) {
+    return isBundlePart(primitive)
+        || SafeToRunTwice.unmarkedServices(configuration).contains(primitive);
+  }
+
   /** Whether a primitive may start although a node on which it may be active is not fenced. */
   boolean waivesFencing(String primitive, Instant now) {
+    if (SafeToRunTwice.isMeantToReplaceFencing(configuration) && mustNeverRunTwice(primitive)) {
+      // The operator has said which services may run twice.
+      return false;
+    }
     String requires = options(paths.getOrDefault(primitive, List.of()), now).get("requires");
     String fencing =
         SettingResolver.resolve(configuration.options(), ConditionContext.atTime(now))

@@ -1,5 +1,9 @@
 package dev.drover.controller.gate;
 
+import java.util.HashSet;
+import dev.drover.model.status.InstanceName;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.status.ClusterState;
@@ -44,6 +48,7 @@ public final class LostChanges {
         status.removeNode(node.name());
       }
       NodeDraft draft = status.node(node.name(), node.remote());
+      draft.set(NodeFlag.SPLIT_INDEX, areAllOutdated ? null : node.get(NodeFlag.SPLIT_INDEX));
       draft.set(NodeFlag.LOSSES, loss);
       if (isOutdated) {
         draft.requestProbes();
@@ -54,6 +59,52 @@ public final class LostChanges {
       }
     }
     return status.toState();
+  }
+
+  /**
+   * Returns the state with which a member of a pair begins that lacks no committed entry. Only the
+   * record of the other member is outdated, which counts as down.
+   *
+   * @param splitIndex the last index that both logs have; null if the other member is off
+   */
+  public static ClusterState discardPartner(
+      ClusterState state, String partner, long loss, @Nullable Long splitIndex) {
+    StatusDraft status = new StatusDraft(state);
+    status.removeNode(partner);
+    NodeDraft draft = status.node(partner);
+    draft.markOffline();
+    draft.requestProbes();
+    draft.set(NodeFlag.LOSSES, loss);
+    draft.set(NodeFlag.SPLIT_INDEX, splitIndex);
+    state.status().nodes().forEach(node -> status.node(node.name()).set(NodeFlag.LOSSES, loss));
+    return status.toState();
+  }
+
+  /**
+   * Whether a member of a pair runs a service that the other one does not. Its history is then
+   * preferred if both take over without fencing.
+   */
+  public static boolean runsOwnService(ClusterState state, String member) {
+    Set<String> own = new HashSet<>();
+    Set<String> others = new HashSet<>();
+    for (NodeState node : state.status().nodes()) {
+      node.activeResources().stream()
+          .map(InstanceName::primitiveOf)
+          .forEach(node.name().equals(member) ? own::add : others::add);
+    }
+    return !others.containsAll(own);
+  }
+
+  /** Whether the state has taken a loss into account. */
+  public static boolean isRecorded(ClusterState state, long loss) {
+    return state.status().nodes().stream().anyMatch(node -> node.get(NodeFlag.LOSSES, 0L) >= loss);
+  }
+
+  /** Returns the member from which the other one has taken over without fencing, until it votes. */
+  public static Optional<NodeState> findSplitMember(ClusterState state) {
+    return state.status().nodes().stream()
+        .filter(node -> node.has(NodeFlag.SPLIT_INDEX))
+        .findFirst();
   }
 
   /** Whether the state cannot know what a node has started, until that node reports. */

@@ -61,6 +61,10 @@ public final class SafetyGate {
                 .anyMatch(
                     node -> node.name().equals(target) && node.isUnmanaged(wanted.primitive()));
     for (NodeState node : state.status().nodes()) {
+      // A configuration may have arrived at the very moment of a takeover without fencing.
+      if (node.has(NodeFlag.SPLIT_INDEX) && limits.mustNeverRunTwice(wanted.primitive())) {
+        return List.of(new Holder(node.name(), null));
+      }
       boolean isInvolved = node.name().equals(target) || node.name().equals(operation.node());
       boolean isUnknown =
           (isOutdated && node.wasLost())

@@ -1,5 +1,6 @@
 package dev.drover.controller.protocol;
 
+import java.util.List;
 import dev.drover.model.StoredName;
 import dev.drover.transport.peer.NodeList;
 import java.util.Map;
@@ -124,6 +125,8 @@ public sealed interface ClusterMessage {
    *     0
    * @param hasEntry whether the log has ever had an entry, or the member keeps a previous log; null
    *     from a member of the first release
+   * @param changesAlone the changes by operators since the member has taken over without fencing;
+   *     null unless it leads such a log
    */
   record LogStatus(
       String node,
@@ -133,8 +136,26 @@ public sealed interface ClusterMessage {
       @StoredName("asks") boolean asksToJoin,
       @StoredName("founded") boolean hasFoundedCluster,
       @StoredName("protocol") @Nullable Integer protocolVersion,
-      @Nullable Boolean hasEntry)
-      implements ClusterMessage {}
+      @Nullable Boolean hasEntry,
+      @Nullable List<String> changesAlone)
+      implements ClusterMessage {
+    /** Creates the status of a member that has not taken over without fencing. */
+    public LogStatus(
+        String node,
+        long epoch,
+        String groupId,
+        boolean isLogOpen,
+        boolean asksToJoin,
+        boolean hasFoundedCluster,
+        @Nullable Integer protocolVersion,
+        @Nullable Boolean hasEntry) {
+      this(node, epoch, groupId, isLogOpen, asksToJoin, hasFoundedCluster, protocolVersion, hasEntry, null);
+    }
+
+    public LogStatus withChangesAlone(@Nullable List<String> changes) {
+      return new LogStatus(node, epoch, groupId, isLogOpen, asksToJoin, hasFoundedCluster, protocolVersion, hasEntry, changes);
+    }
+  }
 
   /**
    * From an operator to a member, or from a member to the leader: runs a command.

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.controller.protocol.ArgumentBinding;
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -83,6 +84,8 @@ final class CommandHandlers {
             stored,
             new ClusterFileCompatibilityCheck(() -> context.site().memberNames(), versions),
             new WatchdogLevelCheck(context, versions),
+            new SafeToRunTwiceCheck(() -> context.site().memberNames(), versions),
+            leadership,
             privateParameters,
             verification,
             locations,

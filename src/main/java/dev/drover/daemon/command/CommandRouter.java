@@ -270,7 +270,7 @@ public final class CommandRouter {
     ActiveLeader activeLeader = leadershipManager.activeLeader();
     if (known instanceof CommandTable.LocalCommand local) {
       local.handler().apply(handlers).accept(command, respond);
-    } else if (activeLeader == null) {
+    } else if (activeLeader == null || needsNewLog(command)) {
       routeToLeader(command, respond, finishedLeaderPolls);
     } else if (known instanceof CommandTable.LeaderCommand forLeader) {
       forLeader
@@ -282,6 +282,11 @@ public final class CommandRouter {
     } else {
       respond.accept(unknown(command.command()));
     }
+  }
+
+  private boolean needsNewLog(ClusterMessage.CommandRequest command) {
+    return command.command().equals(ConfirmPoweredOff.VERB)
+        && handlers.leaderlessConfirmation.needsNewLog(readConfirmation(command).node());
   }
 
   /** Forwards a command to the leader. If there is none, this waits some seconds for the next. */

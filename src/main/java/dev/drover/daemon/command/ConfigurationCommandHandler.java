@@ -1,7 +1,12 @@
 package dev.drover.daemon.command;
 
+import java.util.Optional;
+import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.daemon.leader.LeadershipManager;
+import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.OperatingSettings;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
@@ -40,6 +45,8 @@ record ConfigurationCommandHandler(
     StoredConfiguration stored,
     ClusterFileCompatibilityCheck compatibilityCheck,
     WatchdogLevelCheck watchdogLevelCheck,
+    SafeToRunTwiceCheck markCheck,
+    LeadershipManager leadership,
     PrivateParameterSurvey privateParameters,
     VerificationHandler verification,
     LocationCommandHandler locations,
@@ -99,6 +106,7 @@ record ConfigurationCommandHandler(
   /** Responds with the actions that a configuration would cause, and with warnings. */
   void preview(PreviewConfiguration command, LeaderCommandContext request) {
     Configuration next = read(command.file());
+    checkMarks(stored.effective(next, List.of()), request);
     verification.preview(command, next, decision -> checkLevels(command.file(), next), request);
   }
 
@@ -128,8 +136,14 @@ record ConfigurationCommandHandler(
     ConfigurationFile file = command.file();
     Configuration configuration = read(file);
     Configuration after = stored.effective(configuration, command.removals());
+    checkMarks(after, request);
     Runnable commit =
         () -> {
+          if (hasPairChangedLeader(request)) {
+            request.respond(
+                CommandResponse.unavailable("the leader has changed\nhint: run the command again"));
+            return;
+          }
           Instant now = context.clock().instant();
           request.leader().clusterController().prepareConfiguration(configuration, now);
           stored.replace(command, request.requestedBy(), request.respond());
@@ -137,6 +151,19 @@ record ConfigurationCommandHandler(
     privateParameters.forget();
     ClusterState state = new ClusterState(after, request.state().status());
     verification.guard(file, state, request, () -> migration.guard(after, request, commit));
+  }
+
+  private void checkMarks(Configuration next, LeaderCommandContext request) {
+    Optional<String> problem = markCheck.findProblem(next, request.state());
+    if (problem.isPresent()) {
+      throw new IllegalArgumentException(problem.get());
+    }
+  }
+
+  /** Whether a takeover without fencing may have come between the checks and the commit. */
+  private boolean hasPairChangedLeader(LeaderCommandContext request) {
+    return leadership.activeLeader() != request.leader()
+        && SafeToRunTwice.permitsTakeover(request.state().configuration());
   }
 
   private Configuration read(ConfigurationFile file) {
@@ -181,6 +208,9 @@ record ConfigurationCommandHandler(
     ConfigurationOverride override = command.override();
     List<ConfigurationOverride> changes = command.changes();
     changes.stream().filter(each -> !isRemoval(each)).forEach(each -> check(each, request));
+    if (changes.stream().anyMatch(each -> each.kind() == ConfigurationOverride.Kind.RESOURCE_OPTION)) {
+      checkMarks(stored.effective(stored.file(), changes), request);
+    }
     Runnable commit =
         () -> stored.changeOverrides(changes, request.requestedBy(), request.respond());
     if (override.kind() == ConfigurationOverride.Kind.LOCATION && !isRemoval(override)) {

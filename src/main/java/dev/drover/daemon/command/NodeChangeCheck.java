@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.controller.state.ListedNodes;
 import dev.drover.daemon.leader.ActiveLeader;
@@ -51,6 +52,7 @@ final class NodeChangeCheck {
     NewNode arriving = command.arriving();
     String leaving = command.leaving();
     return (arriving == null ? Optional.<String>empty() : findConflict(arriving, remaining))
+        .or(() -> SafeToRunTwiceCheck.findSplit(leader.state()))
         .or(() -> findSizeProblem(command, list, remaining, result))
         .or(() -> leaving == null ? Optional.empty() : findRemovalProblem(leaving, list, leader))
         .or(() -> findNodeProblem(command, list));

@@ -1,5 +1,6 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.membership.UnopenedLog;
 import dev.drover.format.ShellCommand;
@@ -202,10 +203,13 @@ final class LeadershipProblems extends ProblemSearch {
           confirmLossCommand(other));
     } else if (!replication.silentNetwork().isEmpty()) {
       addError(
-          "%s%s is back, or this node has a network: it does not fence %s, because none of %s answers."
+          "%s%s is back, or this node has a network: it does not %s %s, because none of %s answers."
               .formatted(
                   inPlace,
                   other,
+                  SafeToRunTwice.permitsTakeover(observation.state().configuration())
+                      ? "take over from"
+                      : "fence",
                   other,
                   ClusterObservation.join(
                       replication.silentNetwork().stream().map(Address::toString).toList())),

@@ -1,5 +1,6 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.model.status.NodeFlag;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterProblem;
@@ -24,6 +25,14 @@ final class SafetyGateProblems {
     List<ClusterProblem> problems = new ArrayList<>();
     for (NodeState node : nodes) {
       Refusal.of(node).forEach(refusal -> problems.add(describe(node.name(), refusal)));
+      if (node.has(NodeFlag.SPLIT_INDEX) && !node.belongsToCluster()) {
+        problems.add(
+            ClusterProblem.warning(
+                node.name(),
+                "%s was lost and not fenced, so services may run there too. If it has continued alone, the changes on one member are lost when they meet again. Bring it back, or turn it off and confirm that."
+                    .formatted(node.name()),
+                confirmation(node.name())));
+      }
       if (node.wentOffline()
           && node
               .claims(

@@ -1,5 +1,7 @@
 package dev.drover.daemon.execution;
 
+import java.util.function.Function;
+import java.util.Optional;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.executor.AgentCall;
@@ -248,6 +250,15 @@ final class AssignedMonitors {
                     () -> earlyRunFinished(monitor, runCount, result.operationResult())));
       }
     }
+  }
+
+  /** Makes a further call for each resource whose monitor runs, and ignores its result. */
+  void runOnce(Function<AgentCall, Optional<AgentCall>> variant) {
+    monitorsByKey.values().stream()
+        .filter(monitor -> monitor.recurring != null)
+        .flatMap(monitor -> variant.apply(ResourceOperationQueue.toAgentCall(monitor.assignment)).stream())
+        .distinct()
+        .forEach(call -> agents.start(call, result -> {}));
   }
 
   /** Lets a running monitor of a resource report a failure. Returns false if there is none. */

@@ -202,6 +202,11 @@ public final class OperationExecutor {
     return running;
   }
 
+  /** Tells the network again that this node has its addresses, after another one had them too. */
+  public void announceAddresses() {
+    monitors.runOnce(AddressAnnouncement::of);
+  }
+
   /** Returns the role of each resource that can serve clients here. */
   public Map<String, Role> servingRoles() {
     return roles.beside(unfinishedOperations());

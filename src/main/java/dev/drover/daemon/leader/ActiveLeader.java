@@ -419,6 +419,11 @@ public final class ActiveLeader
     clusterController.batch(events, dependencies.clock().instant());
   }
 
+  /** Returns whether the reports have arrived for which this leader has waited. */
+  boolean isDeciding() {
+    return isDeciding;
+  }
+
   /** Returns the token of the latest decision. */
   LeaderToken token() {
     return clusterController.token();

@@ -1,5 +1,6 @@
 package dev.drover.daemon.leader;
 
+import static dev.drover.raft.log.LogIdentity.followsTakeoverWithoutFencing;
 import static dev.drover.raft.log.LogIdentity.latestLoss;
 
 import dev.drover.controller.EventLine;
@@ -144,22 +145,61 @@ public final class LeadershipManager implements PausableLeadership {
     long loss = latestLoss(term.epoch());
     boolean isJustAccepted = lostMember != null && latestLoss(lostMember.epoch()) < loss;
     Set<String> rivals = log.takeMembersMetAfterAbsence();
+    ClusterState inherited = replicatedState.current().state();
+    boolean isNewTakeover =
+        followsTakeoverWithoutFencing(term.epoch()) && !LostChanges.isRecorded(inherited, loss);
+    ClusterState known = withPartnerDiscarded(inherited, loss, isNewTakeover, isJustAccepted);
     ActiveLeader next =
         leaderFactory.create(
             replica,
             latestToken.isSameTerm(first) ? latestToken.next() : first,
-            replicatedState.current().state(),
-            state -> LostChanges.discardOutdatedNodes(state, loss, isJustAccepted, rivals),
+            inherited,
+            state -> LostChanges.discardOutdatedNodes(known, loss, isJustAccepted, rivals),
             () -> restartDeciding(term));
     activeLeader = next;
 
-    if (lostMember != null) {
+    if (isNewTakeover) {
+      recordTakeover(next, lostMember);
+    } else if (lostMember != null) {
       recordLoss(next, lostMember);
     }
     if (replica.isOnlyVoter() && context.site().members().size() > 1) {
       withdrawOwnFencing(next);
     }
     next.start();
+  }
+
+  /** After a takeover without fencing, and after a confirmation of it, this member lacks nothing. */
+  private ClusterState withPartnerDiscarded(
+      ClusterState state, long loss, boolean isNewTakeover, boolean isJustAccepted) {
+    if (isNewTakeover) {
+      return LostChanges.discardPartner(state, partner(), loss, replicatedState.applied().index());
+    }
+    return isJustAccepted && LostChanges.findSplitMember(state).isPresent()
+        ? LostChanges.discardPartner(state, partner(), loss, null)
+        : state;
+  }
+
+  private String partner() {
+    return context.site().memberNames().stream()
+        .filter(name -> !name.equals(context.node()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /**
+   * Adds the event of a takeover without fencing.
+   *
+   * @param lostMember null if an earlier process has switched the log
+   */
+  private void recordTakeover(ActiveLeader next, TwoMemberFailover.@Nullable LostMember lostMember) {
+    if (lostMember != null) {
+      lostMember.replayLocalActions().accept(next.clusterController());
+    }
+    next.addEvent(
+        EventLine.problem(
+            "%s: lost and not fenced; %s continues alone, because every service is safe to run twice"
+                .formatted(partner(), context.node())));
   }
 
   /** The request was accepted when the other member could still have continued. */

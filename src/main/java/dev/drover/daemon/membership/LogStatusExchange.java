@@ -1,5 +1,7 @@
 package dev.drover.daemon.membership;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.messaging.MessageSender;
@@ -28,6 +30,7 @@ public final class LogStatusExchange {
   private final BooleanSupplier hasLeader;
   private final BooleanSupplier isShuttingDown;
   private final Predicate<String> isSwitchingOff;
+  private final Supplier<@Nullable List<String>> changesAlone;
   private final Runnable announceExit;
   private final Consumer<String> onReplicationFailure;
 
@@ -42,6 +45,7 @@ public final class LogStatusExchange {
    * @param hasLeader whether this member's log knows a leader
    * @param isShuttingDown whether this node was asked to shut down
    * @param isSwitchingOff whether a member must wait for the status, because it is being fenced
+   * @param changesAlone what would be lost if the other member of a pair has a later log
    * @param announceExit tells the other members that the next exit is not a crash
    * @param onReplicationFailure ends this process for the given reason; the next one reads the disk
    */
@@ -52,6 +56,7 @@ public final class LogStatusExchange {
       BooleanSupplier hasLeader,
       BooleanSupplier isShuttingDown,
       Predicate<String> isSwitchingOff,
+      Supplier<@Nullable List<String>> changesAlone,
       Runnable announceExit,
       Consumer<String> onReplicationFailure) {
     this.context = context;
@@ -60,6 +65,7 @@ public final class LogStatusExchange {
     this.hasLeader = hasLeader;
     this.isShuttingDown = isShuttingDown;
     this.isSwitchingOff = isSwitchingOff;
+    this.changesAlone = changesAlone;
     this.announceExit = announceExit;
     this.onReplicationFailure = onReplicationFailure;
   }
@@ -110,7 +116,7 @@ public final class LogStatusExchange {
         withheldFrom.add(member);
       } else {
         withheldFrom.remove(member);
-        messageSender.send(member, logSelection.logStatus());
+        messageSender.send(member, logSelection.logStatus().withChangesAlone(changesAlone.get()));
       }
     } catch (IOException e) {
       context.logger().warn("the log cannot be read: " + e.getMessage());

@@ -36,6 +36,9 @@ public final class NodeProtocolVersions {
    */
   public static final int CHECK_DETAILS_VERSION = 5;
 
+  /** The version since which a member of a pair can take over without fencing. */
+  public static final int TAKEOVER_VERSION = 5;
+
   /** The version since which members know watchdog levels and operators' requests for fencing. */
   public static final int FENCING_VERSION = 4;
 

@@ -34,11 +34,14 @@ sealed interface PairState {
   /** The other member is fenced until that succeeds. */
   record Fencing(Loss loss, TwoMemberFencing fencing) implements PairState {}
 
-  /** The other member is off, and this one begins a new log. */
+  /** The other member is off, or needs no fencing, and this one begins a new log. */
   record SwitchingLog(Loss loss, TwoMemberFailover.LostMember member) implements PairState {}
 
   /** The other member has given up its vote in this epoch, and this one begins a new log. */
   record TakingVote(String member, long epoch) implements PairState {}
+
+  /** The other member has taken over without fencing, and its log wins. This one obeys it. */
+  record Superseded() implements PairState {}
 
   /** Returns the loss that this member deals with; null if there is none. */
   default @Nullable Loss currentLoss() {

@@ -61,6 +61,10 @@ public final class PowerOffConfirmation {
     if (failover.confirmMemberOff(node, by)) {
       return CommandResponse.ok("");
     }
+    if (failover.hasTakenOverFrom(node)) {
+      // It may have continued alone too. From now on, the log of this member must win.
+      return continueAlone(node, by, true);
+    }
     boolean isOtherMember =
         !node.equals(context.node())
             && (context.site().member(node).isPresent() || voters.isUnlistedVoter(node));
@@ -103,6 +107,11 @@ public final class PowerOffConfirmation {
       throw new IllegalArgumentException(rejectionMessage(node, problem.get()));
     }
     return continueAlone(node, by, problem.isPresent());
+  }
+
+  /** Returns whether the confirmation for a node is handled here even while this member leads. */
+  public boolean needsNewLog(String node) {
+    return failover.hasTakenOverFrom(node);
   }
 
   private CommandResponse continueAlone(String node, String by, boolean mayLose) {

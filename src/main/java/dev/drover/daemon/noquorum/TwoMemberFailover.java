@@ -1,5 +1,14 @@
 package dev.drover.daemon.noquorum;
 
+import dev.drover.raft.log.LogIdentity;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.status.InstanceName;
+import dev.drover.controller.gate.LostChanges;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.daemon.membership.ReachableNodes;
 import static dev.drover.daemon.execution.FencingService.RECONNECT_TIME;
 
 import dev.drover.controller.ClusterController;
@@ -26,14 +35,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the survivor of a two-member cluster continue alone after the other member was fenced. On
- * the event loop only.
+ * Lets the survivor of a two-member cluster continue alone after the other member was fenced, or
+ * without that if every service is {@link SafeToRunTwice}. On the event loop only.
  */
 public final class TwoMemberFailover {
   /**
@@ -69,6 +79,8 @@ public final class TwoMemberFailover {
   private final Consumer<PeerIdentity> onAbsentMember;
   private final BooleanSupplier isClosed;
   private final HostProbe hostProbe;
+  private final ReachableNodes heartbeats;
+  private final NodeProtocolVersions versions;
   private final InPlaceRecovery recovery;
   private final ExecutorService blockingTasks;
   private final Set<String> reachableNodes = new HashSet<>();
@@ -87,7 +99,7 @@ public final class TwoMemberFailover {
   private String lastContactProblem = "";
 
   /**
-   * The other member, which is known to be off.
+   * The other member, which is known to be off unless the epoch follows a takeover without fencing.
    *
    * @param action what the fencing device has done, or {@code off} after a confirmation
    * @param reason how that is known
@@ -117,11 +129,14 @@ public final class TwoMemberFailover {
       NodeWorker nodeWorker,
       FencingService fencingService,
       HostProbe hostProbe,
+      NodeProtocolVersions versions,
       PausableLeadership leadership,
       Consumer<PeerIdentity> onAbsentMember,
       BooleanSupplier isClosed) {
     this.context = context;
     this.hostProbe = hostProbe;
+    this.heartbeats = membership.reachableNodes();
+    this.versions = versions;
     this.blockingTasks = context.machine().newThread("replication");
     this.replicatedState = replicatedState;
     this.rules = rules;
@@ -234,10 +249,9 @@ public final class TwoMemberFailover {
         .warn("%s continues without the vote of %s: %s".formatted(context.node(), peer, reason));
     leadership.stopDeciding();
     state = new PairState.TakingVote(peer, replica.epoch());
+    Instant now = context.clock().instant();
     switchLog(
-        replica,
-        peer,
-        false,
+        () -> replica.continueAlone(peer, false, now),
         problem -> {
           context.logger().warn(problem);
           endFailover(peer);
@@ -444,6 +458,8 @@ public final class TwoMemberFailover {
             recovery.end();
             state = new PairState.Together();
             context.loop().schedule(RECONNECT_TIME, () -> reportIfStillAbsent(loss.member()));
+          } else if (isReachable && loss.cause() == PairState.Cause.UNREACHABLE) {
+            takeOverOrFence(waiting);
           } else if (isReachable) {
             startFencing(loss);
           } else {
@@ -455,6 +471,80 @@ public final class TwoMemberFailover {
             recovery.begin(loss.member());
           }
         });
+  }
+
+  private void takeOverOrFence(PairState.Waiting waiting) {
+    PairState.Loss loss = waiting.loss();
+    RaftReplica replica = Objects.requireNonNull(logSelection.replica());
+    replicatedState.assumeEntriesOf(replica, context.logger());
+    if (!mayTakeOverWithoutFencing(replicatedState.current().state().configuration())) {
+      startFencing(loss);
+    } else if (heartbeats.sendsHeartbeats(loss.member())) {
+      // Its copies could not be stopped, although the members are not apart.
+      keepWaiting(
+          waiting,
+          "`%s` cannot work, but still answers: this member does not take over"
+              .formatted(loss.member()),
+          false);
+    } else {
+      takeOverWithoutFencing(replica, loss);
+    }
+  }
+
+  /** Returns whether a member would take over without fencing, once a reach address answers. */
+  public boolean mayTakeOverWithoutFencing(Configuration configuration) {
+    SiteConfiguration site = context.site();
+    return SafeToRunTwice.permitsTakeover(configuration)
+        && !site.networkCheckAddresses().isEmpty()
+        && site.members().size() == 2
+        && site.workerNodes().isEmpty()
+        && site.nodeList().change() == null
+        && site.memberNames().stream()
+            .noneMatch(name -> versions.hasReportedOlder(name, NodeProtocolVersions.TAKEOVER_VERSION));
+  }
+
+  private void takeOverWithoutFencing(RaftReplica replica, PairState.Loss loss) {
+    String peer = loss.member();
+    String reason = peer + " is lost and not fenced, but every service is safe to run twice";
+    context.logger().warn(reason);
+    boolean runsServices = LostChanges.runsOwnService(replicatedState.current().state(), context.node());
+    beginLogSwitch(
+        loss,
+        new LostMember(peer, "off", reason, false, replica.epoch(), recovery.prepareHandOver()),
+        () -> replica.continueWithoutFencing(peer, runsServices));
+  }
+
+  /** Returns whether this member leads alone after it has taken over from a node without fencing. */
+  public boolean hasTakenOverFrom(String node) {
+    RaftReplica replica = logSelection.replica();
+    return state instanceof PairState.Together
+        && replica != null
+        && replica.isOnlyVoter()
+        && !replica.hasVote(node)
+        && LostChanges.findSplitMember(replicatedState.current().state())
+            .filter(member -> member.name().equals(node))
+            .isPresent();
+  }
+
+  /**
+   * Stops deciding, because the other member has taken over without fencing and its log wins.
+   *
+   * @return false if this member is amid a fencing or a switch of its log
+   */
+  public boolean yieldToPartner() {
+    if (state instanceof PairState.Together
+        || state instanceof PairState.Waiting
+        || state instanceof PairState.CheckingNetwork) {
+      recovery.end();
+      state = new PairState.Superseded();
+      leadership.stopDeciding();
+    }
+    return isSuperseded();
+  }
+
+  /** Returns whether this member has yielded, and has not continued alone since. */
+  public boolean isSuperseded() {
+    return state instanceof PairState.Superseded;
   }
 
   private void reportIfStillAbsent(String member) {
@@ -547,32 +637,37 @@ public final class TwoMemberFailover {
     if (state instanceof PairState.Fencing fencing) {
       fencing.fencing().end();
     }
-    state =
-        new PairState.SwitchingLog(
-            loss,
-            new LostMember(
-                peer, action, reason, isConfirmed, replica.epoch(), recovery.prepareHandOver()));
+    // In such a pair, the other member may have taken over although this one has kept its power.
+    boolean mayLose =
+        isLossAccepted
+            || SafeToRunTwice.permitsTakeover(replicatedState.current().state().configuration());
+    Instant now = context.clock().instant();
+    beginLogSwitch(
+        loss,
+        new LostMember(
+            peer, action, reason, isConfirmed, replica.epoch(), recovery.prepareHandOver()),
+        () -> replica.continueAlone(peer, mayLose, now));
+  }
+
+  private void beginLogSwitch(PairState.Loss loss, LostMember member, Callable<LogIdentity> change) {
+    state = new PairState.SwitchingLog(loss, member);
     switchLog(
-        replica,
-        peer,
-        isLossAccepted,
+        change,
         problem -> {
           recovery.end();
           keepWaiting(new PairState.Waiting(loss, "", false), problem, false);
-          if (reachableNodes.contains(peer)) {
-            nodeReachable(peer);
+          if (reachableNodes.contains(member.name())) {
+            nodeReachable(member.name());
           }
         });
   }
 
-  private void switchLog(
-      RaftReplica replica, String peer, boolean isLossAccepted, Consumer<String> onFailure) {
-    Instant now = context.clock().instant();
+  private void switchLog(Callable<LogIdentity> change, Consumer<String> onFailure) {
     blockingTasks.execute(
         () -> {
           try {
-            replica.continueAlone(peer, isLossAccepted, now);
-          } catch (IOException | RuntimeException | Error e) {
+            change.call();
+          } catch (Exception | Error e) {
             context
                 .loop()
                 .execute(
@@ -635,7 +730,7 @@ public final class TwoMemberFailover {
   }
 
   /** Whether this member knows that another one is off, and is about to lead. */
-  boolean isContinuingWithout(String node) {
+  public boolean isContinuingWithout(String node) {
     return state instanceof PairState.SwitchingLog switching
         && switching.loss().member().equals(node);
   }

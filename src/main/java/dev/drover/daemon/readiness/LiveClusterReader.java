@@ -1,5 +1,7 @@
 package dev.drover.daemon.readiness;
 
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.ActiveLeader;
@@ -54,6 +56,16 @@ public record LiveClusterReader(
         .distinct()
         .forEach(
             name -> workingVotes.findProblem(name).ifPresent(text -> problems.put(name, text)));
-    return new MemberVotes(names, problems, isPair(), powerFencing.fenceableMembers());
+    return new MemberVotes(names, problems, isPair(), powerFencing.fenceableMembers(), readMarks());
+  }
+
+  private MemberVotes.Marks readMarks() {
+    Configuration configuration = replicatedState.current().state().configuration();
+    if (failover.mayTakeOverWithoutFencing(configuration)) {
+      return MemberVotes.Marks.REPLACE_FENCING;
+    }
+    return SafeToRunTwice.isMeantToReplaceFencing(configuration)
+        ? MemberVotes.Marks.INSUFFICIENT
+        : MemberVotes.Marks.UNUSED;
   }
 }

@@ -16,12 +16,22 @@ import java.util.stream.Collectors;
  * @param problems why a member or witness has no working vote, by its name
  * @param isPair whether the two voters take over from each other by fencing
  * @param powerFenceable the members of a pair whose power the other one has a device to cut
+ * @param marks what the marks of services that are safe to run twice mean for a pair
  */
 public record MemberVotes(
     List<String> voters,
     SortedMap<String, String> problems,
     boolean isPair,
-    Set<String> powerFenceable) {
+    Set<String> powerFenceable,
+    Marks marks) {
+  /** The effect of the marks {@link SafeToRunTwice}. */
+  public enum Marks {
+    /** Fencing is enabled, or no service has the mark. */
+    UNUSED,
+    INSUFFICIENT,
+    REPLACE_FENCING
+  }
+
   /** Returns why no leader would remain after the sudden loss of a node. */
   Optional<Obstacle> findObstacleToLoss(String node) {
     return findMissingVotes(List.of(node)).or(() -> findMissingFencing(node));
@@ -55,12 +65,19 @@ public record MemberVotes(
 
   /** Whether the other member continues only after it has fenced this node. */
   boolean needsFencing(String node) {
-    return isPair && voters.contains(node);
+    return isPair && voters.contains(node) && marks != Marks.REPLACE_FENCING;
   }
 
   private Optional<Obstacle> findMissingFencing(String node) {
     if (!needsFencing(node) || powerFenceable.contains(node)) {
       return Optional.empty();
+    }
+    if (marks == Marks.INSUFFICIENT) {
+      return Optional.of(
+          new Obstacle(
+              "the pair has no fencing, and does not meet the conditions for a takeover without it",
+              "Every service must be safe to run twice. Both members need `reach` and this release, and there must be no other node.",
+              "drover cluster verify"));
     }
     return Optional.of(
         new Obstacle(

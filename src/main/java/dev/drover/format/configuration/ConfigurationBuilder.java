@@ -1,5 +1,6 @@
 package dev.drover.format.configuration;
 
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.format.configuration.OrderCycleFinder.OrderCycle;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
@@ -161,8 +162,10 @@ public final class ConfigurationBuilder<P> {
     return DurationParser.parseMillisOrZero(operation.interval());
   }
 
-  /** Checks what is only known of a whole configuration: whether resources wait for each other. */
+  /** Checks what is only known of a whole configuration, such as whether resources wait for each other. */
   public void check(Configuration configuration) {
+    SafeToRunTwice.findMistakes(configuration)
+        .forEach(mistake -> listener.add(null, mistake.found(), mistake.expected()));
     for (OrderCycle cycle : OrderCycleFinder.find(configuration)) {
       OrderConstraint last = cycle.constraints().get(cycle.constraints().size() - 1);
       listener.add(

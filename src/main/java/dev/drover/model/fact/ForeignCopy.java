@@ -4,7 +4,7 @@ import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A unit runs on a node against the cluster's will. It is stopped there, and does not count as
+ * A service runs on a node against the cluster's will. It is stopped there, and does not count as
  * active there.
  *
  * @param resource the resource's id

@@ -110,6 +110,12 @@ public record NodeFlag<T>(
   /** The flag with the latest accepted loss that the record of a node takes into account. */
   public static final NodeFlag<Long> LOSSES = number(Claim.FLAG_PREFIX + "losses", 18);
 
+  /**
+   * The flag of a member from which the other one has taken over without fencing, until it has its
+   * vote again or is confirmed off. It holds the last index of the log that both had.
+   */
+  public static final NodeFlag<Long> SPLIT_INDEX = number("split-index", 18);
+
   /** The flag of an exported node with the milliseconds since its boot, if they are known. */
   public static final NodeFlag<Long> UPTIME = number("uptime", 18);
 

@@ -19,6 +19,12 @@ public record LogIdentity(long epoch, UUID id) {
   /** More than the number of failovers in the life of a cluster. */
   private static final long LOSSY_EPOCH_STEP = 1000;
 
+  /** The epochs of takeovers without fencing lie this far above those of an accepted loss. */
+  private static final long TAKEOVER_OFFSET = 500;
+
+  /** Leaves room for further epochs between those of two such takeovers. */
+  private static final long RANK_STEP = 100;
+
   /**
    * Checks the epoch.
    *
@@ -54,7 +60,24 @@ public record LogIdentity(long epoch, UUID id) {
   }
 
   /**
-   * Returns a number that grows with each call of {@link #afterLossyFailover} that has led to an
+   * Returns the identity after a takeover without fencing, which counts as an accepted loss. The
+   * other member may do the same. The epochs then differ without a clock: the member that runs
+   * services wins, or else the one whose name comes first.
+   */
+  public LogIdentity afterTakeoverWithoutFencing(
+      String survivor, String other, boolean runsServices) {
+    long rank = (runsServices ? 2 : 0) + (survivor.compareTo(other) < 0 ? 1 : 0);
+    return successor(
+        (latestLoss(epoch) + 1) * LOSSY_EPOCH_STEP + TAKEOVER_OFFSET + rank * RANK_STEP, survivor);
+  }
+
+  /** Whether the latest loss that has led to an epoch was a takeover without fencing. */
+  public static boolean followsTakeoverWithoutFencing(long epoch) {
+    return latestLoss(epoch) > 0 && epoch % LOSSY_EPOCH_STEP >= TAKEOVER_OFFSET;
+  }
+
+  /**
+   * Returns a number that grows with each accepted loss that has led to an
    * epoch; 0 if there was none.
    */
   public static long latestLoss(long epoch) {

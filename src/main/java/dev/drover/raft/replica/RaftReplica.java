@@ -1,5 +1,6 @@
 package dev.drover.raft.replica;
 
+import java.util.function.UnaryOperator;
 import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendException.UncertainAppendException;
 import dev.drover.raft.AppendResult;
@@ -490,7 +491,29 @@ public final class RaftReplica implements AutoCloseable {
    * @throws IllegalStateException if {@link #takeVoteProblem()} has a reason
    * @throws IOException if the disk fails; replication has ended on this member then
    */
-  public synchronized LogIdentity continueAlone(String fenced, boolean isLossAccepted, Instant now)
+  public LogIdentity continueAlone(String fenced, boolean isLossAccepted, Instant now)
+      throws IOException {
+    String self = replicaDependencies.self().name();
+    return continueAlone(
+        fenced,
+        isLossAccepted,
+        log -> isLossAccepted ? log.afterLossyFailover(self, now) : log.afterFailover(self));
+  }
+
+  /**
+   * Does the same although the other member may still run, and continue alone as well. This member
+   * must have every committed entry.
+   *
+   * @param runsServices whether this member's log should win if both continue
+   */
+  public LogIdentity continueWithoutFencing(String other, boolean runsServices) throws IOException {
+    String self = replicaDependencies.self().name();
+    return continueAlone(
+        other, false, log -> log.afterTakeoverWithoutFencing(self, other, runsServices));
+  }
+
+  private synchronized LogIdentity continueAlone(
+      String fenced, boolean isLossAccepted, UnaryOperator<LogIdentity> successor)
       throws IOException {
     logSwitchLock.writeLock().lock();
     try {
@@ -513,11 +536,7 @@ public final class RaftReplica implements AutoCloseable {
         throw new IllegalStateException(
             "`" + fenced + "` was fenced, expected `" + otherMember + "`");
       }
-      String self = replicaDependencies.self().name();
-      switchToSurvivorLog(
-          isLossAccepted
-              ? previousGroup.logIdentity().afterLossyFailover(self, now)
-              : previousGroup.logIdentity().afterFailover(self));
+      switchToSurvivorLog(successor.apply(previousGroup.logIdentity()));
     } finally {
       logSwitchLock.writeLock().unlock();
     }

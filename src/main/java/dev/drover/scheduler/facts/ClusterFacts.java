@@ -1,5 +1,6 @@
 package dev.drover.scheduler.facts;
 
+import dev.drover.model.fact.TakenOverWithoutFencing;
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
@@ -65,6 +66,9 @@ final class ClusterFacts {
       }
       if (node.kind() != NodeKind.GUEST && !deviceReach.covers(node.name())) {
         facts.add(new NoFencingDevice(node.id()));
+      }
+      if (report != null && report.has(NodeFlag.SPLIT_INDEX)) {
+        facts.add(new TakenOverWithoutFencing(node.id()));
       }
       if (report != null && report.selfFencingTimeMs() > 0) {
         facts.add(new SelfFencingNode(node.id(), report.selfFencingTimeMs()));

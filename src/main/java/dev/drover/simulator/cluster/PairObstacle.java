@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.plan.Action;
@@ -50,6 +51,7 @@ public enum PairObstacle {
             && StatedWitnesses.of(state.configuration()).orElse(List.of()).isEmpty();
     List<Action> actions = decision.transition().executedActions();
     return mayBePair
+            && !SafeToRunTwice.permitsTakeover(state.configuration())
             && members.stream().anyMatch(member -> isLost(state, member.name()))
             && actions.stream().noneMatch(action -> action.kind() == Action.ExecutorKind.FENCE)
             && actions.stream().anyMatch(action -> action.task().isStartOrPromote())

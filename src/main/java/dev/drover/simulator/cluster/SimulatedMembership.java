@@ -122,6 +122,11 @@ public final class SimulatedMembership {
         boolean hasQuorum = quorumCalculator.hasQuorum(machines.votesOf(newMembers), hadQuorum);
         Map<String, NodeState> reports = nodeReports(parents);
         recordReturns(partition, parents, newMembers, reports);
+        if (parents.size() > 1) {
+          world.pair().membersMeet(partition, reports);
+        } else if (newMembers.size() < first.members.size()) {
+          world.pair().membersSeparated(first.state);
+        }
         updateMembers(partition, first.members, newMembers, reports, hasQuorum);
         after.add(partition);
       }

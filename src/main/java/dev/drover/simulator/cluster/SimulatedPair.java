@@ -1,5 +1,10 @@
 package dev.drover.simulator.cluster;
 
+import java.util.Comparator;
+import dev.drover.controller.gate.LostChanges;
+import java.util.Map;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.controller.gate.RestartableServices;
 import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.model.config.FencingTargetOptions;
@@ -40,6 +45,9 @@ public final class SimulatedPair {
   /** The member whose fencing has only cut the other one off. */
   private @Nullable String isolatingMember;
 
+  /** The member whose history is lost after a split without fencing; null if there is none. */
+  private @Nullable String splitLoser;
+
   SimulatedPair(SimulatedWorld world, QuorumRule rule, ClusterState state) {
     this.world = world;
     isEnforced = rule == QuorumRule.PAIR;
@@ -65,6 +73,41 @@ public final class SimulatedPair {
   /** Whether members have quorum because one of them has continued alone. */
   boolean hasSoleVoter(List<String> partition) {
     return isEnforced && isAlone(partition) && partition.get(0).equals(soleVoter);
+  }
+
+  /** Notes which member would win, because the two have just been separated in some state. */
+  void membersSeparated(ClusterState state) {
+    if (!members.isEmpty() && SafeToRunTwice.permitsTakeover(state.configuration())) {
+      splitLoser =
+          members.stream()
+              .max(
+                  Comparator.comparing((String member) -> !LostChanges.runsOwnService(state, member))
+                      .thenComparing(Comparator.naturalOrder()))
+              .orElseThrow();
+    }
+  }
+
+  /** Tells the rules which copies are the extra ones, because both members have met again. */
+  void membersMeet(Partition partition, Map<String, NodeState> reports) {
+    String loser = splitLoser;
+    if (loser != null && reports.keySet().containsAll(members)) {
+      reports.computeIfPresent(loser, (name, node) -> node.withFlag(NodeFlag.SPLIT_INDEX, 0L));
+      partition.updateState(status -> status.node(loser).set(NodeFlag.SPLIT_INDEX, 0L));
+    }
+  }
+
+  /** Ends a split without fencing once the cluster is idle, and both members are in it. */
+  public void clusterIsIdle() {
+    String loser = splitLoser;
+    for (Partition partition : world.membership().partitions()) {
+      if (loser != null && partition.members().containsAll(members)) {
+        splitLoser = null;
+        partition
+            .controller()
+            .changeStatusWithoutPlanning(
+                status -> status.node(loser).remove(NodeFlag.SPLIT_INDEX), world.machines().clock());
+      }
+    }
   }
 
   /** Gives both members their votes if they reach each other. */
@@ -147,6 +190,9 @@ public final class SimulatedPair {
     String member = partition.members().get(0);
     if (!partition.state().status().quorate()) {
       return Optional.of(PairObstacle.BOOTED_ALONE);
+    }
+    if (SafeToRunTwice.permitsTakeover(partition.state().configuration())) {
+      return Optional.empty();
     }
     if (member.equals(isolatingMember)) {
       return Optional.of(PairObstacle.ONLY_ISOLATED);

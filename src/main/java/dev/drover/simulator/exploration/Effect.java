@@ -49,6 +49,8 @@ public record Effect(
     IMPAIRED,
     RESTARTS,
     MOVES,
+    /** The service runs on both members of a pair, as its mark permits. */
+    RUNS_TWICE,
     /** The service runs, but a health check still fails there. */
     KEEPS_FAILING,
     /** The service has failed, and the cluster may not recover it. */
@@ -81,6 +83,7 @@ public record Effect(
       case IMPAIRED -> "impaired";
       case RESTARTS -> "restarts, " + seconds;
       case MOVES -> "moves to " + String.join(", ", nodes) + ", " + seconds;
+      case RUNS_TWICE -> "runs twice";
       case KEEPS_FAILING -> "keeps failing";
       case BLOCKED -> "blocked";
       case STAYS_DOWN -> "stays down";

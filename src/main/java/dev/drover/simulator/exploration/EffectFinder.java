@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.Role;
 import dev.drover.model.config.ResourceConfig;
@@ -74,6 +75,11 @@ final class EffectFinder {
     if (to.isEmpty()) {
       return new Effect(service.id(), Kind.STAYS_DOWN, to, Duration.ZERO, explainOutage(), null);
     }
+    if (runsTwiceByMark()) {
+      String reason =
+          "both members run the service while they are apart, because it is marked as safe to run twice";
+      return new Effect(service.id(), Kind.RUNS_TWICE, to, Duration.ZERO, reason, null);
+    }
     Optional<ResourceAssessment> blocked =
         last.views().stream()
             .flatMap(this::assessedParts)
@@ -100,6 +106,14 @@ final class EffectFinder {
         kind == Kind.LOSES_INSTANCE ? findUnnoticedDeath() : Optional.empty();
     String reason = death.map(UnnoticedDeath::sentence).orElse(null);
     return new Effect(service.id(), kind, to, Duration.ZERO, reason, null);
+  }
+
+  private boolean runsTwiceByMark() {
+    return SafeToRunTwice.permitsTakeover(last.configuration())
+        && primitives.stream()
+            .filter(primitive -> ServiceNames.isSingleInstance(last.configuration(), primitive))
+            .map(primitive -> SimulatedMachines.rolesByMachine(last.servicesAfter(), primitive))
+            .anyMatch(roles -> roles.size() > 1);
   }
 
   private Effect keepsFailing(ActiveCheck check, List<String> nodes) {

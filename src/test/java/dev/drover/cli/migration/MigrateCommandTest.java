@@ -1,5 +1,6 @@
 package dev.drover.cli.migration;
 
+import dev.drover.model.config.SafeToRunTwice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
@@ -124,7 +125,7 @@ class MigrateCommandTest {
       })
   void readsTheNodesOfCorosync(String node, String quorum, int exitCode, String expected)
       throws IOException {
-    assertThat(prepare(PAIR, NODE_A + node, quorum, "--dry-run"))
+    assertThat(prepare(PAIR, NODE_A + node, quorum, "--dry-run --without-fencing"))
         .startsWith(exitCode + "\n")
         .contains(expected);
   }
@@ -181,12 +182,39 @@ class MigrateCommandTest {
   @Test
   void pairWithoutFencingMustChangeUnlessItGetsAWitness() throws IOException {
     String nodes = NODE_A + "node {;name: b;ring0_addr: 10.0.0.2;}";
-    assertThat(prepare(PAIR, nodes, "two_node: 1", "--dry-run"))
+    assertThat(prepare(PAIR, nodes, "two_node: 1", "--dry-run --without-fencing"))
         .startsWith("0\n")
         .contains("a pair without fencing never fails over")
         .doesNotContain("Nothing blocks", "two nodes at once");
     assertThat(prepare(PAIR, nodes, "two_node: 1", "--dry-run --witness q=10.0.0.3"))
         .contains("Nothing blocks", "two nodes at once")
+        .doesNotContain("never fails over");
+  }
+
+  @Test
+  void pairWithoutFencingStopsThePreparationAndNeverGetsTheMark() throws IOException {
+    String nodes = NODE_A + "node {;name: b;ring0_addr: 10.0.0.2;}";
+    assertThat(prepare(PAIR, nodes, "two_node: 1", "--output /made"))
+        .startsWith("1\n")
+        .contains("fencing device", "--witness", SafeToRunTwice.OPTION, "not for signers");
+    assertThat(folder.resolve("made")).doesNotExist();
+
+    assertThat(prepare(PAIR, nodes, "two_node: 1", "--output /made --without-fencing"))
+        .startsWith("0\n");
+    assertThat(folder.resolve("made/cluster.yaml")).content().doesNotContain(SafeToRunTwice.OPTION);
+  }
+
+  @Test
+  void pairWhoseServicesAreAllMarkedNeedsOnlyReach() throws IOException {
+    String nodes = NODE_A + "node {;name: b;ring0_addr: 10.0.0.2;}";
+    String marked =
+        PAIR.replace(
+            "type=\"service\"/>",
+            "type=\"service\"><meta_attributes id=\"m\"><nvpair id=\"m1\" name=\"%s\" value=\"true\"/></meta_attributes></primitive>"
+                .formatted(SafeToRunTwice.OPTION));
+    assertThat(prepare(marked, nodes, "two_node: 1", "--dry-run")).startsWith("1\n");
+    assertThat(prepare(marked, nodes, "two_node: 1", "--dry-run --reach 192.0.2.1"))
+        .startsWith("0\n")
         .doesNotContain("never fails over");
   }
 

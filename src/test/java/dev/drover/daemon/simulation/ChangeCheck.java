@@ -48,6 +48,7 @@ public final class ChangeCheck {
   /** The position of the next entry. The log of a new epoch commits all its entries again. */
   private int position;
 
+  private ClusterFile latestFile;
   private boolean isLossAccepted;
   private int differingSeconds;
   private long fileChangeMillis;
@@ -55,6 +56,7 @@ public final class ChangeCheck {
   ChangeCheck(SimulatedCluster cluster, Setup setup) {
     this.cluster = cluster;
     this.firstFile = new ClusterFile(setup);
+    this.latestFile = firstFile;
   }
 
   /** Returns the cluster file that was committed last. */
@@ -101,21 +103,38 @@ public final class ChangeCheck {
     if (position < commits.size()) {
       entriesLost();
     }
-    ClusterFile file = committedFile();
+    ClusterFile file = noteCommands(entry);
+    if (file == null) {
+      file = committedFile();
+    } else {
+      fileChangeMillis = cluster.time.millis();
+    }
+    commits.add(new Commit(entry, cluster.nodes.list(), file));
+    position++;
+  }
+
+  /** Notes the commands that an entry commits, and returns its cluster file; null if it has none. */
+  @Nullable ClusterFile noteCommands(byte[] entry) {
+    ClusterFile file = null;
     String text = new String(entry, StandardCharsets.ISO_8859_1);
     for (int start = text.indexOf("op"); start >= 0; start = text.indexOf("op", start + 1)) {
       if (Character.isDigit(text.charAt(start + 2))) {
         Matcher mark = MARK.matcher(text).region(start, text.length());
-        if (mark.lookingAt()
-            && entries.computeIfAbsent(mark.group(), unused -> entry) == entry
-            && sentFiles.containsKey(mark.group())) {
-          file = sentFiles.get(mark.group());
-          fileChangeMillis = cluster.time.millis();
+        if (mark.lookingAt()) {
+          boolean isNew = entries.putIfAbsent(mark.group(), entry) == null;
+          if (entries.get(mark.group()) == entry && sentFiles.containsKey(mark.group())) {
+            file = sentFiles.get(mark.group());
+            latestFile = isNew ? file : latestFile;
+          }
         }
       }
     }
-    commits.add(new Commit(entry, cluster.nodes.list(), file));
-    position++;
+    return file;
+  }
+
+  /** Returns the cluster file that any log has committed last, even one that was lost since. */
+  ClusterFile latestFile() {
+    return latestFile;
   }
 
   private void entriesLost() {
@@ -141,7 +160,9 @@ public final class ChangeCheck {
 
   /** Notes an acknowledged attribute of n1, which had been removed so often when it was sent. */
   public void attributeSet(String name, int removals) {
-    attributes.add(new Attribute(name, commits.size() - 1, removals));
+    if (cluster.machines().stream().noneMatch(cluster.pairHistories::leadsOtherLog)) {
+      attributes.add(new Attribute(name, commits.size() - 1, removals));
+    }
   }
 
   /** Is called once a second. */
@@ -151,6 +172,7 @@ public final class ChangeCheck {
     Optional<String> difference =
         cluster.machines().stream()
             .filter(SimulatedMachine::isRunning)
+            .filter(machine -> !cluster.pairHistories.leadsOtherLog(machine))
             .flatMap(machine -> machine.member().stream())
             .filter(member -> member.activeLeader() != null)
             .flatMap(leader -> findDifference(leader).stream())

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.daemon.simulation.Setup.Feature;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,6 +16,8 @@ public final class ClusterFile {
 
   /** Begins the name of the fencing device of one node. */
   private static final String DEVICE_OF = "power-";
+
+  private static final String MARK = SafeToRunTwice.OPTION + ": true";
 
   private final Setup setup;
   private final Map<String, String> options = new LinkedHashMap<>();
@@ -35,6 +38,8 @@ public final class ClusterFile {
   private String dbChecks = "";
   private String dbStart = "";
   private String preferredPrimary = "";
+  private boolean isWebMarked = true;
+  private boolean hasSigner;
   private boolean hasWeb = true;
   private boolean hasGroup;
   private boolean isUngrouped;
@@ -64,6 +69,9 @@ public final class ClusterFile {
     }
     if (setup.has(Feature.VALIDATOR)) {
       edit("validator");
+    }
+    if (setup.has(Feature.SAFE_TWICE)) {
+      options.put("fencing-enabled", "false");
     }
     if (setup.has(Feature.GUARDED_UNIT)) {
       edit("x-drover-refuse-foreign-starts=true");
@@ -129,6 +137,8 @@ public final class ClusterFile {
       case "ban-undiscovered" -> undiscoveredNodes.add(value);
       case "rename" -> web += RENAMED;
       case "remove" -> hasWeb = false;
+      case "unmark" -> isWebMarked = false;
+      case "signer" -> hasSigner = true;
       case "unmonitored-vm" -> isVmMonitored = false;
       case "extra-resource" -> hasExtraResource = true;
       case "ungroup" -> isUngrouped = true;
@@ -146,6 +156,17 @@ public final class ClusterFile {
   /** Returns a cluster option, or its default. */
   String option(String name, String defaultValue) {
     return options.getOrDefault(name, defaultValue);
+  }
+
+  /** Whether a service has the mark that it is safe to run twice. */
+  boolean marks(String service) {
+    return setup.has(Feature.SAFE_TWICE)
+        && !service.equals("signer")
+        && (isWebMarked || !service.equals("web"));
+  }
+
+  boolean marksAllServices() {
+    return marks("web") && !hasSigner;
   }
 
   /** Whether a service is configured, and not disabled. */
@@ -261,6 +282,13 @@ public final class ClusterFile {
     if (hasWeb) {
       resources.add(webResource());
     }
+    if (hasSigner) {
+      resources.add(primitive("signer", ""));
+    }
+    if (setup.has(Feature.SAFE_TWICE)) {
+      // It keeps its mark, so the pair never becomes one that has merely disabled fencing.
+      resources.add(primitive("proxy", ""));
+    }
     devices().forEach((name, targets) -> resources.add(device(name, targets)));
     setup.connections().forEach(node -> resources.add(resourceBehind(node)));
     if (hasGroup) {
@@ -305,15 +333,23 @@ public final class ClusterFile {
                     webOperations())
             + (setup.has(Feature.CHECKS) ? SimulatedRequests.CHECKS : "");
     String parameters = webParameters.isEmpty() ? "" : ", parameters: " + mapping(webParameters);
-    return setup.has(Feature.VALIDATOR)
-        ? "{group: peer, options: %s, members: [%s, {%s%s}]}"
-            .formatted(mapping(webOptions), primitive("vip1", ""), primitive, parameters)
-        : "{%s, options: %s%s}".formatted(primitive, mapping(webOptions), parameters);
+    if (setup.has(Feature.VALIDATOR)) {
+      return "{group: peer, options: %s, members: [%s, {%s%s%s}]}"
+          .formatted(mapping(webOptions), primitive("vip1", ""), primitive, parameters, markOf("web"));
+    }
+    Map<String, String> own = new LinkedHashMap<>(webOptions);
+    if (marks("web")) {
+      own.put(SafeToRunTwice.OPTION, "true");
+    }
+    return "{%s, options: %s%s}".formatted(primitive, mapping(own), parameters);
   }
 
   /** Returns the nodes that each fencing device can fence. */
   private Map<String, String> devices() {
     Map<String, String> devices = new LinkedHashMap<>();
+    if (setup.has(Feature.SAFE_TWICE)) {
+      return devices;
+    }
     if (!setup.has(Feature.WATCHDOGS)
         || setup.has(Feature.WATCHDOG_LEVEL)
         || setup.voterNames().size() < 3) {
@@ -417,9 +453,13 @@ public final class ClusterFile {
                     : "");
   }
 
-  private static String primitive(String name, String more) {
+  private String markOf(String service) {
+    return marks(service) ? ", options: {" + MARK + "}" : "";
+  }
+
+  private String primitive(String name, String more) {
     return "{primitive: %s, agent: \"ocf:simulated:service\", operations: {monitor: 10s}%s}"
-        .formatted(name, more);
+        .formatted(name, more + markOf(name));
   }
 
   private static String mapping(Map<String, String> values) {

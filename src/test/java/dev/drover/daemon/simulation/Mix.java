@@ -16,6 +16,8 @@ public enum Mix {
   FENCING(Set.of(Setup.Feature.WATCHDOG_LEVEL)),
   /** Starts of {@code web} from outside the cluster: see {@link ForeignStartMix}. */
   FOREIGN(Set.of(Setup.Feature.UNIT, Setup.Feature.GUARDED_UNIT)),
+  /** Pairs that take over without fencing: see {@link TwiceMix}. */
+  TWICE(Set.of(Setup.Feature.SAFE_TWICE)),
   /** A node timeout of 20 s. */
   PATIENCE(Set.of(Setup.Feature.NODE_TIMEOUT)),
   /** Health checks and role commands: see {@link SimulatedRequests}. */

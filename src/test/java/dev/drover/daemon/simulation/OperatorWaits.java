@@ -90,7 +90,7 @@ final class OperatorWaits {
                 .filter(leader -> hasNodeInMaintenance(leader.state()))
                 .isPresent();
     boolean cannotFence =
-        faults.has(Kind.DEVICE_FAILS, Kind.DEVICE_HANGS, Kind.DEVICE_ACTS_SILENTLY)
+        lacksDevice(members, absent)
             || !partitions.reachesPowerSwitch(isAlone ? withLog : group);
     if (faults.has(Kind.AGENT_FAILS, Kind.AGENT_HANGS)) {
       return wait("an agent keeps failing", Remedy.REPAIR, members);
@@ -131,6 +131,21 @@ final class OperatorWaits {
       return wait("a node that was shut down keeps its resources", Remedy.REPAIR, members);
     }
     return Optional.empty();
+  }
+
+  /** A pair without a device needs the mark on every service, and a partner that is silent. */
+  private boolean lacksDevice(List<SimulatedMachine> members, List<SimulatedMachine> absent) {
+    if (!setup.has(Feature.SAFE_TWICE)) {
+      return cluster.faults.ongoing.has(
+          Kind.DEVICE_FAILS, Kind.DEVICE_HANGS, Kind.DEVICE_ACTS_SILENTLY);
+    }
+    boolean lacksMark =
+        members.stream()
+            .flatMap(machine -> machine.member().stream())
+            .map(running -> running.replicatedState().current().snapshot().configurationText())
+            .anyMatch(text -> !cluster.changes.fileWithText(text).marksAllServices());
+    return (lacksMark && !absent.isEmpty())
+        || absent.stream().anyMatch(machine -> machine.isOn() && machine.cannotWork());
   }
 
   private static Optional<Wait> wait(String reason, Remedy remedy, List<SimulatedMachine> members) {

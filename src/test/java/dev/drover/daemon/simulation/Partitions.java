@@ -54,6 +54,8 @@ final class Partitions {
         .max(
             Comparator.<List<SimulatedMachine>, Boolean>comparing(
                     group -> leaderIn(group).isPresent())
+                .thenComparing(
+                    group -> group.stream().noneMatch(cluster.pairHistories::leadsOtherLog))
                 .thenComparing(this::reachesPowerSwitch)
                 .thenComparing(
                     group -> membersOf(group).stream().anyMatch(cluster.history::hasHadContact)));

@@ -15,7 +15,9 @@ final class SafetyCheck {
     String change = "%s is %s on %s".formatted(service, Step.word(next), machine.name);
     GivenFile file = cluster.setup.file();
     if (next == SimulatedServices.State.STARTING && !cluster.setup.isCloned(service)) {
-      requireOnlyHere(machine, service, other -> other.state(service).isActive(), change);
+      if (!cluster.doubleRuns.permitsSecondStart(service)) {
+        requireOnlyHere(machine, service, other -> other.state(service).isActive(), change);
+      }
     } else if (next == SimulatedServices.State.PROMOTING
         && (file == null || file.maxPromoted(service) < file.nodeNames().size())) {
       requireOnlyHere(machine, service, other -> other.mayBePromoted(service), change);

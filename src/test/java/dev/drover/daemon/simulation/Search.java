@@ -59,7 +59,7 @@ public final class Search implements Callable<Integer> {
       paramLabel = "NAME",
       converter = MixConverter.class,
       description =
-          "Add to the stories: `remote` for remote and guest nodes, `members` for changes of nodes, `checks` for health checks and role commands.")
+          "Add to the stories: `remote` for remote and guest nodes, `members` for changes of nodes, `checks` for health checks and role commands, `twice` for pairs without fencing.")
   Set<Mix> mixes = EnumSet.noneOf(Mix.class);
 
   @Option(names = "--trace", description = "Print the log of all machines.")

@@ -93,7 +93,9 @@ public record Setup(
      * The fence agent works as {@code fence_ipmilan} does: it asks for the status, cuts the power,
      * and restores it 2 s later. It repeats each command for 20 s while the device is unreachable.
      */
-    RETRYING_DEVICE
+    RETRYING_DEVICE,
+    /** There is no fencing, and every service has the option {@code x-drover-safe-to-run-twice}. */
+    SAFE_TWICE
   }
 
   /** Members whose names come before and after those of the others, a witness and a worker node. */
@@ -183,6 +185,9 @@ public record Setup(
       services.addAll(List.of("vip1", "vip2", "spare"));
     } else if (has(Feature.ANTI_COLOCATION)) {
       services.add("spare");
+    }
+    if (has(Feature.SAFE_TWICE)) {
+      services.add("proxy");
     }
     if (has(Feature.PROMOTABLE)) {
       services.add("address");

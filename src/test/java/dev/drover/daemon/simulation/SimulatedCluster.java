@@ -56,6 +56,8 @@ public final class SimulatedCluster implements AutoCloseable {
   public final ProgressCheck progress;
   public final ChangeCheck changes;
   final DecisionCheck decisions;
+  final DoubleRunCheck doubleRuns = new DoubleRunCheck(this);
+  final PairHistories pairHistories = new PairHistories(this);
   final RestartCheck restarts = new RestartCheck(this);
   final MemberHistory history = new MemberHistory(this);
   final Partitions partitions = new Partitions(this);
@@ -158,6 +160,9 @@ public final class SimulatedCluster implements AutoCloseable {
   private void observe() {
     fencingCheck.observe();
     memoryCheck.observe();
+    if (setup.has(Setup.Feature.SAFE_TWICE)) {
+      doubleRuns.observe();
+    }
     for (SimulatedMachine machine : machines.values()) {
       if (machine.member().map(ClusterMember::activeLeader).isPresent()) {
         lastLeader = machine.name;
@@ -283,8 +288,12 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     @Override
-    public void committed(byte[] content) {
-      changes.committed(content);
+    public void committed(long epoch, byte[] content) {
+      if (setup.has(Setup.Feature.SAFE_TWICE)) {
+        pairHistories.committed(epoch, content);
+      } else {
+        changes.committed(content);
+      }
       nodes.committed(content);
     }
 

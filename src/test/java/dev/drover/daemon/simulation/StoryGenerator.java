@@ -32,6 +32,10 @@ public final class StoryGenerator {
     if (mixes.isEmpty() && setup.members() > 1 && dice.chance(0.12)) {
       return withBystander(setup, dice);
     }
+    if (mixes.contains(Mix.TWICE)) {
+      Setup pair = TwiceMix.toMarkedPair(setup);
+      return inOrder(pair, new TwiceMix(pair, dice).steps());
+    }
     OutageGenerator outages = new OutageGenerator(seed);
     setup = outages.addRetryingDevice(setup);
     RemoteMix remoteMix = new RemoteMix(seed);

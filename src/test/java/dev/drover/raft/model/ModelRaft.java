@@ -63,7 +63,7 @@ public final class ModelRaft {
     }
 
     /** Reports an entry for the state machine when it is committed for the first time. */
-    default void committed(byte[] content) {}
+    default void committed(long epoch, byte[] content) {}
 
     default void electionStarted(String candidate) {}
 
@@ -192,7 +192,7 @@ public final class ModelRaft {
     for (int next = commitIndexes.getOrDefault(log.identity.id(), 0) + 1; next <= index; next++) {
       byte[] content = log.get(next).content();
       if (content != null) {
-        machines.committed(content);
+        machines.committed(log.identity.epoch(), content);
       }
     }
     commitIndexes.merge(log.identity.id(), index, Math::max);

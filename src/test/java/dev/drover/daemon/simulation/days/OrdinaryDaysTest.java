@@ -31,6 +31,9 @@ class OrdinaryDaysTest {
   /** Scenarios interrupt the transitions of this file. It is no example for operators. */
   private static final String FIXTURE = "scenarios/interruptions/cluster.yaml";
 
+  /** A day never lets a service run twice. TakeoverWithoutFencingTest runs this file instead. */
+  private static final String WITHOUT_FENCING = "scenarios/haproxy/cluster.yaml";
+
   @ParameterizedTest
   @EnumSource
   void serviceNeverRunsTwiceIsLeftAloneAndRecovers(ShippedCluster cluster) {
@@ -104,7 +107,7 @@ class OrdinaryDaysTest {
       try (Stream<Path> files = Files.walk(Path.of(folder))) {
         assertThat(files.filter(file -> file.endsWith("cluster.yaml")).map(Path::toString))
             .isNotEmpty()
-            .allMatch(file -> listed.contains(file) || file.equals(FIXTURE));
+            .allMatch(file -> listed.contains(file) || file.equals(FIXTURE) || file.equals(WITHOUT_FENCING));
       }
     }
   }

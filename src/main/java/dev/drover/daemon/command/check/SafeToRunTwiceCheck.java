@@ -1,0 +1,84 @@
+package dev.drover.daemon.command.check;
+
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.config.Configuration;
+import java.util.HashSet;
+import java.util.List;
+import dev.drover.controller.gate.LostChanges;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import java.util.Optional;
+import dev.drover.model.config.SafeToRunTwice;
+import java.util.Set;
+import java.util.function.Supplier;
+/**
+ * Rejects marks that must not be set, and changes that are unsafe while a member may still run
+ * services by an earlier configuration.
+ *
+ * @param members the names of all members
+ */
+public record SafeToRunTwiceCheck(Supplier<List<String>> members, NodeProtocolVersions versions) {
+  /**
+   * Checks what a change adds to the present configuration.
+   *
+   * @param next the configuration after the change, with all overrides
+   * @param present the state of the leader
+   * @return the reason for a rejection, with a hint; empty if there is none
+   */
+  public Optional<String> findProblem(Configuration next, ClusterState present) {
+    return findNewMistake(next, present.configuration())
+        .or(() -> findOlderMember(next, present.configuration()))
+        .or(() -> findUnmarkedDuringSplit(next, present));
+  }
+
+  private static Optional<String> findNewMistake(Configuration next, Configuration present) {
+    return added(SafeToRunTwice.findMistakes(next), SafeToRunTwice.findMistakes(present))
+        .map(
+            mistake ->
+                "found %s, expected %s%nhint: the mark is for addresses and proxies, not for signers or data; see docs/two-members.md"
+                    .formatted(mistake.found(), mistake.expected()));
+  }
+
+  private Optional<String> findOlderMember(Configuration next, Configuration present) {
+    // In such a pair all members have known the mark, even if one is down now.
+    boolean isInUse = SafeToRunTwice.permitsTakeover(present);
+    List<String> older =
+        versions.nodesBefore(NodeProtocolVersions.TAKEOVER_VERSION, members.get()).stream()
+            .filter(member -> !isInUse || versions.hasReportedOlder(member, NodeProtocolVersions.TAKEOVER_VERSION))
+            .toList();
+    return added(SafeToRunTwice.markedServices(next), SafeToRunTwice.markedServices(present))
+        .filter(service -> !older.isEmpty())
+        .map(
+            service ->
+                "found `%s` in `%s`, but %s runs an older release, or has not reported its release yet%nhint: start or upgrade every member first"
+                    .formatted(SafeToRunTwice.OPTION, service, String.join(", ", older)));
+  }
+
+  private static Optional<String> findUnmarkedDuringSplit(Configuration next, ClusterState present) {
+    return added(
+            SafeToRunTwice.unmarkedServices(next),
+            SafeToRunTwice.unmarkedServices(present.configuration()))
+        .flatMap(
+            service ->
+                findSplit(present)
+                    .map(split -> "`%s` would lack `%s`, but %s".formatted(service, SafeToRunTwice.OPTION, split)));
+  }
+
+  /** Describes a takeover without fencing that is not over, with a hint; empty if there is none. */
+  public static Optional<String> findSplit(ClusterState state) {
+    return LostChanges.findSplitMember(state)
+        .or(
+            () ->
+                state.status().nodes().stream()
+                    .filter(node -> node.wasLost() && SafeToRunTwice.permitsTakeover(state.configuration()))
+                    .findFirst())
+        .map(
+            member ->
+                "%1$s was not fenced, and may still run services and change the cluster by itself%nhint: wait until %1$s has its vote again; or power it off, and run `drover stonith confirm --it-is-off %1$s`"
+                    .formatted(member.name()));
+  }
+
+  private static <T> Optional<T> added(List<T> next, List<T> present) {
+    Set<T> known = new HashSet<>(present);
+    return next.stream().filter(each -> !known.contains(each)).findFirst();
+  }
+}

@@ -1,0 +1,176 @@
+package dev.drover.daemon.leader;
+
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.EventLine;
+import java.util.List;
+import dev.drover.raft.log.LogIdentity;
+import dev.drover.daemon.membership.LogStatusExchange;
+import dev.drover.controller.gate.LostChanges;
+import dev.drover.daemon.membership.Membership;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeState;
+import dev.drover.daemon.execution.NodeWorker;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.drover.raft.replica.RaftReplica;
+import dev.drover.daemon.core.ReplicatedState;
+import java.util.stream.Stream;
+import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
+
+/**
+ * Ends a split on the member that has taken over without fencing, and whose log wins. It reports
+ * what is lost, and announces its addresses again. The rules stop the extra copies. On the event
+ * loop only.
+ */
+public final class SplitWinner {
+  private static final int MAX_LISTED_CHANGES = 10;
+  private static final int MAX_CHANGE_LENGTH = 200;
+
+  private final ReplicatedState replicatedState;
+  private final Membership membership;
+  private final LeadershipManager leadershipManager;
+  private final LogStatusExchange logStatusExchange;
+  private final NodeWorker nodeWorker;
+  private final NodeContext context;
+
+  /** The last status in which the other member had a log of its own; null before the first. */
+  private ClusterMessage.@Nullable LogStatus losingLog;
+
+  private boolean isLossReported;
+  private boolean areAddressesAnnounced;
+
+  public SplitWinner(
+      NodeContext context,
+      ReplicatedState replicatedState,
+      Membership membership,
+      LeadershipManager leadershipManager,
+      LogStatusExchange logStatusExchange,
+      NodeWorker nodeWorker) {
+    this.context = context;
+    this.replicatedState = replicatedState;
+    this.membership = membership;
+    this.leadershipManager = leadershipManager;
+    this.logStatusExchange = logStatusExchange;
+    this.nodeWorker = nodeWorker;
+  }
+
+  /** Describes the changes since a takeover without fencing; null if there was none. */
+  public static @Nullable List<String> changesAlone(ReplicatedState.View view) {
+    NodeState other = LostChanges.findSplitMember(view.state()).orElse(null);
+    if (other == null) {
+      return null;
+    }
+    List<String> changes =
+        view.snapshot().events().stream()
+            .filter(event -> event.index() > other.get(NodeFlag.SPLIT_INDEX, 0L))
+            .filter(event -> event.change() != null || event.author() != null)
+            .map(ClusterEvent::text)
+            .map(text -> text.substring(0, Math.min(text.length(), MAX_CHANGE_LENGTH)))
+            .toList();
+    int omitted = changes.size() - MAX_LISTED_CHANGES;
+    return omitted <= 0
+        ? changes
+        : Stream.concat(changes.stream().limit(MAX_LISTED_CHANGES), Stream.of(omitted + " more"))
+            .toList();
+  }
+
+  /** Handles the status of the other member's log. */
+  public void statusReceived(ClusterMessage.LogStatus status) {
+    RaftReplica replica = membership.log().replica();
+    boolean isOwnLog = status.epoch() > 0 && !status.asksToJoin();
+    if (isOwnLog && (replica == null || status.epoch() < replica.epoch())) {
+      losingLog = status;
+    }
+  }
+
+  /** Takes the next step. Called once a second. */
+  public void check() {
+    ActiveLeader leader = leadershipManager.activeLeader();
+    if (leader == null) {
+      return;
+    }
+    NodeState other = LostChanges.findSplitMember(leader.state()).orElse(null);
+    if (other == null) {
+      losingLog = null;
+      isLossReported = false;
+      areAddressesAnnounced = false;
+      noteMemberLostWithoutVote(leader);
+    } else if (membership.reachableNodes().sendsHeartbeats(other.name())) {
+      proceed(leader, other);
+    } else {
+      areAddressesAnnounced = false;
+    }
+  }
+
+  /** The only voter needs no new log to take over, but the other member may keep its copies. */
+  private void noteMemberLostWithoutVote(ActiveLeader leader) {
+    ClusterState state = leader.state();
+    NodeState lost = state.status().nodes().stream().filter(NodeState::wasLost).findFirst().orElse(null);
+    if (lost != null
+        && !membership.log().hasVote(lost.name())
+        && SafeToRunTwice.permitsTakeover(state.configuration())) {
+      long index = replicatedState.applied().index();
+      leader
+          .clusterController()
+          .changeStatus(
+              status -> status.node(lost.name()).set(NodeFlag.SPLIT_INDEX, index),
+              EventLine.problem(lost.name() + ": not fenced, because every service is safe to run twice"),
+              context.clock().instant());
+    }
+  }
+
+  private void proceed(ActiveLeader leader, NodeState other) {
+    String name = other.name();
+    boolean hasVote = membership.log().hasVote(name);
+    if (!hasVote) {
+      // Both members may lead, and their connection may have outlasted the split.
+      logStatusExchange.send(name);
+    }
+    if (!other.belongsToCluster()) {
+      return;
+    }
+    if (!isLossReported && (losingLog != null || hasVote)) {
+      isLossReported = true;
+      leader.addEvent(describeLoss(name));
+    }
+    if (leader.clusterController().isBusy() || !leader.isDeciding()) {
+      return;
+    }
+    if (!areAddressesAnnounced) {
+      areAddressesAnnounced = true;
+      nodeWorker.executor().announceAddresses();
+    }
+    RaftReplica replica = membership.log().replica();
+    if (hasVote && replica != null && !replica.isChangingVoters()) {
+      leader
+          .clusterController()
+          .changeStatus(
+              status -> status.node(name).remove(NodeFlag.SPLIT_INDEX),
+              name + ": has its vote again, so the split is over",
+              context.clock().instant());
+    }
+  }
+
+  private EventLine describeLoss(String other) {
+    String back = "%s: back after a takeover without fencing; ".formatted(other);
+    RaftReplica replica = Objects.requireNonNull(membership.log().replica());
+    if (losingLog == null) {
+      return EventLine.problem(back + "if it has continued alone, its changes since then are lost");
+    }
+    if (LogIdentity.latestLoss(losingLog.epoch()) < LogIdentity.latestLoss(replica.epoch())) {
+      return EventLine.info(back + "it has not continued alone, so no change is lost");
+    }
+    String kept = back + "it has continued alone too, and the history of %s is kept; lost are its events and failures since then".formatted(context.node());
+    List<String> changes = losingLog.changesAlone();
+    if (changes == null) {
+      return EventLine.problem(kept + ", and all changes that operators have made there");
+    }
+    return EventLine.problem(
+        changes.isEmpty()
+            ? kept + ", but no change by an operator"
+            : kept + ", and these changes: " + String.join("; ", changes));
+  }
+}

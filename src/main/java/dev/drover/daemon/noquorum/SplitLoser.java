@@ -1,0 +1,96 @@
+package dev.drover.daemon.noquorum;
+
+import dev.drover.controller.protocol.ClusterMessage;
+import java.time.Duration;
+import java.time.Instant;
+import dev.drover.raft.log.LogIdentity;
+import dev.drover.daemon.membership.LogStatusExchange;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.daemon.execution.NodeWorker;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.drover.daemon.membership.OpenLog;
+import dev.drover.raft.replica.RaftReplica;
+/**
+ * Ends a split on the member whose log loses against a takeover without fencing. It must restart in
+ * order to receive the other log. Before that it works for the other member, which so stops the
+ * extra copies sooner. On the event loop only.
+ */
+public final class SplitLoser {
+  /** The other member has nothing more to do here if no operation has run for this long. */
+  private static final Duration IDLE_TIME = Duration.ofSeconds(3);
+
+  private static final Duration MAX_DELAY = Duration.ofSeconds(30);
+
+  private final NodeContext context;
+  private final OpenLog log;
+  private final TwoMemberFailover failover;
+  private final LogStatusExchange logStatusExchange;
+  private final NodeWorker nodeWorker;
+
+  /** The status of the log that wins; null unless this member has yielded to it. */
+  private ClusterMessage.@Nullable LogStatus winningLog;
+
+  private Instant yieldedAt = Instant.MIN;
+  private Instant lastBusyAt = Instant.MIN;
+  private @Nullable Long lastSerial;
+
+  public SplitLoser(
+      NodeContext context,
+      OpenLog log,
+      TwoMemberFailover failover,
+      LogStatusExchange logStatusExchange,
+      NodeWorker nodeWorker) {
+    this.context = context;
+    this.log = log;
+    this.failover = failover;
+    this.logStatusExchange = logStatusExchange;
+    this.nodeWorker = nodeWorker;
+  }
+
+  /** Returns whether this member must not act on the status of the other member's log yet. */
+  public boolean postponesRestart(String other, ClusterMessage.LogStatus status) {
+    RaftReplica replica = log.replica();
+    if (replica == null
+        || !LogIdentity.followsTakeoverWithoutFencing(status.epoch())
+        || status.epoch() <= replica.epoch()) {
+      return false;
+    }
+    if (failover.isContinuingWithout(other)) {
+      // The new log of this member may win. Then both would drop theirs.
+      return true;
+    }
+    boolean isFirst = !failover.isSuperseded();
+    if (!failover.yieldToPartner()) {
+      return false;
+    }
+    winningLog = status;
+    if (isFirst) {
+      context.logger().warn("`%s` has taken over without fencing, and its history is kept: this member stops deciding".formatted(other));
+      yieldedAt = context.monotonicClock().instant();
+      lastBusyAt = yieldedAt;
+      logStatusExchange.send(other);
+    }
+    return true;
+  }
+
+  /** Drops the log once the other member has no more work for this node. Called once a second. */
+  public void check() {
+    ClusterMessage.LogStatus winner = winningLog;
+    if (winner == null || !failover.isSuperseded()) {
+      return;
+    }
+    Instant now = context.monotonicClock().instant();
+    NodeReport report = nodeWorker.createReport();
+    if (!report.runningOperations().isEmpty() || !Objects.equals(report.lastSerial(), lastSerial)) {
+      lastSerial = report.lastSerial();
+      lastBusyAt = now;
+    }
+    if (now.isBefore(lastBusyAt.plus(IDLE_TIME)) && now.isBefore(yieldedAt.plus(MAX_DELAY))) {
+      logStatusExchange.send(winner.node());
+    } else {
+      logStatusExchange.statusReceived(winner.node(), winner);
+    }
+  }
+}

@@ -1,0 +1,13 @@
+package dev.drover.model.fact;
+
+import dev.drover.model.contract.InputFact;
+import java.util.List;
+import dev.drover.model.contract.Stage;
+/**
+ * Says that fencing is disabled, and that services are marked as safe to run twice.
+ *
+ * @param unmarked the services without a valid mark
+ * @param permitsTakeover whether all have one, and the cluster has only two members as nodes
+ */
+@InputFact(from = Stage.VERIFY)
+public record MarkedServices(List<String> unmarked, boolean permitsTakeover) {}

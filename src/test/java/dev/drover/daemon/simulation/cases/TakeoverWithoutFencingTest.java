@@ -1,0 +1,245 @@
+package dev.drover.daemon.simulation.cases;
+
+import dev.drover.daemon.simulation.GivenFile;
+import dev.drover.daemon.simulation.ClusterFile;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import dev.drover.daemon.simulation.Operator;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.daemon.simulation.ScriptedCluster;
+import java.util.Set;
+import dev.drover.daemon.simulation.Setup;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.daemon.simulation.Setup.Feature;
+import dev.drover.daemon.simulation.Step.Kind;
+
+/** Tests a pair whose services are safe to run twice, with real daemons in virtual time. */
+class TakeoverWithoutFencingTest {
+  private static ScriptedCluster markedPair(Feature... more) {
+    return pair("base", more);
+  }
+
+  private static ScriptedCluster pair(String edits, Feature... more) {
+    Set<Feature> features = EnumSet.of(Feature.SAFE_TWICE, Feature.NETWORK_CHECK);
+    features.addAll(List.of(more));
+    ScriptedCluster cluster = new ScriptedCluster(new Setup(1, 2, 0, features));
+    return cluster.start(file(cluster, edits));
+  }
+
+  private static String file(ScriptedCluster cluster, String edits) {
+    return new ClusterFile(cluster.simulation.setup).edit("prefer=n1+resource-stickiness=100+" + edits).text();
+  }
+
+  private static CommandResponse apply(ScriptedCluster cluster, String member, String text) {
+    return cluster.sendTo(member, "config-apply", Map.of("name", "cluster.yaml", "text", text));
+  }
+
+  private static CommandResponse mark(ScriptedCluster cluster, String member, String resource, String value) {
+    return cluster.sendTo(
+        member,
+        "amend",
+        Map.of("kind", "RESOURCE_OPTION", "subject", resource, "name", SafeToRunTwice.OPTION, "value", value));
+  }
+
+  private static Runnable split(ScriptedCluster cluster) {
+    Runnable heal = cluster.begin(Kind.SEPARATE, "n1", "n2");
+    cluster.awaitRunning("web", "n2");
+    cluster.runFor(Duration.ofSeconds(10));
+    return heal;
+  }
+
+  private static void assertWaits(ScriptedCluster cluster) {
+    cluster.runFor(Duration.ofSeconds(90));
+    assertThat(cluster.countCalls("start web n2")).as(cluster::log).isZero();
+  }
+
+  @Test
+  void serviceMovesAfterAPowerLossAndThePairIsWholeAgainAfterTheBoot() {
+    try (ScriptedCluster cluster = markedPair()) {
+      Runnable restore = cluster.cutPower("n1");
+      Duration lost = cluster.now();
+      cluster.awaitCall("start web n2");
+
+      assertThat(cluster.now().minus(lost)).isLessThan(Duration.ofSeconds(2));
+      cluster.awaitProblem("n1 was lost and not fenced");
+      assertThat(cluster.events()).contains("n1: lost and not fenced; n2 continues alone");
+
+      restore.run();
+      cluster.awaitLog("n1: has its vote again");
+      assertThat(cluster.events()).contains("it has not continued alone, so no change is lost");
+      cluster.cutPower("n2");
+      cluster.awaitRunning("web", "n1");
+      cluster.assertFenced();
+    }
+  }
+
+  @Test
+  void copyOfAMemberWithoutNetworkStopsInOrderWhenItsCableIsBack() {
+    try (ScriptedCluster cluster = markedPair(Feature.VALIDATOR)) {
+      Runnable reconnect = cluster.begin(Kind.ISOLATE, "n1");
+      cluster.awaitRunning("web", "n2");
+      cluster.runFor(Duration.ofSeconds(20));
+      assertThat(cluster.isLogged("n1 continues alone")).isFalse();
+
+      reconnect.run();
+      cluster.runFor(Duration.ofSeconds(5));
+
+      assertThat(cluster.isRunning("web", "n1")).as(cluster::log).isFalse();
+      cluster.awaitLog("n1: has its vote again");
+      assertThat(cluster.countCalls("stop web n2") + cluster.countCalls("stop vip1 n2"))
+          .as(cluster::log)
+          .isZero();
+    }
+  }
+
+  @Test
+  void activeMemberWinsASplitAndAnEventNamesTheLostChange() {
+    try (ScriptedCluster cluster = markedPair()) {
+      apply(cluster, "n1", file(cluster, "base") + "  - {colocate: proxy, with: web, score: INFINITY}\n");
+      cluster.runFor(Duration.ofSeconds(10));
+      Runnable heal = split(cluster);
+      cluster.sendTo("n2", "amend", Operator.nodeAttribute("n2", "rack", "7"));
+
+      heal.run();
+      cluster.runFor(Duration.ofSeconds(5));
+
+      assertThat(cluster.isRunning("web", "n2")).as(cluster::log).isFalse();
+      cluster.awaitLog("n2: has its vote again");
+      assertThat(cluster.countCalls("stop web n1")).as(cluster::log).isZero();
+      assertThat(cluster.events())
+          .containsPattern("the history of n1 is kept; lost are .* these changes: .*rack");
+    }
+  }
+
+  @Test
+  void nothingLosesItsMarkOrIsAddedWithoutOneUntilTheSplitIsOver() {
+    try (ScriptedCluster cluster = markedPair()) {
+      Runnable heal = split(cluster);
+
+      for (String member : List.of("n1", "n2")) {
+        assertThat(apply(cluster, member, file(cluster, "signer")).text())
+            .contains("`signer` would lack", "was not fenced", "stonith confirm");
+        assertThat(mark(cluster, member, "web", "false").text()).contains("`web` would lack");
+      }
+
+      heal.run();
+      cluster.awaitLog("has its vote again");
+      assertThat(apply(cluster, "n1", file(cluster, "signer")).succeeded()).isTrue();
+    }
+  }
+
+  @Test
+  void historyOfTheMemberThatHasConfirmedWins() {
+    try (ScriptedCluster cluster = markedPair()) {
+      Runnable heal = split(cluster);
+      Runnable restore = cluster.cutPower("n1");
+      heal.run();
+      cluster.runFor(Duration.ofSeconds(5));
+
+      CommandResponse confirmed = cluster.sendTo("n2", "fence-confirm", Map.of("node", "n1"));
+      assertThat(confirmed.succeeded()).as(confirmed.text()).isTrue();
+      assertThat(apply(cluster, "n2", file(cluster, "signer")).succeeded()).isTrue();
+      cluster.awaitRunning("signer", "n2");
+      restore.run();
+
+      cluster.awaitLog("n1 is a member");
+      cluster.runFor(Duration.ofSeconds(20));
+      assertThat(cluster.status()).contains("signer");
+      assertThat(cluster.countCalls("stop web n2")).as(cluster::log).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"unmark", "signer"})
+  void pairWaitsIfOneServiceLacksTheMark(String edit) {
+    try (ScriptedCluster cluster = pair(edit)) {
+      cluster.cutPower("n1");
+      assertWaits(cluster);
+    }
+  }
+
+  @Test
+  void shippedExampleIsReadyWithAllMarksOnlyAndFailsOver() {
+    GivenFile example = GivenFile.at("scenarios/haproxy/cluster.yaml");
+    try (ScriptedCluster cluster =
+        new ScriptedCluster(Setup.of(1, example, Set.of(Feature.NETWORK_CHECK)))) {
+      cluster.simulation.monitorsReadiness = true;
+      cluster.boot("node1", "node2");
+      cluster.awaitLeader();
+      // The simulated agents lack the parameters of the real ones.
+      cluster.succeed("config-apply", Map.of("name", "cluster.yaml", "text", example.text(), "force", "yes"));
+      cluster.awaitStatus("Every service can fail over");
+
+      mark(cluster, "node1", "haproxy", "false");
+      cluster.awaitStatus("address cannot fail over");
+      mark(cluster, "node1", "haproxy", "true");
+      cluster.awaitStatus("Every service can fail over");
+
+      String active = cluster.isRunning("address", "node1") ? "node1" : "node2";
+      cluster.cutPower(active);
+      cluster.awaitRunningElsewhere("address", active);
+    }
+  }
+
+  @Test
+  void pairWaitsWithoutReach() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Feature.SAFE_TWICE)) {
+      cluster.cutPower("n1");
+      assertWaits(cluster);
+    }
+  }
+
+  @Test
+  void pairWithAWorkerNodeWaits() {
+    try (ScriptedCluster cluster =
+        new ScriptedCluster(Setup.of(2, 1, Feature.SAFE_TWICE, Feature.NETWORK_CHECK))) {
+      cluster.start(cluster.configuration());
+      cluster.cutPower("n1");
+      assertWaits(cluster);
+      assertThat(cluster.isLogged("continues alone")).isFalse();
+    }
+  }
+
+  @Test
+  void memberThatHasBootedAloneWaits() {
+    try (ScriptedCluster cluster = markedPair()) {
+      Runnable restore = cluster.cutPower("n2");
+      cluster.begin(Kind.SEPARATE, "n1", "n2");
+      cluster.runFor(Duration.ofSeconds(5));
+      restore.run();
+      assertWaits(cluster);
+    }
+  }
+
+  @Test
+  void unmarkedServiceOfAMemberWithoutAVoteIsNotStartedAgain() {
+    try (ScriptedCluster cluster = pair("unmark")) {
+      cluster.begin(Kind.FILL_DISK, "n1");
+      cluster.awaitLog("n2 continues without the vote of n1");
+      cluster.runFor(Duration.ofSeconds(10));
+      cluster.begin(Kind.ISOLATE, "n1");
+
+      assertWaits(cluster);
+      cluster.awaitProblem("stonith confirm --it-is-off n1");
+    }
+  }
+
+  @Test
+  void markIsRejectedForAFileSystemByFileAndByCommand() {
+    try (ScriptedCluster cluster = markedPair()) {
+      String withFileSystem = file(cluster, "signer").replace("signer, agent: \"ocf:simulated:service", "signer, agent: \"ocf:simulated:Filesystem");
+      assertThat(apply(cluster, "n1", withFileSystem).succeeded()).isTrue();
+
+      assertThat(mark(cluster, "n1", "signer", "true").text()).contains("a file system", "hint:");
+      assertThat(apply(cluster, "n1", file(cluster, "agent=Filesystem")).text())
+          .contains("in `web`", "a file system");
+    }
+  }
+}
