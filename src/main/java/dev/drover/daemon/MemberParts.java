@@ -1,7 +1,5 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.noquorum.SplitLoser;
-import dev.drover.daemon.leader.SplitWinner;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.controller.state.ClusterStateMachine;
@@ -22,6 +20,7 @@ import dev.drover.daemon.leader.LeadershipManager.ActiveLeaderFactory;
 import dev.drover.daemon.leader.LeadershipTransfer;
 import dev.drover.daemon.leader.MemberAdmission;
 import dev.drover.daemon.leader.NodeListUpdater;
+import dev.drover.daemon.leader.SplitWinner;
 import dev.drover.daemon.membership.BlockedLogDetector;
 import dev.drover.daemon.membership.DiskMonitor;
 import dev.drover.daemon.membership.FailureDetector;
@@ -38,6 +37,7 @@ import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
 import dev.drover.daemon.noquorum.PartnerRestart;
 import dev.drover.daemon.noquorum.PowerFencingCheck;
+import dev.drover.daemon.noquorum.SplitLoser;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.noquorum.VoteHandover;
 import dev.drover.daemon.noquorum.VotePromise;
@@ -215,7 +215,9 @@ final class MemberParts {
             () -> SplitWinner.changesAlone(replicatedState.current()),
             health::announceExit,
             member::replicationFailed);
-    splitWinner = new SplitWinner(context, replicatedState, membership, leadershipManager, logStatusExchange, nodeWorker);
+    splitWinner =
+        new SplitWinner(
+            context, replicatedState, membership, leadershipManager, logStatusExchange, nodeWorker);
     splitLoser = new SplitLoser(context, log, failover, logStatusExchange, nodeWorker);
     memberAdmission =
         new MemberAdmission(

@@ -1,7 +1,5 @@
 package dev.drover.scheduler;
 
-import dev.drover.model.fact.MarkedServices;
-import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.fencing.FencingTopology;
 import dev.drover.fencing.device.FencingDevice.DeviceDelay;
 import dev.drover.fencing.device.FencingDeviceReader;
@@ -16,12 +14,14 @@ import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ConfiguredCheck;
 import dev.drover.model.fact.DeviceForNode;
 import dev.drover.model.fact.LocationCondition;
 import dev.drover.model.fact.LocationPreference;
+import dev.drover.model.fact.MarkedServices;
 import dev.drover.model.fact.OverriddenAttribute;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.fact.WatchdogLevel;

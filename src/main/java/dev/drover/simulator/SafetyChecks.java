@@ -1,7 +1,7 @@
 package dev.drover.simulator;
 
-import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.Role;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
@@ -25,8 +25,8 @@ import java.util.Set;
  * Checks that the cluster makes no resource active twice, promotes no more instances than allowed,
  * splits no group, keeps mandatory orders, respects quorum, sends post-notifications, and starts
  * nothing on a node that it considers unclean. A remote node is clean as soon as the connection
- * resource with its name has started. Violations by operators or broken agents are not reported, nor
- * are second copies in a pair whose services are all {@link SafeToRunTwice}.
+ * resource with its name has started. Violations by operators or broken agents are not reported,
+ * nor are second copies in a pair whose services are all {@link SafeToRunTwice}.
  */
 final class SafetyChecks {
   private static final Set<TaskName> STARTING_TASKS =

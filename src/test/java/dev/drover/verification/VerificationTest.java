@@ -112,7 +112,8 @@ class VerificationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"validator-pair", "postgresql", "redis", "mariadb", "galera", "drbd", "haproxy"})
+  @ValueSource(
+      strings = {"validator-pair", "postgresql", "redis", "mariadb", "galera", "drbd", "haproxy"})
   void examplesHaveNoFinding(String example) throws Exception {
     assertThat(
             SafeCluster.verify(

@@ -1,7 +1,5 @@
 package dev.drover.cli.migration;
 
-import dev.drover.model.config.SafeToRunTwice;
-import dev.drover.model.fact.Voters;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.configuration.ClusterVerifyCommand;
@@ -15,9 +13,11 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.MigratedAgent;
+import dev.drover.model.fact.Voters;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.Policy;
 import dev.drover.scheduler.Scheduler;

@@ -1,12 +1,12 @@
 package dev.drover.controller.gate;
 
-import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.fact.OnFail;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.task.Task;
@@ -30,6 +30,8 @@ public final class ActivationLimits {
   private static final int UNLIMITED = Integer.MAX_VALUE;
 
   private final Configuration configuration;
+  private final Set<String> unmarkedServices;
+  private final boolean reliesOnMarks;
 
   /** Each primitive, followed by the resources that contain it. */
   private final Map<String, List<ResourceConfig>> paths = new HashMap<>();
@@ -39,6 +41,8 @@ public final class ActivationLimits {
 
   public ActivationLimits(Configuration configuration) {
     this.configuration = configuration;
+    this.unmarkedServices = Set.copyOf(SafeToRunTwice.unmarkedServices(configuration));
+    this.reliesOnMarks = SafeToRunTwice.isMeantToReplaceFencing(configuration);
     configuration.resources().forEach(resource -> add(resource, List.of()));
   }
 
@@ -96,13 +100,12 @@ public final class ActivationLimits {
 
   /** Whether a service lacks a valid mark that it is safe to run twice. */
   boolean mustNeverRunTwice(String primitive) {
-    return isBundlePart(primitive)
-        || SafeToRunTwice.unmarkedServices(configuration).contains(primitive);
+    return isBundlePart(primitive) || unmarkedServices.contains(primitive);
   }
 
   /** Whether a primitive may start although a node on which it may be active is not fenced. */
   boolean waivesFencing(String primitive, Instant now) {
-    if (SafeToRunTwice.isMeantToReplaceFencing(configuration) && mustNeverRunTwice(primitive)) {
+    if (reliesOnMarks && mustNeverRunTwice(primitive)) {
       // The operator has said which services may run twice.
       return false;
     }

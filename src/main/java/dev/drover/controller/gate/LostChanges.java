@@ -1,17 +1,17 @@
 package dev.drover.controller.gate;
 
-import java.util.HashSet;
-import dev.drover.model.status.InstanceName;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Discards what the state says about nodes after an operator has accepted a loss of changes. The

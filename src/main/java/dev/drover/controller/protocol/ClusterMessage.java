@@ -1,8 +1,8 @@
 package dev.drover.controller.protocol;
 
-import java.util.List;
 import dev.drover.model.StoredName;
 import dev.drover.transport.peer.NodeList;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -149,11 +149,29 @@ public sealed interface ClusterMessage {
         boolean hasFoundedCluster,
         @Nullable Integer protocolVersion,
         @Nullable Boolean hasEntry) {
-      this(node, epoch, groupId, isLogOpen, asksToJoin, hasFoundedCluster, protocolVersion, hasEntry, null);
+      this(
+          node,
+          epoch,
+          groupId,
+          isLogOpen,
+          asksToJoin,
+          hasFoundedCluster,
+          protocolVersion,
+          hasEntry,
+          null);
     }
 
     public LogStatus withChangesAlone(@Nullable List<String> changes) {
-      return new LogStatus(node, epoch, groupId, isLogOpen, asksToJoin, hasFoundedCluster, protocolVersion, hasEntry, changes);
+      return new LogStatus(
+          node,
+          epoch,
+          groupId,
+          isLogOpen,
+          asksToJoin,
+          hasFoundedCluster,
+          protocolVersion,
+          hasEntry,
+          changes);
     }
   }
 

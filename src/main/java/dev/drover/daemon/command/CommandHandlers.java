@@ -1,6 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.controller.protocol.ArgumentBinding;
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -10,6 +9,7 @@ import dev.drover.controller.protocol.OperatorRequest.TestDevice;
 import dev.drover.controller.protocol.ResponseData;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
+import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.daemon.command.check.WatchdogLevelCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;

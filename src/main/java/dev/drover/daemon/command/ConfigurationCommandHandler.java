@@ -1,9 +1,5 @@
 package dev.drover.daemon.command;
 
-import java.util.Optional;
-import dev.drover.model.config.SafeToRunTwice;
-import dev.drover.daemon.leader.LeadershipManager;
-import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.OperatingSettings;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -25,18 +21,22 @@ import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.command.check.DroppedNodeCheck;
 import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.RemoteNodeCheck;
+import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.daemon.command.check.WatchdogLevelCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.OperatorRole;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Shows and changes the cluster's configuration. On the event loop only. */
@@ -208,7 +208,8 @@ record ConfigurationCommandHandler(
     ConfigurationOverride override = command.override();
     List<ConfigurationOverride> changes = command.changes();
     changes.stream().filter(each -> !isRemoval(each)).forEach(each -> check(each, request));
-    if (changes.stream().anyMatch(each -> each.kind() == ConfigurationOverride.Kind.RESOURCE_OPTION)) {
+    if (changes.stream()
+        .anyMatch(each -> each.kind() == ConfigurationOverride.Kind.RESOURCE_OPTION)) {
       checkMarks(stored.effective(stored.file(), changes), request);
     }
     Runnable commit =

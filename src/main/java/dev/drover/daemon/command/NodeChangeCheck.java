@@ -1,8 +1,8 @@
 package dev.drover.daemon.command;
 
-import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.controller.state.ListedNodes;
+import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.messaging.NodeProtocolVersions;

@@ -1,10 +1,10 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.membership.UnopenedLog;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.Votes;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.transport.peer.Address;
 import java.time.Duration;

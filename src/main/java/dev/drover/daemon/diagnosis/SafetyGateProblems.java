@@ -1,10 +1,10 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.model.status.NodeFlag;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.Refusal;
 import dev.drover.model.task.Task;

@@ -4,6 +4,7 @@ import dev.drover.executor.AgentCall;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+
 /**
  * Has {@code IPaddr2} send gratuitous ARP for an address that runs. Its start does nothing then,
  * but its monitor announces the address if a parameter asks for that.

@@ -1,7 +1,5 @@
 package dev.drover.daemon.execution;
 
-import java.util.function.Function;
-import java.util.Optional;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.executor.AgentCall;
@@ -12,9 +10,11 @@ import dev.drover.model.status.OperationResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -256,7 +256,9 @@ final class AssignedMonitors {
   void runOnce(Function<AgentCall, Optional<AgentCall>> variant) {
     monitorsByKey.values().stream()
         .filter(monitor -> monitor.recurring != null)
-        .flatMap(monitor -> variant.apply(ResourceOperationQueue.toAgentCall(monitor.assignment)).stream())
+        .flatMap(
+            monitor ->
+                variant.apply(ResourceOperationQueue.toAgentCall(monitor.assignment)).stream())
         .distinct()
         .forEach(call -> agents.start(call, result -> {}));
   }

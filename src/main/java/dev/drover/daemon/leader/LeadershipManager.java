@@ -147,7 +147,10 @@ public final class LeadershipManager implements PausableLeadership {
     Set<String> rivals = log.takeMembersMetAfterAbsence();
     ClusterState inherited = replicatedState.current().state();
     boolean isNewTakeover =
-        followsTakeoverWithoutFencing(term.epoch()) && !LostChanges.isRecorded(inherited, loss);
+        followsTakeoverWithoutFencing(term.epoch())
+            && replica.isOnlyVoter()
+            && context.site().members().size() == 2
+            && !LostChanges.isRecorded(inherited, loss);
     ClusterState known = withPartnerDiscarded(inherited, loss, isNewTakeover, isJustAccepted);
     ActiveLeader next =
         leaderFactory.create(
@@ -169,7 +172,9 @@ public final class LeadershipManager implements PausableLeadership {
     next.start();
   }
 
-  /** After a takeover without fencing, and after a confirmation of it, this member lacks nothing. */
+  /**
+   * After a takeover without fencing, and after a confirmation of it, this member lacks nothing.
+   */
   private ClusterState withPartnerDiscarded(
       ClusterState state, long loss, boolean isNewTakeover, boolean isJustAccepted) {
     if (isNewTakeover) {
@@ -192,7 +197,8 @@ public final class LeadershipManager implements PausableLeadership {
    *
    * @param lostMember null if an earlier process has switched the log
    */
-  private void recordTakeover(ActiveLeader next, TwoMemberFailover.@Nullable LostMember lostMember) {
+  private void recordTakeover(
+      ActiveLeader next, TwoMemberFailover.@Nullable LostMember lostMember) {
     if (lostMember != null) {
       lostMember.replayLocalActions().accept(next.clusterController());
     }

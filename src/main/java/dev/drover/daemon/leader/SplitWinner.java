@@ -1,24 +1,24 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.model.status.ClusterState;
-import dev.drover.model.config.SafeToRunTwice;
-import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.EventLine;
-import java.util.List;
-import dev.drover.raft.log.LogIdentity;
-import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.controller.gate.LostChanges;
-import dev.drover.daemon.membership.Membership;
+import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.membership.LogStatusExchange;
+import dev.drover.daemon.membership.Membership;
+import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
-import dev.drover.daemon.execution.NodeWorker;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
-import dev.drover.daemon.core.ReplicatedState;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
-import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends a split on the member that has taken over without fencing, and whose log wins. It reports
@@ -108,8 +108,10 @@ public final class SplitWinner {
   /** The only voter needs no new log to take over, but the other member may keep its copies. */
   private void noteMemberLostWithoutVote(ActiveLeader leader) {
     ClusterState state = leader.state();
-    NodeState lost = state.status().nodes().stream().filter(NodeState::wasLost).findFirst().orElse(null);
+    NodeState lost =
+        state.status().nodes().stream().filter(NodeState::wasLost).findFirst().orElse(null);
     if (lost != null
+        && context.site().members().size() == 2
         && !membership.log().hasVote(lost.name())
         && SafeToRunTwice.permitsTakeover(state.configuration())) {
       long index = replicatedState.applied().index();
@@ -117,7 +119,8 @@ public final class SplitWinner {
           .clusterController()
           .changeStatus(
               status -> status.node(lost.name()).set(NodeFlag.SPLIT_INDEX, index),
-              EventLine.problem(lost.name() + ": not fenced, because every service is safe to run twice"),
+              EventLine.problem(
+                  lost.name() + ": not fenced, because every service is safe to run twice"),
               context.clock().instant());
     }
   }
@@ -163,7 +166,10 @@ public final class SplitWinner {
     if (LogIdentity.latestLoss(losingLog.epoch()) < LogIdentity.latestLoss(replica.epoch())) {
       return EventLine.info(back + "it has not continued alone, so no change is lost");
     }
-    String kept = back + "it has continued alone too, and the history of %s is kept; lost are its events and failures since then".formatted(context.node());
+    String kept =
+        back
+            + "it has continued alone too, and the history of %s is kept; lost are its events and failures since then"
+                .formatted(context.node());
     List<String> changes = losingLog.changesAlone();
     if (changes == null) {
       return EventLine.problem(kept + ", and all changes that operators have made there");

@@ -1,7 +1,5 @@
 package dev.drover.daemon.membership;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.messaging.MessageSender;
@@ -15,6 +13,8 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the status of this member's log to the other members, and handles theirs. On the event loop

@@ -1,17 +1,18 @@
 package dev.drover.daemon.noquorum;
 
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.membership.LogStatusExchange;
+import dev.drover.daemon.membership.OpenLog;
+import dev.drover.raft.log.LogIdentity;
+import dev.drover.raft.replica.RaftReplica;
 import java.time.Duration;
 import java.time.Instant;
-import dev.drover.raft.log.LogIdentity;
-import dev.drover.daemon.membership.LogStatusExchange;
-import dev.drover.daemon.core.NodeContext;
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.daemon.execution.NodeWorker;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.drover.daemon.membership.OpenLog;
-import dev.drover.raft.replica.RaftReplica;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Ends a split on the member whose log loses against a takeover without fencing. It must restart in
  * order to receive the other log. Before that it works for the other member, which so stops the
@@ -20,6 +21,9 @@ import dev.drover.raft.replica.RaftReplica;
 public final class SplitLoser {
   /** The other member has nothing more to do here if no operation has run for this long. */
   private static final Duration IDLE_TIME = Duration.ofSeconds(3);
+
+  /** The time in which even a busy member assigns the first operation. */
+  private static final Duration START_TIME = Duration.ofSeconds(10);
 
   private static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
@@ -33,7 +37,7 @@ public final class SplitLoser {
   private ClusterMessage.@Nullable LogStatus winningLog;
 
   private Instant yieldedAt = Instant.MIN;
-  private Instant lastBusyAt = Instant.MIN;
+  private Instant restartAt = Instant.MIN;
   private @Nullable Long lastSerial;
 
   public SplitLoser(
@@ -67,9 +71,14 @@ public final class SplitLoser {
     }
     winningLog = status;
     if (isFirst) {
-      context.logger().warn("`%s` has taken over without fencing, and its history is kept: this member stops deciding".formatted(other));
+      context
+          .logger()
+          .warn(
+              "`%s` has taken over without fencing, and its history is kept: this member stops deciding"
+                  .formatted(other));
       yieldedAt = context.monotonicClock().instant();
-      lastBusyAt = yieldedAt;
+      restartAt = yieldedAt.plus(START_TIME);
+      lastSerial = nodeWorker.createReport().lastSerial();
       logStatusExchange.send(other);
     }
     return true;
@@ -85,9 +94,9 @@ public final class SplitLoser {
     NodeReport report = nodeWorker.createReport();
     if (!report.runningOperations().isEmpty() || !Objects.equals(report.lastSerial(), lastSerial)) {
       lastSerial = report.lastSerial();
-      lastBusyAt = now;
+      restartAt = now.plus(IDLE_TIME);
     }
-    if (now.isBefore(lastBusyAt.plus(IDLE_TIME)) && now.isBefore(yieldedAt.plus(MAX_DELAY))) {
+    if (now.isBefore(restartAt) && now.isBefore(yieldedAt.plus(MAX_DELAY))) {
       logStatusExchange.send(winner.node());
     } else {
       logStatusExchange.statusReceived(winner.node(), winner);

@@ -1,17 +1,9 @@
 package dev.drover.daemon.noquorum;
 
-import dev.drover.raft.log.LogIdentity;
-import dev.drover.model.config.Configuration;
-import dev.drover.model.status.InstanceName;
-import dev.drover.controller.gate.LostChanges;
-import dev.drover.model.status.NodeState;
-import dev.drover.model.config.SafeToRunTwice;
-import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
-import dev.drover.daemon.membership.ReachableNodes;
 import static dev.drover.daemon.execution.FencingService.RECONNECT_TIME;
 
 import dev.drover.controller.ClusterController;
+import dev.drover.controller.gate.LostChanges;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
@@ -19,14 +11,20 @@ import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NodeLossConfirmation;
+import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.membership.StartupLogSelection;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterState;
+import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -500,21 +498,25 @@ public final class TwoMemberFailover {
         && site.workerNodes().isEmpty()
         && site.nodeList().change() == null
         && site.memberNames().stream()
-            .noneMatch(name -> versions.hasReportedOlder(name, NodeProtocolVersions.TAKEOVER_VERSION));
+            .noneMatch(
+                name -> versions.hasReportedOlder(name, NodeProtocolVersions.TAKEOVER_VERSION));
   }
 
   private void takeOverWithoutFencing(RaftReplica replica, PairState.Loss loss) {
     String peer = loss.member();
     String reason = peer + " is lost and not fenced, but every service is safe to run twice";
     context.logger().warn(reason);
-    boolean runsServices = LostChanges.runsOwnService(replicatedState.current().state(), context.node());
+    boolean runsServices =
+        LostChanges.runsOwnService(replicatedState.current().state(), context.node());
     beginLogSwitch(
         loss,
         new LostMember(peer, "off", reason, false, replica.epoch(), recovery.prepareHandOver()),
         () -> replica.continueWithoutFencing(peer, runsServices));
   }
 
-  /** Returns whether this member leads alone after it has taken over from a node without fencing. */
+  /**
+   * Returns whether this member leads alone after it has taken over from a node without fencing.
+   */
   public boolean hasTakenOverFrom(String node) {
     RaftReplica replica = logSelection.replica();
     return state instanceof PairState.Together
@@ -649,7 +651,8 @@ public final class TwoMemberFailover {
         () -> replica.continueAlone(peer, mayLose, now));
   }
 
-  private void beginLogSwitch(PairState.Loss loss, LostMember member, Callable<LogIdentity> change) {
+  private void beginLogSwitch(
+      PairState.Loss loss, LostMember member, Callable<LogIdentity> change) {
     state = new PairState.SwitchingLog(loss, member);
     switchLog(
         change,

@@ -1,7 +1,5 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.model.config.Configuration;
-import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.ActiveLeader;
@@ -10,6 +8,8 @@ import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.noquorum.PowerFencingCheck;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SafeToRunTwice;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,12 +1,12 @@
 package dev.drover.format.configuration;
 
-import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.format.configuration.OrderCycleFinder.OrderCycle;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.OrderConstraint;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
+import dev.drover.model.config.SafeToRunTwice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -162,7 +162,10 @@ public final class ConfigurationBuilder<P> {
     return DurationParser.parseMillisOrZero(operation.interval());
   }
 
-  /** Checks what is only known of a whole configuration, such as whether resources wait for each other. */
+  /**
+   * Checks what is only known of a whole configuration, such as whether resources wait for each
+   * other.
+   */
   public void check(Configuration configuration) {
     SafeToRunTwice.findMistakes(configuration)
         .forEach(mistake -> listener.add(null, mistake.found(), mistake.expected()));

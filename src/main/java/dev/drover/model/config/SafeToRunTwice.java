@@ -1,15 +1,16 @@
 package dev.drover.model.config;
 
 import dev.drover.model.AgentId;
+import dev.drover.model.RoleCommand;
+import dev.drover.model.fact.ValueParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import dev.drover.model.RoleCommand;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import dev.drover.model.fact.ValueParser;
+
 /**
  * Reads the mark with which an operator says that a service may run twice for a while. If every
  * service has it, one member of a pair takes over from the other without fencing.

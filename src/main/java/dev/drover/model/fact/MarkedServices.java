@@ -1,8 +1,9 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
-import java.util.List;
 import dev.drover.model.contract.Stage;
+import java.util.List;
+
 /**
  * Says that fencing is disabled, and that services are marked as safe to run twice.
  *

@@ -77,8 +77,8 @@ public record LogIdentity(long epoch, UUID id) {
   }
 
   /**
-   * Returns a number that grows with each accepted loss that has led to an
-   * epoch; 0 if there was none.
+   * Returns a number that grows with each accepted loss that has led to an epoch; 0 if there was
+   * none.
    */
   public static long latestLoss(long epoch) {
     return epoch / LOSSY_EPOCH_STEP;

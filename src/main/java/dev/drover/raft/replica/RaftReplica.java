@@ -1,6 +1,5 @@
 package dev.drover.raft.replica;
 
-import java.util.function.UnaryOperator;
 import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendException.UncertainAppendException;
 import dev.drover.raft.AppendResult;
@@ -31,6 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

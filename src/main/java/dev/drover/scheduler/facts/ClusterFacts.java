@@ -1,6 +1,5 @@
 package dev.drover.scheduler.facts;
 
-import dev.drover.model.fact.TakenOverWithoutFencing;
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
@@ -20,6 +19,7 @@ import dev.drover.model.fact.ProbesRequested;
 import dev.drover.model.fact.Quorum;
 import dev.drover.model.fact.RemoteNodeReported;
 import dev.drover.model.fact.SelfFencingNode;
+import dev.drover.model.fact.TakenOverWithoutFencing;
 import dev.drover.model.fact.Ticket;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.fact.WorkerSession;

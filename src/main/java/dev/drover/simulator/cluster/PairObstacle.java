@@ -1,7 +1,7 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;

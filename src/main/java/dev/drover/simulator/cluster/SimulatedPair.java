@@ -1,23 +1,23 @@
 package dev.drover.simulator.cluster;
 
-import java.util.Comparator;
 import dev.drover.controller.gate.LostChanges;
-import java.util.Map;
-import dev.drover.model.status.NodeFlag;
-import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.controller.gate.RestartableServices;
 import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.fact.RestartsInPlace;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -81,7 +81,8 @@ public final class SimulatedPair {
       splitLoser =
           members.stream()
               .max(
-                  Comparator.comparing((String member) -> !LostChanges.runsOwnService(state, member))
+                  Comparator.comparing(
+                          (String member) -> !LostChanges.runsOwnService(state, member))
                       .thenComparing(Comparator.naturalOrder()))
               .orElseThrow();
     }
@@ -105,7 +106,8 @@ public final class SimulatedPair {
         partition
             .controller()
             .changeStatusWithoutPlanning(
-                status -> status.node(loser).remove(NodeFlag.SPLIT_INDEX), world.machines().clock());
+                status -> status.node(loser).remove(NodeFlag.SPLIT_INDEX),
+                world.machines().clock());
       }
     }
   }

@@ -1,9 +1,9 @@
 package dev.drover.simulator.exploration;
 
-import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.Role;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;

@@ -1,10 +1,10 @@
 package dev.drover.cli.migration;
 
-import dev.drover.model.config.SafeToRunTwice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
 import dev.drover.daemon.TestCluster;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;

@@ -113,7 +113,9 @@ public final class ChangeCheck {
     position++;
   }
 
-  /** Notes the commands that an entry commits, and returns its cluster file; null if it has none. */
+  /**
+   * Notes the commands that an entry commits, and returns its cluster file; null if it has none.
+   */
   @Nullable ClusterFile noteCommands(byte[] entry) {
     ClusterFile file = null;
     String text = new String(entry, StandardCharsets.ISO_8859_1);

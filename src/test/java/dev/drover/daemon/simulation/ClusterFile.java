@@ -1,7 +1,7 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.daemon.simulation.Setup.Feature;
+import dev.drover.model.config.SafeToRunTwice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -335,7 +335,8 @@ public final class ClusterFile {
     String parameters = webParameters.isEmpty() ? "" : ", parameters: " + mapping(webParameters);
     if (setup.has(Feature.VALIDATOR)) {
       return "{group: peer, options: %s, members: [%s, {%s%s%s}]}"
-          .formatted(mapping(webOptions), primitive("vip1", ""), primitive, parameters, markOf("web"));
+          .formatted(
+              mapping(webOptions), primitive("vip1", ""), primitive, parameters, markOf("web"));
     }
     Map<String, String> own = new LinkedHashMap<>(webOptions);
     if (marks("web")) {

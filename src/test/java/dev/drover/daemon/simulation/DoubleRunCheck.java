@@ -1,8 +1,8 @@
 package dev.drover.daemon.simulation;
 
-import java.time.Duration;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.daemon.simulation.Violation.Guarantee;
+import java.time.Duration;
 
 /**
  * Checks a pair without fencing. A service with the mark runs twice only if the members were apart,

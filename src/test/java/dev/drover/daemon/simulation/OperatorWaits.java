@@ -90,8 +90,7 @@ final class OperatorWaits {
                 .filter(leader -> hasNodeInMaintenance(leader.state()))
                 .isPresent();
     boolean cannotFence =
-        lacksDevice(members, absent)
-            || !partitions.reachesPowerSwitch(isAlone ? withLog : group);
+        lacksDevice(members, absent) || !partitions.reachesPowerSwitch(isAlone ? withLog : group);
     if (faults.has(Kind.AGENT_FAILS, Kind.AGENT_HANGS)) {
       return wait("an agent keeps failing", Remedy.REPAIR, members);
     } else if (isLed && !cluster.nodes.isPair() && needsUnusableVote(group, impaired)) {

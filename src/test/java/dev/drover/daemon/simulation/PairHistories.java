@@ -1,13 +1,14 @@
 package dev.drover.daemon.simulation;
 
-import java.util.ArrayList;
+import static dev.drover.raft.log.LogIdentity.followsTakeoverWithoutFencing;
+import static dev.drover.raft.log.LogIdentity.latestLoss;
+
 import dev.drover.daemon.ClusterMember;
+import dev.drover.raft.replica.RaftReplica;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.drover.raft.replica.RaftReplica;
-import static dev.drover.raft.log.LogIdentity.followsTakeoverWithoutFencing;
-import static dev.drover.raft.log.LogIdentity.latestLoss;
 
 /**
  * Shows the {@link ChangeCheck} one history, although both members of a pair without fencing may

@@ -1,12 +1,12 @@
 package dev.drover.daemon.simulation;
 
+import dev.drover.daemon.simulation.Setup.Feature;
+import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.daemon.simulation.Step.Trigger;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import dev.drover.daemon.simulation.Setup.Feature;
-import dev.drover.daemon.simulation.Step.Kind;
-import dev.drover.daemon.simulation.Step.Trigger;
 
 /**
  * Draws stories of a pair whose services are safe to run twice. Splits join the other faults.

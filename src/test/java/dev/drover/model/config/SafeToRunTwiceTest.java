@@ -1,20 +1,20 @@
 package dev.drover.model.config;
 
-import dev.drover.format.InputException.InputProblem;
-import java.util.ArrayList;
-import dev.drover.format.yaml.ClusterFileReader;
-import dev.drover.model.status.ClusterState;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.drover.format.InputException;
-import java.util.List;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.controller.protocol.ClusterMessage.LogStatus;
+import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.format.InputException;
+import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.status.ClusterState;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests where the mark is rejected, and that it has no effect there in stored input. */
 class SafeToRunTwiceTest {
@@ -47,7 +47,8 @@ class SafeToRunTwiceTest {
     assertThatThrownBy(() -> ClusterFileReader.read(text, "c.yaml")).hasMessageContaining(expected);
 
     List<InputProblem> warnings = new ArrayList<>();
-    Configuration stored = ClusterFileReader.readStored(text, "c.yaml", warnings::add).configuration();
+    Configuration stored =
+        ClusterFileReader.readStored(text, "c.yaml", warnings::add).configuration();
     assertThat(warnings).singleElement().asString().contains(expected);
     assertThat(SafeToRunTwice.unmarkedServices(stored)).containsExactly("s");
     assertThat(SafeToRunTwice.permitsTakeover(stored)).isFalse();

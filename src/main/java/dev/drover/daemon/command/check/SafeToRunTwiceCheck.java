@@ -1,15 +1,16 @@
 package dev.drover.daemon.command.check;
 
-import dev.drover.model.status.ClusterState;
-import dev.drover.model.config.Configuration;
-import java.util.HashSet;
-import java.util.List;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
-import java.util.Optional;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.model.status.ClusterState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+
 /**
  * Rejects marks that must not be set, and changes that are unsafe while a member may still run
  * services by an earlier configuration.
@@ -43,7 +44,10 @@ public record SafeToRunTwiceCheck(Supplier<List<String>> members, NodeProtocolVe
     boolean isInUse = SafeToRunTwice.permitsTakeover(present);
     List<String> older =
         versions.nodesBefore(NodeProtocolVersions.TAKEOVER_VERSION, members.get()).stream()
-            .filter(member -> !isInUse || versions.hasReportedOlder(member, NodeProtocolVersions.TAKEOVER_VERSION))
+            .filter(
+                member ->
+                    !isInUse
+                        || versions.hasReportedOlder(member, NodeProtocolVersions.TAKEOVER_VERSION))
             .toList();
     return added(SafeToRunTwice.markedServices(next), SafeToRunTwice.markedServices(present))
         .filter(service -> !older.isEmpty())
@@ -53,14 +57,18 @@ public record SafeToRunTwiceCheck(Supplier<List<String>> members, NodeProtocolVe
                     .formatted(SafeToRunTwice.OPTION, service, String.join(", ", older)));
   }
 
-  private static Optional<String> findUnmarkedDuringSplit(Configuration next, ClusterState present) {
+  private static Optional<String> findUnmarkedDuringSplit(
+      Configuration next, ClusterState present) {
     return added(
             SafeToRunTwice.unmarkedServices(next),
             SafeToRunTwice.unmarkedServices(present.configuration()))
         .flatMap(
             service ->
                 findSplit(present)
-                    .map(split -> "`%s` would lack `%s`, but %s".formatted(service, SafeToRunTwice.OPTION, split)));
+                    .map(
+                        split ->
+                            "`%s` would lack `%s`, but %s"
+                                .formatted(service, SafeToRunTwice.OPTION, split)));
   }
 
   /** Describes a takeover without fencing that is not over, with a hint; empty if there is none. */
@@ -69,7 +77,9 @@ public record SafeToRunTwiceCheck(Supplier<List<String>> members, NodeProtocolVe
         .or(
             () ->
                 state.status().nodes().stream()
-                    .filter(node -> node.wasLost() && SafeToRunTwice.permitsTakeover(state.configuration()))
+                    .filter(
+                        node ->
+                            node.wasLost() && SafeToRunTwice.permitsTakeover(state.configuration()))
                     .findFirst())
         .map(
             member ->

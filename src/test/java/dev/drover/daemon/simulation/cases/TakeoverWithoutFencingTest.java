@@ -1,24 +1,24 @@
 package dev.drover.daemon.simulation.cases;
 
-import dev.drover.daemon.simulation.GivenFile;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.simulation.ClusterFile;
+import dev.drover.daemon.simulation.GivenFile;
+import dev.drover.daemon.simulation.Operator;
+import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.Setup.Feature;
+import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.model.config.SafeToRunTwice;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import dev.drover.daemon.simulation.Operator;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.drover.model.config.SafeToRunTwice;
-import dev.drover.daemon.simulation.ScriptedCluster;
 import java.util.Set;
-import dev.drover.daemon.simulation.Setup;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.daemon.simulation.Setup.Feature;
-import dev.drover.daemon.simulation.Step.Kind;
 
 /** Tests a pair whose services are safe to run twice, with real daemons in virtual time. */
 class TakeoverWithoutFencingTest {
@@ -34,18 +34,29 @@ class TakeoverWithoutFencingTest {
   }
 
   private static String file(ScriptedCluster cluster, String edits) {
-    return new ClusterFile(cluster.simulation.setup).edit("prefer=n1+resource-stickiness=100+" + edits).text();
+    return new ClusterFile(cluster.simulation.setup)
+        .edit("prefer=n1+resource-stickiness=100+" + edits)
+        .text();
   }
 
   private static CommandResponse apply(ScriptedCluster cluster, String member, String text) {
     return cluster.sendTo(member, "config-apply", Map.of("name", "cluster.yaml", "text", text));
   }
 
-  private static CommandResponse mark(ScriptedCluster cluster, String member, String resource, String value) {
+  private static CommandResponse mark(
+      ScriptedCluster cluster, String member, String resource, String value) {
     return cluster.sendTo(
         member,
         "amend",
-        Map.of("kind", "RESOURCE_OPTION", "subject", resource, "name", SafeToRunTwice.OPTION, "value", value));
+        Map.of(
+            "kind",
+            "RESOURCE_OPTION",
+            "subject",
+            resource,
+            "name",
+            SafeToRunTwice.OPTION,
+            "value",
+            value));
   }
 
   private static Runnable split(ScriptedCluster cluster) {
@@ -102,7 +113,10 @@ class TakeoverWithoutFencingTest {
   @Test
   void activeMemberWinsASplitAndAnEventNamesTheLostChange() {
     try (ScriptedCluster cluster = markedPair()) {
-      apply(cluster, "n1", file(cluster, "base") + "  - {colocate: proxy, with: web, score: INFINITY}\n");
+      apply(
+          cluster,
+          "n1",
+          file(cluster, "base") + "  - {colocate: proxy, with: web, score: INFINITY}\n");
       cluster.runFor(Duration.ofSeconds(10));
       Runnable heal = split(cluster);
       cluster.sendTo("n2", "amend", Operator.nodeAttribute("n2", "rack", "7"));
@@ -174,7 +188,8 @@ class TakeoverWithoutFencingTest {
       cluster.boot("node1", "node2");
       cluster.awaitLeader();
       // The simulated agents lack the parameters of the real ones.
-      cluster.succeed("config-apply", Map.of("name", "cluster.yaml", "text", example.text(), "force", "yes"));
+      cluster.succeed(
+          "config-apply", Map.of("name", "cluster.yaml", "text", example.text(), "force", "yes"));
       cluster.awaitStatus("Every service can fail over");
 
       mark(cluster, "node1", "haproxy", "false");
@@ -227,14 +242,19 @@ class TakeoverWithoutFencingTest {
       cluster.begin(Kind.ISOLATE, "n1");
 
       assertWaits(cluster);
-      cluster.awaitProblem("stonith confirm --it-is-off n1");
+      assertThat(cluster.sendTo("n2", "status", Map.of()).text())
+          .contains("stonith confirm --it-is-off n1");
     }
   }
 
   @Test
   void markIsRejectedForAFileSystemByFileAndByCommand() {
     try (ScriptedCluster cluster = markedPair()) {
-      String withFileSystem = file(cluster, "signer").replace("signer, agent: \"ocf:simulated:service", "signer, agent: \"ocf:simulated:Filesystem");
+      String withFileSystem =
+          file(cluster, "signer")
+              .replace(
+                  "signer, agent: \"ocf:simulated:service",
+                  "signer, agent: \"ocf:simulated:Filesystem");
       assertThat(apply(cluster, "n1", withFileSystem).succeeded()).isTrue();
 
       assertThat(mark(cluster, "n1", "signer", "true").text()).contains("a file system", "hint:");

@@ -107,7 +107,9 @@ class OrdinaryDaysTest {
       try (Stream<Path> files = Files.walk(Path.of(folder))) {
         assertThat(files.filter(file -> file.endsWith("cluster.yaml")).map(Path::toString))
             .isNotEmpty()
-            .allMatch(file -> listed.contains(file) || file.equals(FIXTURE) || file.equals(WITHOUT_FENCING));
+            .allMatch(
+                file ->
+                    listed.contains(file) || file.equals(FIXTURE) || file.equals(WITHOUT_FENCING));
       }
     }
   }
