@@ -163,7 +163,8 @@ public final class SplitWinner {
     if (losingLog == null) {
       return EventLine.problem(back + "if it has continued alone, its changes since then are lost");
     }
-    if (LogIdentity.latestLoss(losingLog.epoch()) < LogIdentity.latestLoss(replica.epoch())) {
+    if (!LogIdentity.followsOtherTakeover(losingLog.epoch(), replica.epoch())
+        || LogIdentity.latestLoss(losingLog.epoch()) < LogIdentity.latestLoss(replica.epoch())) {
       return EventLine.info(back + "it has not continued alone, so no change is lost");
     }
     String kept =

@@ -57,7 +57,7 @@ public final class SplitLoser {
   public boolean postponesRestart(String other, ClusterMessage.LogStatus status) {
     RaftReplica replica = log.replica();
     if (replica == null
-        || !LogIdentity.followsTakeoverWithoutFencing(status.epoch())
+        || !LogIdentity.followsOtherTakeover(status.epoch(), replica.epoch())
         || status.epoch() <= replica.epoch()) {
       return false;
     }

@@ -76,6 +76,11 @@ public record LogIdentity(long epoch, UUID id) {
     return latestLoss(epoch) > 0 && epoch % LOSSY_EPOCH_STEP >= TAKEOVER_OFFSET;
   }
 
+  /** Whether an epoch follows a takeover without fencing that has not led to another epoch too. */
+  public static boolean followsOtherTakeover(long epoch, long other) {
+    return followsTakeoverWithoutFencing(epoch) && epoch / RANK_STEP != other / RANK_STEP;
+  }
+
   /**
    * Returns a number that grows with each accepted loss that has led to an epoch; 0 if there was
    * none.
