@@ -20,6 +20,7 @@ import dev.drover.daemon.leader.LeadershipManager.ActiveLeaderFactory;
 import dev.drover.daemon.leader.LeadershipTransfer;
 import dev.drover.daemon.leader.MemberAdmission;
 import dev.drover.daemon.leader.NodeListUpdater;
+import dev.drover.daemon.leader.SplitWinner;
 import dev.drover.daemon.membership.BlockedLogDetector;
 import dev.drover.daemon.membership.DiskMonitor;
 import dev.drover.daemon.membership.FailureDetector;
@@ -36,6 +37,7 @@ import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
 import dev.drover.daemon.noquorum.PartnerRestart;
 import dev.drover.daemon.noquorum.PowerFencingCheck;
+import dev.drover.daemon.noquorum.SplitLoser;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.noquorum.VoteHandover;
 import dev.drover.daemon.noquorum.VotePromise;
@@ -77,6 +79,8 @@ final class MemberParts {
   final LeadershipManager leadershipManager;
   final LeadershipTransfer leadershipTransfer;
   final LogStatusExchange logStatusExchange;
+  final SplitWinner splitWinner;
+  final SplitLoser splitLoser;
   final MemberAdmission memberAdmission;
   final NodeListUpdater nodeListUpdater;
   final NodeListExchange nodeListExchange;
@@ -172,6 +176,7 @@ final class MemberParts {
             nodeWorker,
             fencing,
             environment.hostProbe(),
+            messaging.protocolVersions(),
             member,
             peer -> member.reachabilityChanged(peer, false),
             member::isClosed);
@@ -207,8 +212,13 @@ final class MemberParts {
             () -> leadershipManager.leader() != null,
             nodeWorker::isShutdownRequested,
             failover::isSwitchingOff,
+            () -> SplitWinner.changesAlone(replicatedState.current()),
             health::announceExit,
             member::replicationFailed);
+    splitWinner =
+        new SplitWinner(
+            context, replicatedState, membership, leadershipManager, logStatusExchange, nodeWorker);
+    splitLoser = new SplitLoser(context, log, failover, logStatusExchange, nodeWorker);
     memberAdmission =
         new MemberAdmission(
             context,

@@ -13,9 +13,11 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.MigratedAgent;
+import dev.drover.model.fact.Voters;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.Policy;
 import dev.drover.scheduler.Scheduler;
@@ -89,6 +91,25 @@ final class MigrationCheck {
       throw MigratingCluster.rejection(
           "nothing was changed: these findings block the takeover%n%s%nhint: fix them under Pacemaker first, or stop the whole cluster and use `--force`"
               .formatted(describe(blockers)));
+    }
+  }
+
+  /** Rejects a pair that fails over under Pacemaker without fencing, but would not under Drover. */
+  static void requireFailover(Configuration configuration, Voters voters, boolean hasReach)
+      throws IOException {
+    if (voters.isPair()
+        && SafeToRunTwice.isFencingDisabled(configuration)
+        && !(SafeToRunTwice.permitsTakeover(configuration) && hasReach)) {
+      throw MigratingCluster.rejection(
+          """
+          no files were created: this pair has no fencing, so it would never fail over under Drover. Choose one:
+            - Add a fencing device that cuts the power of each member, and enable fencing.
+            - Add a witness on a third machine: `--witness NAME=HOST`.
+            - If every service may run twice for a while, as an address and a proxy may, give each primitive the option
+              `%s=true`, and add `--reach ROUTER`. That is not for signers, or for services with data.
+          hint: see docs/two-members.md; to create the files anyway, and edit them, add `--without-fencing`\
+          """
+              .formatted(SafeToRunTwice.OPTION));
     }
   }
 

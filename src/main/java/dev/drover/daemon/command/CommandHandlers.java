@@ -9,6 +9,7 @@ import dev.drover.controller.protocol.OperatorRequest.TestDevice;
 import dev.drover.controller.protocol.ResponseData;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
+import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.daemon.command.check.WatchdogLevelCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -83,6 +84,8 @@ final class CommandHandlers {
             stored,
             new ClusterFileCompatibilityCheck(() -> context.site().memberNames(), versions),
             new WatchdogLevelCheck(context, versions),
+            new SafeToRunTwiceCheck(() -> context.site().memberNames(), versions),
+            leadership,
             privateParameters,
             verification,
             locations,

@@ -6,6 +6,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.OrderConstraint;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
+import dev.drover.model.config.SafeToRunTwice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -161,8 +162,13 @@ public final class ConfigurationBuilder<P> {
     return DurationParser.parseMillisOrZero(operation.interval());
   }
 
-  /** Checks what is only known of a whole configuration: whether resources wait for each other. */
+  /**
+   * Checks what is only known of a whole configuration, such as whether resources wait for each
+   * other.
+   */
   public void check(Configuration configuration) {
+    SafeToRunTwice.findMistakes(configuration)
+        .forEach(mistake -> listener.add(null, mistake.found(), mistake.expected()));
     for (OrderCycle cycle : OrderCycleFinder.find(configuration)) {
       OrderConstraint last = cycle.constraints().get(cycle.constraints().size() - 1);
       listener.add(
