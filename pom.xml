@@ -780,6 +780,51 @@
                       </mapper>
                     </data>
                     <data>
+                      <src>packaging/ocf/resource.d/drover/pgsql-rejoin</src>
+                      <type>file</type>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/lib/ocf/resource.d/drover</prefix>
+                        <filemode>755</filemode>
+                        <user>root</user>
+                        <group>root</group>
+                      </mapper>
+                    </data>
+                    <data>
+                      <src>packaging/ocf/lib/drover/pgsql-check</src>
+                      <type>file</type>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/lib/ocf/lib/drover</prefix>
+                        <filemode>755</filemode>
+                        <user>root</user>
+                        <group>root</group>
+                      </mapper>
+                    </data>
+                    <data>
+                      <src>packaging/ocf/lib/drover/pgsql-repair</src>
+                      <type>file</type>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/lib/ocf/lib/drover</prefix>
+                        <filemode>755</filemode>
+                        <user>root</user>
+                        <group>root</group>
+                      </mapper>
+                    </data>
+                    <data>
+                      <src>packaging/ocf/lib/drover</src>
+                      <type>directory</type>
+                      <includes>*.sh,*.xml</includes>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/lib/ocf/lib/drover</prefix>
+                        <filemode>644</filemode>
+                        <user>root</user>
+                        <group>root</group>
+                      </mapper>
+                    </data>
+                    <data>
                       <src>packaging/firewalld-service.xml</src>
                       <type>file</type>
                       <dst>drover.xml</dst>
@@ -968,6 +1013,8 @@ and fence agents.</description>
                   </afterTransaction>
                   <!-- the directories that the package owns, with those below them -->
                   <generateIntermediateDirectories>
+                    <directory>/usr/lib/ocf/lib/drover</directory>
+                    <directory>/usr/lib/ocf/resource.d/drover</directory>
                     <directory>/usr/lib/systemd/system/libpod-.scope.d</directory>
                     <directory>/usr/share/doc/drover</directory>
                     <directory>/usr/share/drover</directory>
@@ -1020,6 +1067,31 @@ and fence agents.</description>
                     <entry>
                       <name>/usr/lib/systemd/system/libpod-.scope.d/drover.conf</name>
                       <file>packaging/podman-scope.conf</file>
+                    </entry>
+                    <entry>
+                      <name>/usr/lib/ocf/resource.d/drover/pgsql-rejoin</name>
+                      <file>packaging/ocf/resource.d/drover/pgsql-rejoin</file>
+                      <mode>755</mode>
+                    </entry>
+                    <entry>
+                      <name>/usr/lib/ocf/lib/drover/pgsql-check</name>
+                      <file>packaging/ocf/lib/drover/pgsql-check</file>
+                      <mode>755</mode>
+                    </entry>
+                    <entry>
+                      <name>/usr/lib/ocf/lib/drover/pgsql-repair</name>
+                      <file>packaging/ocf/lib/drover/pgsql-repair</file>
+                      <mode>755</mode>
+                    </entry>
+                    <entry>
+                      <name>/usr/lib/ocf/lib/drover</name>
+                      <collect>
+                        <from>${unpacked}/packaging/ocf/lib/drover</from>
+                        <includes>
+                          <include>*.sh</include>
+                          <include>*.xml</include>
+                        </includes>
+                      </collect>
                     </entry>
                     <entry>
                       <name>/usr/lib/firewalld/services/drover.xml</name>

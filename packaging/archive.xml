@@ -28,6 +28,21 @@
       <source>${project.build.directory}/${project.build.finalName}.jar</source>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>packaging/ocf/resource.d/drover/pgsql-rejoin</source>
+      <outputDirectory>packaging/ocf/resource.d/drover</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
+      <source>packaging/ocf/lib/drover/pgsql-check</source>
+      <outputDirectory>packaging/ocf/lib/drover</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
+      <source>packaging/ocf/lib/drover/pgsql-repair</source>
+      <outputDirectory>packaging/ocf/lib/drover</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
   </files>
   <fileSets>
     <fileSet>
@@ -44,6 +59,8 @@
         <include>rules/**</include>
         <include>scenarios/**</include>
         <include>packaging/ansible/**</include>
+        <include>packaging/ocf/**/*.sh</include>
+        <include>packaging/ocf/**/*.xml</include>
         <include>packaging/drover.service</include>
         <include>packaging/podman-scope.conf</include>
         <include>packaging/default</include>

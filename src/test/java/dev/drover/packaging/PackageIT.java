@@ -233,11 +233,22 @@ class PackageIT {
         (name, file) -> {
           assertEquals("root:root", file.owner(), name);
           if (file.target().isEmpty()) {
-            boolean isExecutable = name.endsWith("/drover") && file.text().startsWith("#!/bin/sh");
+            boolean isProgram = name.endsWith("/drover") || name.startsWith("usr/lib/ocf/");
+            boolean isExecutable = isProgram && file.text().startsWith("#!/bin/");
             boolean isFolder = data.keySet().stream().anyMatch(each -> each.startsWith(name + "/"));
             assertEquals(isExecutable || isFolder ? "755" : "644", file.mode(), name);
           }
         });
+  }
+
+  @Test
+  void packageAndArchiveContainTheShippedAgent() throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of("packaging/ocf"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        assertThat(data).containsKey("usr/lib/" + Path.of("packaging").relativize(file));
+        assertThat(archive.keySet()).anyMatch(name -> name.endsWith("/" + file));
+      }
+    }
   }
 
   @Test

@@ -18,6 +18,7 @@ enum ShippedCluster {
       "scenarios/role-commands/cluster.yaml",
       new Service(List.of("validator"), "validators", "validator")),
   POSTGRESQL("scenarios/postgresql/cluster.yaml", Service.DATABASE),
+  POSTGRESQL_PAIR("scenarios/postgresql-pair/cluster.yaml", Service.DATABASE),
   REDIS("scenarios/redis/cluster.yaml", Service.DATABASE),
   MARIADB("scenarios/mariadb/cluster.yaml", Service.DATABASE),
   GALERA("scenarios/galera/cluster.yaml", new Service(List.of("db", "address"), "address", "db")),

@@ -1,0 +1,121 @@
+# Compares the history of the local data with that of the primary. Read by pgsql-repair. Changes no local file.
+# shellcheck shell=bash
+
+# finish CODE REASON…: ends pgsql-repair.
+finish() {
+  printf '%s\n' "${*:2}"
+  exit "$1"
+}
+
+# The keepalives end a copy whose source has lost power. Settings of the user come later, and so override these.
+connection="dbname=postgres application_name=pgsql-rejoin connect_timeout=5"
+connection+=" keepalives_idle=5 keepalives_interval=5 keepalives_count=3 $source"
+
+is_source_up() { "$bindir/pg_isready" -q -d "$connection"; }
+
+# ask_source COMMAND [SETTINGS]: sets `answer`.
+ask_source() {
+  answer=$("$bindir/psql" -XAtqw -F ' ' -d "$connection ${2-}" -c "$1" 2>&1) && return
+  is_source_up || finish "$TRY_LATER" "the primary does not answer at rejoin_source"
+  finish "$STUCK" "the primary rejects the rejoin (${answer%%$'\n'*}); correct rejoin_source, pg_hba.conf or the user's privileges"
+}
+
+to_number() { echo $((16#${1%/*} << 32 | 16#${1#*/})); }
+to_lsn() { printf '%X/%X' $(($1 >> 32)) $(($1 & 0xFFFFFFFF)); }
+# segment_of POSITION: prints the name of its WAL file, without the timeline.
+segment_of() { printf '%08X%08X' $(($1 >> 32)) $((($1 & 0xFFFFFFFF) / ${control[Bytes per WAL segment]})); }
+
+# verify_source NODE IDENTIFIER: returns only if the source is the primary on that node, and has that system identifier.
+verify_source() {
+  local in_recovery name identifier
+  ask_source "SELECT pg_is_in_recovery(), substring(current_setting('primary_conninfo') FROM 'application_name=(\\S+)')"
+  read -r in_recovery name <<<"$answer"
+  [[ $in_recovery = f && $name = "$1" ]] ||
+    finish "$STUCK" "the server at rejoin_source is not the primary on $1; set rejoin_source to the address that follows the primary"
+  ask_source IDENTIFY_SYSTEM replication=true
+  read -r identifier source_timeline _ <<<"$answer"
+  [[ $identifier = "$2" ]] ||
+    finish "$IMPOSSIBLE" "$datadir belongs to another database system than the primary on $1; move it away, and copy the primary with pg_basebackup"
+}
+
+# Until its first checkpoint, the control file of a new primary names the old timeline, and pg_rewind would do nothing.
+await_checkpoint() {
+  local is_current="SELECT timeline_id = $source_timeline FROM pg_control_checkpoint()"
+  ask_source "$is_current"
+  [[ $answer != t ]] || return 0
+  "$bindir/psql" -Xqw -d "$connection" -c CHECKPOINT >&2
+  ask_source "$is_current"
+  [[ $answer = t ]] || finish "$TRY_LATER" "the primary has not completed a checkpoint on timeline $source_timeline yet"
+}
+
+# Prints the timeline and the end of each entry in a history file.
+history_entries() { awk '$1 ~ /^[0-9]+$/ && $2 ~ /\// { print $1, $2 }'; }
+
+# Sets `timeline` and `position` to the last WAL record that may have changed a local file.
+read_position() {
+  local replayed
+  timeline=${control[Latest checkpoint\'s TimeLineID]}
+  position=$(($(to_number "${control[Latest checkpoint location]}") + 1))
+  replayed=$(to_number "${control[Minimum recovery ending location]}")
+  if ((replayed >= position)); then
+    timeline=${control[Min recovery ending loc\'s timeline]} position=$replayed
+  fi
+}
+
+# Succeeds if `timeline` and `position` are not in the primary's history. Sets `fork` to the position at which the primary has
+# left that timeline, or to nothing if it was never on it.
+has_diverged() {
+  local own='' theirs=''
+  ((timeline <= source_timeline)) ||
+    finish "$IMPOSSIBLE" "$datadir is on timeline $timeline, which is newer than the primary's; decide which data to keep, and copy it with pg_basebackup"
+  fork=''
+  ((timeline == 1)) || own=$(history_entries <"$datadir/pg_wal/$(printf %08X "$timeline").history")
+  if ((source_timeline > 1)); then
+    ask_source "TIMELINE_HISTORY $source_timeline" replication=true
+    theirs=$(history_entries <<<"${answer#* }")
+  fi
+  [[ $own = "$(awk -v own="$timeline" '$1 < own' <<<"$theirs")" ]] || return 0
+  ((timeline < source_timeline)) || return 1
+  fork=$(awk -v own="$timeline" '$1 == own { print $2 }' <<<"$theirs")
+  [[ -n $fork ]] || return 0
+  fork=$(to_number "$fork")
+  ((position > fork))
+}
+
+source_lacks_position() {
+  ask_source "SELECT min(substr(name, 9) COLLATE \"C\") > '$(segment_of "$position")' FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'"
+  [[ $answer = t ]]
+}
+
+# Prints the replayed position, if the standby has nothing left to replay.
+idle_position() {
+  query "SELECT pg_last_wal_replay_lsn() FROM pg_stat_activity
+    WHERE backend_type = 'startup' AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')" 2>/dev/null
+}
+
+# A standby that is not consistent yet answers no query. Only the title of a process shows its progress.
+examine_starting_standby() {
+  local id file
+  for id in $(server_processes); do
+    file=$(tr '\0' ' ' <"/proc/$id/cmdline" | grep -E ' startup ' | grep -oE '[0-9A-F]{24}') &&
+      finish "$STUCK" "the replay does not get past the WAL file $file; read PostgreSQL's log, or move $datadir away and copy the primary with pg_basebackup"
+  done
+  finish "$TRY_LATER" "the server is starting"
+}
+
+# examine NODE: finds out why the running standby does not stream from the primary on that node.
+examine() {
+  local replayed
+  read_control || finish "$TRY_LATER" "the control file is being written"
+  verify_source "$1" "${control[Database system identifier]}"
+  is_ready || examine_starting_standby
+  replayed=$(idle_position)
+  sleep 1
+  ! is_streaming || exit "$DONE"
+  [[ -n $replayed && $replayed = "$(idle_position)" ]] || finish "$TRY_LATER" "the standby is replaying WAL"
+  read_position
+  position=$(to_number "$replayed")
+  ! has_diverged || finish "$DIVERGED" "the standby has WAL that the primary lacks"
+  ! source_lacks_position || finish "$LACKS_WAL" "the primary has removed WAL that the standby needs"
+  finish "$STUCK" "the standby does not stream from $replayed on; read PostgreSQL's log, and check primary_conninfo"
+}

@@ -1,0 +1,109 @@
+# The part of the agent pgsql-rejoin that runs in the background, so that no operation waits for a repair. A monitor starts
+# the worker whenever the instance does not stream. Each run makes one attempt.
+# shellcheck shell=bash
+
+# The files of a running instance. A stop or a reboot ends all that they describe.
+run=${HA_RSCTMP:-/run/resource-agents}/pgsql-rejoin-$resource
+# One rewind, one copy, and one more start.
+MAX_ATTEMPTS=3
+
+# hold starting|rejoining: lets the instance count as running although its server does not answer, and prevents its promotion.
+hold() {
+  mkdir -p "$run"
+  echo "$1" >"$run/phase"
+  set_attribute rejoin "$1"
+}
+is_held() { [[ -e $run/phase ]]; }
+is_rejoining() { is_held && [[ $(<"$run/phase") = rejoining ]]; }
+
+release() {
+  ! is_held || "$tools/attrd_updater" -n "$resource-rejoin" -D
+  rm -f "$run"/{phase,attempts,repaired,stuck,reported}
+}
+
+# Only the monitor of a primary that sees this standby raises the score again, even after a reboot.
+hold_for_repair() {
+  hold rejoining
+  set_score -1000
+}
+
+find_worker() {
+  { read -r worker <"$run/worker" && grep -qxz work "/proc/$worker/cmdline"; } 2>/dev/null
+}
+
+start_worker() {
+  find_worker && return
+  mkdir -p "$run"
+  setsid "$self" work </dev/null >>"$run/log" 2>&1 &
+  echo $! >"$run/worker"
+}
+
+# The server has a session of its own, and keeps running.
+end_worker() {
+  local id
+  { read -r id <"$run/worker"; } 2>/dev/null || return 0
+  if find_worker || [[ ! -e /proc/$id ]]; then
+    kill -KILL -- "-$id" 2>/dev/null
+    while pgrep -g "$id" -r D,R,S,T >/dev/null; do sleep 0.05; done
+  fi
+  rm -f "$run/worker"
+}
+
+# Passes the worker's messages on to the node's log.
+relay_log() {
+  [[ -s $run/log ]] || return 0
+  tail -n 50 "$run/log" >&2
+  : >"$run/log"
+}
+
+give_up() {
+  echo "$1" >"$run/failure"
+  exit
+}
+
+# accept CODE REASON: returns only if the code is that of a success.
+accept() {
+  (($1 == STUCK)) || rm -f "$run/stuck"
+  case $1 in
+    "$DONE") return ;;
+    "$TRY_LATER") ;;
+    "$STUCK")
+      [[ -e $run/stuck && $(<"$run/stuck") = "$2" ]] || echo "$2" >"$run/stuck"
+      (($(date +%s) - $(stat -c %Y "$run/stuck") < stall_timeout)) || give_up "$2"
+      ;;
+    *) give_up "${2:-pgsql-repair has exited with $1; read the log of the node}" ;;
+  esac
+  [[ -e $run/reported && $(<"$run/reported") = "$2" ]] || log "waiting: $2"
+  echo "$2" >"$run/reported"
+  exit
+}
+
+work() {
+  local primary output code method=repair
+  primary=$(promoted_elsewhere) || return 0
+  if find_postmaster; then
+    output=$(as_owner "$library/pgsql-repair" examine "$primary")
+    code=$?
+    if ((code != DIVERGED && code != LACKS_WAL)); then
+      accept "$code" "$output"
+      return
+    fi
+    log "$output"
+    ((code != LACKS_WAL)) || method=replace
+    hold_for_repair
+    shut_down
+  fi
+  end_server
+  [[ ! -e $run/repaired ]] || method=replace
+  if [[ -e $run/attempts ]] && (($(wc -l <"$run/attempts") >= MAX_ATTEMPTS)) || [[ -e $run/repaired && -e $(<"$run/repaired")/data ]]; then
+    give_up "the server does not start as a standby; read PostgreSQL's log"
+  fi
+  output=$(as_owner "$library/pgsql-repair" "$method" "$primary")
+  accept $? "$output"
+  echo >>"$run/attempts"
+  if [[ -n $output ]]; then
+    echo "$output" >"$run/repaired"
+    set_attribute set-aside "$output"
+  fi
+  start_standby
+}

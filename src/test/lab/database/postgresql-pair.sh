@@ -1,0 +1,7 @@
+# PostgreSQL on a pair, with asynchronous replication. A former primary rejoins by itself. Only for the stack `drover`.
+# nodes: 2
+. "$LAB/database/postgresql.sh"
+. "$LAB/lib/rejoin-steps.sh"
+example=postgresql-pair wrapper=drover/pgsql-rejoin rebuild=''
+steps=(start switchover kill off return off-standby reboot reboot-standby off-in-rewind cold-start stalled-standby)
+lossless='start switchover kill return off-standby reboot-standby cold-start stalled-standby'

@@ -1,0 +1,70 @@
+# The steps of a PostgreSQL pair whose nodes rejoin by themselves. Sourced by lib/database-steps. No step gives the cluster a
+# command. A node that is fenced stays off until its step turns it on.
+# shellcheck shell=bash
+REPAIRS=/var/lib/postgresql/15/main.rejoin
+
+standby() { node_names | grep -vx "$primary"; }
+is_writable() { [ "$(awk -v node="$1" '$3 == node { role = $4 } END { print role }' "$LAB_RUN/roles")" = writable ]; }
+was_fenced() { [[ " $(fenced_since "$since") " = *" $1 "* ]]; }
+status_has() { stack show >"$LAB_RUN/status" && cat "$LAB_RUN/status" >>"$LAB_RUN/statuses" && grep -q "$1" "$LAB_RUN/status"; }
+await_status() { try "status does not show \`$1\`" within 60 status_has "$1"; }
+
+turn_on() {
+  try "$1 did not boot" power on "$1" && within 30 in_node "$1" test -e /run/lab/booted && boot "$1" && start_stack "$1"
+}
+
+lose_primary() {
+  local successor
+  former=$primary successor=$(standby)
+  power off "$former" && try "$successor was not promoted" within 60 is_writable "$successor" && primary=$successor
+}
+
+# Turns the node on at once. If the other one fences it during its boot, it starts again, as with `fencing-action: reboot`.
+reboot() {
+  power off "$1" && { turn_on "$1" || problems=(); }
+  within 15 was_fenced "$1" || true
+  has_power "$1" || turn_on "$1"
+}
+
+step_off-and-return() {
+  lose_primary && await_status 'db-waiting-commits.*fail' && turn_on "$former" && settle "$primary"
+}
+
+step_off-standby() {
+  local node
+  node=$(standby)
+  power off "$node" && try "$node was not fenced" within 60 was_fenced "$node" && turn_on "$node" && settle "$primary"
+}
+
+step_reboot() { reboot "$primary" && settle any; }
+step_reboot-standby() { reboot "$(standby)" && settle "$primary"; }
+
+# The marker exists while pg_rewind changes the data, which lasts long enough to suspend it.
+step_off-in-rewind() {
+  lose_primary && turn_on "$former" || return
+  # shellcheck disable=SC2016 # the node expands it
+  try "no rewind was interrupted" in_node "$former" timeout 90 bash -c \
+    'until [ -L "$0" ] && pkill -STOP -x pg_rewind; do sleep 0.02; done; [ -L "$0" ]' "$REPAIRS/unfinished" || return
+  since_rewind=$(now)
+  power off "$former" && try "$former was not fenced" within 60 was_fenced_again && turn_on "$former" && settle "$primary" &&
+    try "the damaged data was not kept" in_node "$former" sh -c "ls -d $REPAIRS/*/data"
+}
+was_fenced_again() { [ -n "$(fenced_since "$since_rewind")" ]; }
+
+step_cold-start() {
+  local before=$primary
+  step_cold-restart && try "$before had the newest data, and was not promoted" test "$primary" = "$before"
+}
+
+# The standby stops streaming, and then the primary loses power. The database has to wait for the primary.
+step_stalled-standby() {
+  local node
+  node=$(standby)
+  in_node "$node" nft 'add table ip stall; add chain ip stall out { type filter hook output priority 0; };
+    add rule ip stall out ip daddr '"$VIP"' tcp dport 5432 drop'
+  await_status 'db-streaming.*fail' && await_status 'cannot fail over' && power off "$primary" &&
+    try "$primary was not fenced" within 60 was_fenced "$primary" || return
+  sleep 10
+  ! is_writable "$node" || problems+=("$node had stopped streaming, and was promoted")
+  status_has . && in_node "$node" nft delete table ip stall && turn_on "$primary" && settle "$primary"
+}

@@ -1,0 +1,256 @@
+# The cases of `run`. Each begins with the data of a new pair.
+# shellcheck shell=bash
+
+case_rewinds-after-a-checkpoint-and-keeps-wal-and-own-files() {
+  fail_over
+  echo 'only on node2' | owner tee "$(data node2)/other.key" >/dev/null
+  # The checkpoint after a promotion is spread over time. This stands for one that has not completed.
+  replace_program psql '[[ $* != *CHECKPOINT* ]] || touch '"$ROOT/node1/checkpoint"'
+    [[ $* != *pg_control_checkpoint* || -e '"$ROOT/node1/checkpoint"' ]] || { echo f; exit; }; exec $real "$@"'
+  replace_program pg_rewind '[ -e '"$ROOT/node1/checkpoint"' ] && exec $real "$@"'
+  returns 7 node1 monitor
+  returns 0 node1 start
+  expect "the score during the repair" "$(attribute node1 master-db)" -1000
+  expect_rejoin
+  require "the lost commit is not in the WAL that was set aside" grep -rq lost "$(set_aside wal)"
+  require "the log does not name that directory" has_logged node1 "$(set_aside wal)"
+  refute "a copy was taken instead of a rewind" test -e "$(set_aside data)"
+  refute "node1 has a key of node2" test -e "$(data node1)/other.key"
+}
+
+case_recovers-with-settings-elsewhere-and-a-standby-signal() {
+  use_debian_layout
+  fail_over
+  owner touch "$(data node1)/standby.signal"
+  returns 0 node1 start
+  expect_rejoin
+  refute "a copy was taken instead of a rewind" test -e "$(set_aside data)"
+}
+
+case_keeps-all-commits-until-another-instance-is-promoted() {
+  crash_with_unreplicated_commit
+  returns 0 node1 start
+  attempt node1
+  require "node1 has lost a commit" has_rows node1 'a lost'
+  expect "the role of node1" "$(sql node1 'SELECT pg_is_in_recovery()')" t
+  refute "a repair has begun" test -e "$(data node1).rejoin"
+  promote_node2
+  expect_rejoin
+}
+
+case_promotes-the-crashed-primary-with-all-its-commits() {
+  local node notification=(OCF_RESKEY_CRM_meta_notify_{type=pre,operation=promote,promote_uname=node1,promote_resource=db:0})
+  notification+=(OCF_RESKEY_CRM_meta_notify_{active,slave}_{uname='node1 node2',resource='db:0 db:1'})
+  crash_with_unreplicated_commit
+  returns 9 node1 monitor OCF_RESKEY_CRM_meta_interval=1000
+  returns 0 node1 demote
+  for node in node1 node2; do returns 0 $node notify "${notification[@]}"; done
+  returns 0 node1 promote
+  require "node1 has lost a commit" has_rows node1 'a lost'
+  expect "the scores" "$(attribute node1 master-db) $(attribute node2 master-db)" '1001 -1000'
+}
+
+case_copies-only-from-the-promoted-instance() {
+  local before
+  parameters=(rejoin_stall_timeout=1)
+  fail_over
+  before=$(checksum node1)
+  echo node3 >"$CLUSTER/promoted"
+  returns 0 node1 start
+  expect_refusal 'is not the primary on node3'
+  expect "the data" "$(checksum node1)" "$before"
+}
+
+case_copies-only-from-the-same-system() {
+  local before
+  fail_over
+  rm -r "$(data node1)"
+  owner "$BIN/initdb" -N -A trust --no-locale "$(data node1)" >/dev/null
+  configure node1
+  before=$(checksum node1)
+  returns 0 node1 start
+  expect_refusal 'another database system'
+  expect "the data" "$(checksum node1)" "$before"
+}
+
+case_keeps-the-whole-directory-beyond-the-divergence() {
+  parameters=(rejoin_max_divergence=10)
+  fail_over
+  returns 0 node1 start
+  expect_rejoin
+  require "the former data lacks the lost commit" grep -rqw lost "$(set_aside data)/base/5/$(sql node2 "SELECT pg_relation_filenode('rows')")"
+}
+
+case_fails-unless-the-standby-streams() {
+  parameters=(rejoin_stall_timeout=2)
+  fail_over
+  set_option node1 "primary_conninfo = 'host=$ROOT/nowhere application_name=node1'"
+  returns 0 node1 start
+  attempt node1
+  require "there was no rewind" test -e "$(set_aside wal)"
+  attempt node1
+  expect "the state" "$(attribute node1 db-rejoin)" rejoining
+  returns 1 node1 promote
+  expect_refusal 'does not stream'
+}
+
+case_never-starts-the-data-of-an-interrupted-rewind() {
+  fail_over
+  replace_program pg_rewind '$real "$@"; [[ $* = *--dry-run* ]] || { : >"$3/global/pg_control"; touch "$3/damaged"; sleep 60; }'
+  returns 0 node1 start
+  require "the monitor has failed" monitor node1
+  eventually "the rewind does not begin" test -e "$(data node1)/damaged"
+  lose_power node1
+  : >"$CLUSTER/promoted"
+  returns 7 node1 monitor
+  returns 0 node1 start
+  attempt node1
+  refute "the damaged data was started" test -e "$(data node1)/postmaster.pid"
+  returns 1 node1 promote
+  lead node2
+  expect_rejoin
+  require "the damaged data was not kept" test -e "$(set_aside data)/damaged"
+  require "the lost commit is not in the WAL that was set aside" grep -rq lost "$(set_aside wal)"
+}
+
+case_completes-an-interrupted-exchange-of-directories() {
+  parameters=(rejoin_max_divergence=0)
+  fail_over
+  printf '%s\n' '#!/bin/bash' '[[ $2 != */copy ]] || exec sleep 60' 'exec /usr/bin/mv "$@"' | install /dev/stdin "$ROOT/bin/mv"
+  returns 0 node1 start
+  agent node1 monitor OCF_RESKEY_CRM_meta_interval=1000 PATH="$ROOT/bin:$TOOLS:/usr/sbin:/usr/bin"
+  eventually "the old directory is not moved" test ! -e "$(data node1)"
+  lose_power node1
+  returns 7 node1 monitor
+  returns 0 node1 start
+  expect_rejoin
+}
+
+# node1 is a standby that needs WAL which node2 has removed.
+fall_behind() {
+  start_pair
+  server node1 stop
+  set_option node2 wal_keep_size=0
+  server node2 reload
+  promote_node2
+  for _ in 1 2 3 4; do sql node2 'CREATE TABLE filler (); DROP TABLE filler; SELECT pg_switch_wal(); CHECKPOINT' >/dev/null; done
+  returns 0 node1 start
+}
+
+case_takes-a-fresh-copy-if-wal-is-missing() {
+  fall_behind
+  expect_rejoin
+  require "the former data was not kept" test -e "$(set_aside data)/PG_VERSION"
+}
+
+case_deletes-nothing-without-room-for-a-copy() {
+  fall_behind
+  replace_program psql '[[ $* != *pg_database_size* ]] || { echo 999999999; exit; }; exec $real "$@"'
+  expect_refusal 'needs 999999999 MB.*nothing was deleted'
+  server node1 start
+  require "node1 has lost its data" has_rows node1 a
+}
+
+case_long-repair-fails-no-operation() {
+  parameters=(rejoin_stall_timeout=1 rejoin_max_divergence=0 CRM_meta_timeout=1000)
+  fail_over
+  replace_program pg_basebackup "touch $ROOT/node1/copying; exec \$real --max-rate 32k \"\$@\""
+  returns 0 node1 start
+  require "the monitor has failed" monitor node1
+  eventually "the copy does not begin" test -e "$ROOT/node1/copying"
+  sleep 2
+  require "the monitor has failed during the copy" monitor node1
+  returns 0 node1 stop
+  refute "the copy continues after the stop" pgrep -f "pg_basebackup.*$ROOT"
+  restore_program pg_basebackup
+  parameters=(rejoin_max_divergence=0)
+  returns 0 node1 start
+  expect_rejoin
+}
+
+case_crash-recovery-fails-only-if-it-stalls() {
+  parameters=(rejoin_stall_timeout=1)
+  crash_with_unreplicated_commit
+  # Keeps the real recovery suspended.
+  replace_program postgres '[ "$1" = --single ] || exec $real "$@"; exec $real "$@" < <(sleep 10)'
+  returns 1 node1 start
+  require "the start does not name the stall" has_logged node1 'has not advanced'
+  returns 0 node1 stop
+  # Gives it work for longer than the limit.
+  replace_program postgres '[ "$1" = --single ] || exec $real "$@"; exec $real "$@" < <(for _ in {1..16}; do echo SELECT; sleep 0.2; done)'
+  returns 0 node1 demote
+  require "node1 has lost a commit" has_rows node1 'a lost'
+}
+
+case_never-fills-a-missing-mount() {
+  fail_over
+  mv "$(data node1)" "$ROOT/node1/unmounted"
+  for _ in missing empty; do
+    returns 7 node1 monitor
+    returns 0 node1 stop
+    returns 1 node1 start
+    require "the start does not name the mount" has_logged node1 'mount it'
+    expect "the content of the mount point" "$(ls -A "$(data node1)" 2>/dev/null)" ''
+    owner mkdir -p "$(data node1)"
+  done
+  # not even after an interrupted rewind
+  owner mkdir -p "$(data node1).rejoin/earlier"
+  owner ln -s earlier "$(data node1).rejoin/unfinished"
+  returns 0 node1 start
+  expect_refusal 'mount it'
+  expect "the content of the mount point" "$(ls -A "$(data node1)")" ''
+}
+
+case_never-fills-a-missing-tablespace() {
+  fail_over
+  owner mkdir "$ROOT/node2/space"
+  sql node2 "CREATE TABLESPACE space LOCATION '$ROOT/node2/space'"
+  returns 0 node1 start
+  expect_refusal 'tablespace .* is missing'
+}
+
+case_stop-ends-what-a-killed-server-has-left() {
+  local checkpointer
+  start_pair
+  checkpointer=$(sql node2 "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'")
+  kill -STOP "$checkpointer"
+  kill -KILL "$(head -n 1 "$(data node2)/postmaster.pid")"
+  (sleep 1 && kill -CONT "$checkpointer") &
+  returns 1 node2 monitor
+  returns 0 node2 stop
+  refute "a process is left" test -e "/proc/$checkpointer/cwd"
+  returns 7 node2 monitor
+  returns 0 node2 start
+  eventually "the crashed standby does not stream" check node2 streaming
+}
+
+has_lag() { (($(check node2 lag) > 0)); }
+has_waiting_commit() { [ "$(check node1 waiting-commits)" = 1 ]; }
+
+case_checks-show-lag-a-lost-stream-and-waiting-commits() {
+  set_option node1 synchronous_standby_names=node2
+  start_pair
+  require "the primary fails the check" check node1 streaming
+  require "the standby fails the check" check node2 streaming
+  expect "lag and waiting commits of the primary" "$(check node1 lag) $(check node1 waiting-commits)" '0 0'
+  sql node2 'SELECT pg_wal_replay_pause()'
+  insert node1 b
+  eventually "the lag is not shown" has_lag
+  cut_replication
+  refute "the standby passes without a stream" check node2 streaming
+  insert node1 c 2>/dev/null &
+  eventually "the waiting commit is not shown" has_waiting_commit
+}
+
+case_rejects-invalid-parameters() {
+  local parameter
+  for parameter in rejoin_source= 'rejoin_source=host=a password=hunter2' rejoin_max_divergence=1GB rejoin_stall_timeout=0; do
+    parameters=("$parameter")
+    returns 2 node1 start
+    returns 7 node1 monitor
+    returns 0 node1 stop
+  done
+  refute "the password is in the log" has_logged node1 hunter2
+  returns 0 node1 meta-data
+  require "the metadata lacks a parameter" has_logged node1 'name="rejoin_source"'
+}
