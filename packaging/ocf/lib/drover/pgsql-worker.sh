@@ -80,7 +80,7 @@ accept() {
 
 work() {
   local primary output code method=repair
-  primary=$(promoted_elsewhere) || return 0
+  primary=$(promoted_elsewhere) || accept "$TRY_LATER" "no other instance is promoted"
   if find_postmaster; then
     output=$(as_owner "$library/pgsql-repair" examine "$primary")
     code=$?

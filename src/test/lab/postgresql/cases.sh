@@ -38,6 +38,19 @@ case_keeps-all-commits-until-another-instance-is-promoted() {
   expect_rejoin
 }
 
+case_outdated-primary-gets-no-score-while-its-successor-is-away() {
+  crash_with_unreplicated_commit
+  echo -1000 >"$CLUSTER/node1/master-db"
+  returns 0 node1 start
+  expect "the score" "$(attribute node1 master-db)" -1000
+}
+
+case_primary-stays-healthy-without-a-leader() {
+  start_pair
+  touch "$CLUSTER/leaderless"
+  returns 8 node1 monitor OCF_RESKEY_CRM_meta_{interval=1000,timeout=6000}
+}
+
 case_promotes-the-crashed-primary-with-all-its-commits() {
   local node notification=(OCF_RESKEY_CRM_meta_notify_{type=pre,operation=promote,promote_uname=node1,promote_resource=db:0})
   notification+=(OCF_RESKEY_CRM_meta_notify_{active,slave}_{uname='node1 node2',resource='db:0 db:1'})

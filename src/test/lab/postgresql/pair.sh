@@ -37,7 +37,7 @@ agent() {
     OCF_RESKEY_crm_feature_set=3.16.2 OCF_RESKEY_CRM_meta_{on_node="$1",master_max=1,timeout=60000} \
     OCF_RESKEY_{bindir="$ROOT/bin",pgdata="${pgdata[$1]}",datadir="$(data "$1")",pghost="$ROOT/$1"} \
     OCF_RESKEY_rejoin_source="host=$ROOT/address user=replicator" "${parameters[@]/#/OCF_RESKEY_}" "${@:3}" \
-    "$OCF/resource.d/drover/pgsql-rejoin" "$2" >>"$ROOT/$1/agent.log" 2>&1 </dev/null
+    timeout --foreground 120 "$OCF/resource.d/drover/pgsql-rejoin" "$2" >>"$ROOT/$1/agent.log" 2>&1 </dev/null
 }
 # returns CODE NODE ACTION…
 returns() {
