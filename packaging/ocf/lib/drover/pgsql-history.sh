@@ -112,10 +112,12 @@ examine() {
   replayed=$(idle_position)
   sleep 1
   ! is_streaming || exit "$DONE"
-  [[ -n $replayed && $replayed = "$(idle_position)" ]] || finish "$TRY_LATER" "the standby is replaying WAL"
   read_position
-  position=$(to_number "$replayed")
+  position=$(query 'SELECT pg_last_wal_replay_lsn()') && [[ -n $position ]] || finish "$TRY_LATER" "the standby does not answer"
+  position=$(to_number "$position")
+  # The control file may be behind the running server, so the repair compares again after the shutdown.
   ! has_diverged || finish "$DIVERGED" "the standby has WAL that the primary lacks"
+  [[ -n $replayed && $replayed = "$(idle_position)" ]] || finish "$TRY_LATER" "the standby is replaying WAL"
   ! source_lacks_position || finish "$LACKS_WAL" "the primary has removed WAL that the standby needs"
   finish "$STUCK" "the standby does not stream from $replayed on; read PostgreSQL's log, and check primary_conninfo"
 }

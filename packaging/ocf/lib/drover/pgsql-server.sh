@@ -88,7 +88,10 @@ as_owner() {
 # query SQL: prints the result of the local server.
 query() { PGCONNECT_TIMEOUT=10 as_owner "$bindir/psql" -XAtq -F ' ' -h "$pghost" -p "$pgport" -d postgres -c "$1"; }
 
-is_streaming() { [[ $(query 'SELECT status FROM pg_stat_wal_receiver' 2>/dev/null) = streaming ]]; }
+# A standby that has diverged keeps streaming the end of its old timeline, which lies before its own position.
+is_streaming() {
+  [[ $(query 'SELECT status FROM pg_stat_wal_receiver WHERE pg_last_wal_replay_lsn() <= pg_last_wal_receive_lsn()' 2>/dev/null) = streaming ]]
+}
 
 # start_standby [OPTIONS]: starts the server as a standby. Returns when it is ready, has exited, or has replayed for a while.
 start_standby() {

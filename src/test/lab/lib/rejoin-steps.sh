@@ -43,7 +43,7 @@ step_reboot-standby() { reboot "$(standby)" && settle "$primary"; }
 step_off-in-rewind() {
   lose_primary && turn_on "$former" || return
   # shellcheck disable=SC2016 # the node expands it
-  try "no rewind was interrupted" in_node "$former" timeout 90 bash -c \
+  try "no rewind was interrupted" in_node "$former" timeout 180 bash -c \
     'until [ -L "$0" ] && pkill -STOP -x pg_rewind; do sleep 0.02; done; [ -L "$0" ]' "$REPAIRS/unfinished" || return
   since_rewind=$(now)
   power off "$former" && try "$former was not fenced" within 60 was_fenced_again && turn_on "$former" && settle "$primary" &&

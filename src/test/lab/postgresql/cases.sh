@@ -228,7 +228,6 @@ case_stop-ends-what-a-killed-server-has-left() {
   checkpointer=$(sql node2 "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'")
   kill -STOP "$checkpointer"
   kill -KILL "$(head -n 1 "$(data node2)/postmaster.pid")"
-  (sleep 1 && kill -CONT "$checkpointer") &
   returns 1 node2 monitor
   returns 0 node2 stop
   refute "a process is left" test -e "/proc/$checkpointer/cwd"
