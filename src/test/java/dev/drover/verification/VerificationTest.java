@@ -112,7 +112,16 @@ class VerificationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"validator-pair", "postgresql", "postgresql-pair", "redis", "mariadb", "galera", "drbd"})
+  @ValueSource(
+      strings = {
+        "validator-pair",
+        "postgresql",
+        "postgresql-pair",
+        "redis",
+        "mariadb",
+        "galera",
+        "drbd"
+      })
   void examplesHaveNoFinding(String example) throws Exception {
     assertThat(
             SafeCluster.verify(

@@ -108,7 +108,8 @@ public final class GivenFile {
       roleCommands.put(options.get(RoleCommand.DEMOTE.option()), Task.DEMOTE);
       roleCommands.put(options.get(RoleCommand.QUERY.option()), Task.MONITOR);
     }
-    if (CheckConfig.in(options).stream().anyMatch(CheckConfig::needsNumber)) {
+    if (!isNodeCheck(primitive.id())
+        && CheckConfig.in(options).stream().anyMatch(CheckConfig::needsNumber)) {
       chainServices.add(primitive.id());
     }
   }
@@ -166,6 +167,11 @@ public final class GivenFile {
   /** Returns the services that follow a chain, and report its height to their checks. */
   public List<String> chainServices() {
     return chainServices;
+  }
+
+  boolean isNodeCheck(String service) {
+    return primitives.containsKey(service)
+        && CheckConfig.NODE_AGENT.equals(primitives.get(service).agent());
   }
 
   public boolean isCloned(String service) {

@@ -70,6 +70,10 @@ public final class SimulatedRequests {
     }
     if (call.task() == Task.STATUS) {
       String service = ClusterFile.serviceOf(call.resource().replaceFirst("/.*", ""));
+      if (file != null && file.isNodeCheck(service)) {
+        // A healthy node has no lag, and nothing waits there.
+        return ResourceAgent.completeWithoutRunning(output("0"), whenEnded);
+      }
       boolean answers =
           !isRefusing
               && !refusingServices.contains(service)

@@ -18,14 +18,14 @@ enum ShippedCluster {
       "scenarios/role-commands/cluster.yaml",
       new Service(List.of("validator"), "validators", "validator")),
   POSTGRESQL("scenarios/postgresql/cluster.yaml", Service.DATABASE),
-  POSTGRESQL_PAIR("scenarios/postgresql-pair/cluster.yaml", Service.DATABASE),
   REDIS("scenarios/redis/cluster.yaml", Service.DATABASE),
   MARIADB("scenarios/mariadb/cluster.yaml", Service.DATABASE),
   GALERA("scenarios/galera/cluster.yaml", new Service(List.of("db", "address"), "address", "db")),
   DRBD("scenarios/drbd/cluster.yaml", new Service(List.of("files", "disk"), "disk-clone", "disk")),
   FAILOVER_RESERVE("docs/policies/failover-reserve/cluster.yaml", Service.unit("api", "db")),
   QUARANTINE("docs/policies/quarantine/cluster.yaml", Service.unit("api", null)),
-  RELIEVE_BUSY_NODE("docs/policies/relieve-busy-node/cluster.yaml", Service.unit("api", "indexer"));
+  RELIEVE_BUSY_NODE("docs/policies/relieve-busy-node/cluster.yaml", Service.unit("api", "indexer")),
+  POSTGRESQL_PAIR("scenarios/postgresql-pair/cluster.yaml", Service.DATABASE);
 
   /**
    * The service of a cluster.
