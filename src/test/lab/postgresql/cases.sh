@@ -58,6 +58,7 @@ case_promotes-the-crashed-primary-with-all-its-commits() {
   returns 9 node1 monitor OCF_RESKEY_CRM_meta_interval=1000
   returns 0 node1 demote
   for node in node1 node2; do returns 0 $node notify "${notification[@]}"; done
+  require "node2 has published no position" grep -qx '1#[1-9][0-9]*' "$CLUSTER/node2/lsn_location-db"
   returns 0 node1 promote
   require "node1 has lost a commit" has_rows node1 'a lost'
   expect "the scores" "$(attribute node1 master-db) $(attribute node2 master-db)" '1001 -1000'
