@@ -8,17 +8,15 @@ options:
   # If the members lose contact, the primary's node survives.
   priority-fencing-delay: 15s
   priority-fencing-power-check: true
-  # `drover status` reports a failed check of a node, but nothing moves because of it.
-  node-health-strategy: custom
-  node-health-red: 0
-  x-suppress-health-below-stickiness: The checks only report. The promotion scores and the constraints below decide.
+  # `drover status` reports a failed check of a node. Nothing moves, because of `allow-unhealthy-nodes`.
+  node-health-strategy: migrate-on-red
   x-suppress-fencing-shares-power:
     The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
   x-suppress-failures-never-expire:
     After repeated failures on a node, an operator checks its data, and then runs `drover resource cleanup`.
 
 defaults:
-  resource: {resource-stickiness: 10, migration-threshold: 5}
+  resource: {resource-stickiness: 10, migration-threshold: 5, allow-unhealthy-nodes: true}
   operation: {timeout: 60s}
 
 nodes: [node1, node2]

@@ -81,6 +81,11 @@ final class IntendedPlacement {
     Map<String, String> attributes =
         new TreeMap<>(status.findNode(model).map(NodeState::attributes).orElse(Map.of()));
     attributes.keySet().removeIf(RememberedAttributes::isClusterAttribute);
+    // Some agents store their scores permanently. These describe a node's health too.
+    present.findNode(model).stream()
+        .flatMap(node -> SettingSet.combine(node.attributes()).entrySet().stream())
+        .filter(attribute -> isPromotionScore(attribute.getKey()))
+        .forEach(score -> attributes.putIfAbsent(score.getKey(), score.getValue()));
     StatusDraft healthy =
         new StatusDraft(
             InitialStatus.allOnline(
@@ -91,10 +96,15 @@ final class IntendedPlacement {
     return healthy.toState();
   }
 
+  private static boolean isPromotionScore(String attribute) {
+    return attribute.startsWith("master-");
+  }
+
   private static List<SettingSet> withoutObstacles(
       Section section, String owner, List<SettingSet> sets) {
     return switch (section) {
-      case NODE_ATTRIBUTES -> SettingSet.without(sets, NODE_MODES::contains);
+      case NODE_ATTRIBUTES ->
+          SettingSet.without(sets, name -> NODE_MODES.contains(name) || isPromotionScore(name));
       case RESOURCE_UTILIZATION -> List.of();
       default -> sets;
     };
