@@ -113,7 +113,16 @@ class VerificationTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"validator-pair", "postgresql", "redis", "mariadb", "galera", "drbd", "haproxy"})
+      strings = {
+        "validator-pair",
+        "postgresql",
+        "postgresql-pair",
+        "redis",
+        "mariadb",
+        "galera",
+        "drbd",
+        "haproxy"
+      })
   void examplesHaveNoFinding(String example) throws Exception {
     assertThat(
             SafeCluster.verify(

@@ -24,7 +24,8 @@ enum ShippedCluster {
   DRBD("scenarios/drbd/cluster.yaml", new Service(List.of("files", "disk"), "disk-clone", "disk")),
   FAILOVER_RESERVE("docs/policies/failover-reserve/cluster.yaml", Service.unit("api", "db")),
   QUARANTINE("docs/policies/quarantine/cluster.yaml", Service.unit("api", null)),
-  RELIEVE_BUSY_NODE("docs/policies/relieve-busy-node/cluster.yaml", Service.unit("api", "indexer"));
+  RELIEVE_BUSY_NODE("docs/policies/relieve-busy-node/cluster.yaml", Service.unit("api", "indexer")),
+  POSTGRESQL_PAIR("scenarios/postgresql-pair/cluster.yaml", Service.DATABASE);
 
   /**
    * The service of a cluster.
