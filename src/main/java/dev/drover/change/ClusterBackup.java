@@ -88,7 +88,7 @@ public record ClusterBackup(
   public static ClusterBackup of(ClusterStateSnapshot snapshot) {
     return new ClusterBackup(
         snapshot.configurationText(),
-        snapshot.overrides(),
+        snapshot.overrides().stream().filter(each -> !each.belongsToSwitchover()).toList(),
         new TreeMap<>(snapshot.rules()),
         snapshot.status().tickets().stream()
             .filter(ticket -> ticket.granted() && !ticket.standby())
@@ -213,7 +213,8 @@ public record ClusterBackup(
           YamlNodes.getText(map, "value"),
           null,
           until == null ? null : Instant.parse(until).toEpochMilli(),
-          role == null ? null : Role.parse(role).orElseThrow(IllegalArgumentException::new));
+          role == null ? null : Role.parse(role).orElseThrow(IllegalArgumentException::new),
+          null);
     } catch (IllegalArgumentException | DateTimeException invalid) {
       throw problems.stopWith(
           map.position(), YamlNodes.toLine(map), "a change as `drover cluster backup` writes it");

@@ -70,6 +70,7 @@ final class ExpectedOutputs {
       resource list: site
       resource manage: nothing to change
       resource move: done
+      resource switchover: is complete
       resource providers: heartbeat
       resource refresh: cleaned up
       resource restart: web runs on

@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
       ResourceCheckCommand.class,
       ResourceDebugCommand.class,
       ResourceUnguardCommand.class,
+      SwitchoverCommand.class,
       LocationCommands.MoveCommand.class,
       LocationCommands.BanCommand.class,
       LocationCommands.ClearCommand.class,

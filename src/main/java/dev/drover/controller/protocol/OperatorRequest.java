@@ -40,7 +40,9 @@ public sealed interface OperatorRequest {
 
   /** Whether the request can change the cluster. */
   default boolean changesCluster() {
-    return this instanceof Change || (this instanceof ChangeLocation move && !move.isSimulation());
+    return this instanceof Change
+        || (this instanceof ChangeLocation move && !move.isSimulation())
+        || (this instanceof BeginSwitchover switchover && !switchover.isSimulation());
   }
 
   /** Marks the requests that are never only questions. */
@@ -451,6 +453,72 @@ public sealed interface OperatorRequest {
     /** Reads the command that clears all moves and bans of a resource. */
     public static ChangeLocation readClear(CommandArguments arguments) {
       return new ChangeLocation(LocationRequest.toClear(arguments.require("resource")), false);
+    }
+  }
+
+  /**
+   * Begins a switchover, which the leader also ends. The response is a {@link SwitchoverReport}.
+   *
+   * @param node null for the node that the cluster would choose
+   * @param timeout the time after which the switchover ends in any case
+   * @param isSafe whether to reject it if another service would be down afterwards
+   */
+  record BeginSwitchover(
+      String resource,
+      @Nullable String node,
+      Duration timeout,
+      boolean isSafe,
+      boolean isSimulation)
+      implements OperatorRequest {
+    public static final String VERB = "switchover";
+
+    public static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
+    public static final Duration MAX_TIMEOUT = Duration.ofDays(1);
+
+    public BeginSwitchover {
+      if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
+        throw new IllegalArgumentException("expected a timeout from one second to one day");
+      }
+    }
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(
+          VERB,
+          NONE.with("resource", resource)
+              .with("node", node)
+              .with("timeout", timeout.toMillis())
+              .withFlag("safe", isSafe)
+              .withFlag("simulate", isSimulation));
+    }
+
+    public static BeginSwitchover read(CommandArguments arguments) {
+      return new BeginSwitchover(
+          arguments.require("resource"),
+          arguments.get("node"),
+          Duration.ofMillis(arguments.requireNumber("timeout")),
+          arguments.has("safe"),
+          arguments.has("simulate"));
+    }
+  }
+
+  /** Asks how far a switchover has come. The response is a {@link SwitchoverProgress}. */
+  record ShowSwitchover(SwitchoverId id) implements OperatorRequest {
+    public static final String VERB = "switchover-show";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(
+          VERB,
+          NONE.with("resource", id.resource()).with("node", id.node()).with("end", id.endsAt()));
+    }
+
+    public static ShowSwitchover read(CommandArguments arguments) {
+      return new ShowSwitchover(
+          new SwitchoverId(
+              arguments.require("resource"),
+              arguments.require("node"),
+              arguments.requireNumber("end")));
     }
   }
 

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *     if it has no end. In a removal, the end of the only override that may be removed.
  * @param role the only role to which a {@link Kind#LOCATION} applies; null for all roles. Members
  *     before protocol version 2 ignore it, so the leader stores none while there is such a member.
+ * @param switchover true if the leader removes the override as soon as a switchover is over;
+ *     otherwise null. Members before protocol version 5 ignore it, and wait for the end.
  */
 public record ConfigurationOverride(
     Kind kind,
@@ -40,7 +42,8 @@ public record ConfigurationOverride(
     @Nullable String value,
     @Nullable Long changedAt,
     @Nullable Long endsAt,
-    @Nullable Role role) {
+    @Nullable Role role,
+    @Nullable Boolean switchover) {
   /**
    * Begins the name of a node attribute or resource option that sets a capacity. Members of older
    * releases take it for an ordinary one, which no rule reads.
@@ -51,7 +54,7 @@ public record ConfigurationOverride(
 
   /** Creates an override without an end. */
   public ConfigurationOverride(Kind kind, String target, String name, @Nullable String value) {
-    this(kind, target, name, value, null, null, null);
+    this(kind, target, name, value, null, null, null, null);
   }
 
   /** The kind of setting that is overridden. */
@@ -74,22 +77,38 @@ public record ConfigurationOverride(
 
   /** Returns the override with the time at which it was made. */
   ConfigurationOverride withChangeTime(long time) {
-    return new ConfigurationOverride(kind, target, name, value, time, endsAt, role);
+    return new ConfigurationOverride(kind, target, name, value, time, endsAt, role, switchover);
   }
 
   public ConfigurationOverride withTarget(String other) {
-    return new ConfigurationOverride(kind, other, name, value, changedAt, endsAt, role);
+    return new ConfigurationOverride(kind, other, name, value, changedAt, endsAt, role, switchover);
   }
 
   /** Returns the override with an end. */
   public ConfigurationOverride withEnd(Instant end) {
     return new ConfigurationOverride(
-        kind, target, name, value, changedAt, end.toEpochMilli(), role);
+        kind, target, name, value, changedAt, end.toEpochMilli(), role, switchover);
   }
 
   /** Returns the override for one role only; for all roles if the role is null. */
   public ConfigurationOverride withRole(@Nullable Role onlyRole) {
-    return new ConfigurationOverride(kind, target, name, value, changedAt, endsAt, onlyRole);
+    return new ConfigurationOverride(
+        kind, target, name, value, changedAt, endsAt, onlyRole, switchover);
+  }
+
+  /** Returns the override as a part of a switchover, which lasts until a time at the latest. */
+  public ConfigurationOverride forSwitchover(Instant end) {
+    return new ConfigurationOverride(
+        kind, target, name, value, changedAt, end.toEpochMilli(), role, true);
+  }
+
+  public boolean belongsToSwitchover() {
+    return Boolean.TRUE.equals(switchover);
+  }
+
+  /** Returns a removal that removes no override which replaces this one meanwhile. */
+  public ConfigurationOverride exactRemoval() {
+    return new ConfigurationOverride(kind, target, name, null, null, endsAt, null, switchover);
   }
 
   /**
@@ -101,7 +120,7 @@ public record ConfigurationOverride(
         kind == Kind.LOCATION
             || (kind == Kind.NODE_ATTRIBUTE && List.of("standby", "maintenance").contains(name));
     return isPublic
-        ? new ConfigurationOverride(kind, target, name, value, null, endsAt, role)
+        ? new ConfigurationOverride(kind, target, name, value, null, endsAt, role, switchover)
         : removal();
   }
 
@@ -117,12 +136,12 @@ public record ConfigurationOverride(
   public Optional<ConfigurationOverride> removalIfEnded(Instant now) {
     return endsAt == null || now.toEpochMilli() < endsAt
         ? Optional.empty()
-        : Optional.of(new ConfigurationOverride(kind, target, name, null, null, endsAt, null));
+        : Optional.of(exactRemoval());
   }
 
   /** Whether this override replaces another one. */
   boolean replaces(ConfigurationOverride other) {
-    boolean isOtherMove = target.equals(other.target) && isMove() && other.isMove();
+    boolean isOtherMove = target.equals(other.target) && movesResource() && other.movesResource();
     return (hasSameSubject(other) || isOtherMove)
         && (value != null || endsAt == null || endsAt.equals(other.endsAt));
   }
@@ -133,7 +152,7 @@ public record ConfigurationOverride(
         value == null || kind == Kind.LOCATION || isUtilization()
             ? value
             : Secrets.maskValue(name, value);
-    return new ConfigurationOverride(kind, target, name, shown, changedAt, endsAt, role)
+    return new ConfigurationOverride(kind, target, name, shown, changedAt, endsAt, role, switchover)
         .describeWithSecrets();
   }
 
@@ -158,13 +177,21 @@ public record ConfigurationOverride(
     }
     if (value == null) {
       return "%s is no longer moved to or banned from %s%s"
-          .formatted(subject, property, endsAt == null ? "" : ", because that has expired");
+          .formatted(subject, property, describeCauseOfRemoval());
     }
     return describeLocation(
             role == null ? subject : subject + " (" + role + ")",
             property,
             Score.parse(value, Score.ZERO))
+        + (belongsToSwitchover() ? " for a switchover, at most" : "")
         + (endsAt == null ? "" : " until " + Instant.ofEpochMilli(endsAt));
+  }
+
+  private String describeCauseOfRemoval() {
+    if (belongsToSwitchover()) {
+      return ", because the switchover has ended";
+    }
+    return endsAt == null ? "" : ", because that has expired";
   }
 
   private static String describeLocation(String resource, String node, Score score) {
@@ -186,7 +213,7 @@ public record ConfigurationOverride(
   }
 
   /** Whether the override moves a resource to a node; only one such move can be in effect. */
-  private boolean isMove() {
+  public boolean movesResource() {
     return kind == Kind.LOCATION && value != null && Score.parse(value, Score.ZERO).isPositive();
   }
 

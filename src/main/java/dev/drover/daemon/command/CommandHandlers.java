@@ -33,6 +33,7 @@ final class CommandHandlers {
   final ConfigurationCommandHandler configuration;
   final VerificationHandler verification;
   final LocationCommandHandler locations;
+  final SwitchoverHandler switchovers;
   final RulesUpdateHandler rulesUpdate;
   final CleanupHandler cleanup;
   final CheckTrialHandler checkTrials;
@@ -67,9 +68,12 @@ final class CommandHandlers {
         new StoredConfiguration(context, replicatedState, appender, versions);
     status = new StatusReporter(dependencies, observer, queryThread);
     explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
-    readiness =
-        new ReadinessHandler(
-            context, dependencies.readiness(), stored, new QueryThread("outages", context));
+    QueryThread outageThread = new QueryThread("outages", context);
+    readiness = new ReadinessHandler(context, dependencies.readiness(), stored, outageThread);
+    SwitchoverFinisher finisher = new SwitchoverFinisher(context, stored, rules, leadership);
+    switchovers =
+        new SwitchoverHandler(
+            context, dependencies.readiness().reader(), stored, outageThread, finisher);
     migration = new MigrationHandler(dependencies, survey, stored);
     exporter = new StateExporter(replicatedState, rules, queryThread);
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
@@ -124,7 +128,8 @@ final class CommandHandlers {
             replicatedState,
             reachableNodes);
     agentCatalogue = new AgentCatalogueHandler(survey);
-    new EndedOverrideRemover(context, stored, () -> leadership.activeLeader() != null).start();
+    new EndedOverrideRemover(context, stored, () -> leadership.activeLeader() != null, finisher)
+        .start();
   }
 
   void showEvents(ShowEvents command, LeaderCommandContext request) {

@@ -7,6 +7,7 @@ import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
+import dev.drover.controller.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.controller.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
@@ -42,6 +43,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
 import dev.drover.controller.protocol.OperatorRequest.ShowState;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
+import dev.drover.controller.protocol.OperatorRequest.ShowSwitchover;
 import dev.drover.controller.protocol.OperatorRequest.SkipWaits;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.controller.protocol.OperatorRequest.TestDevice;
@@ -157,6 +159,8 @@ final class CommandTable {
         OPERATE,
         ChangeLocation::readClear,
         all -> all.locations::change);
+    onLeader(BeginSwitchover.VERB, OPERATE, BeginSwitchover::read, all -> all.switchovers::begin);
+    onLeader(ShowSwitchover.VERB, OPERATE, ShowSwitchover::read, all -> all.switchovers::show);
     onLeader(RunChecks.class, OPERATE, all -> all.checkTrials::runConfigured);
     // The file can contain any command, and name any secret file.
     onLeader(TryChangedChecks.class, ADMINISTER, all -> all.checkTrials::tryChanged);

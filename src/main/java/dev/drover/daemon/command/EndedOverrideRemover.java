@@ -8,24 +8,30 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Removes overrides that have expired, while this member leads. The end is in the replicated state,
- * so that the next leader also knows it. On the event loop only.
+ * Removes overrides that have expired or whose switchover is over, while this member leads. The end
+ * is in the replicated state, so that the next leader also knows it. On the event loop only.
  */
 final class EndedOverrideRemover {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   /** The author of the removals. */
-  private static final String AUTHOR = "drover";
+  static final String AUTHOR = "drover";
 
   private final NodeContext context;
   private final StoredConfiguration stored;
   private final BooleanSupplier isLeader;
+  private final SwitchoverFinisher switchovers;
   private boolean isRemoving;
 
-  EndedOverrideRemover(NodeContext context, StoredConfiguration stored, BooleanSupplier isLeader) {
+  EndedOverrideRemover(
+      NodeContext context,
+      StoredConfiguration stored,
+      BooleanSupplier isLeader,
+      SwitchoverFinisher switchovers) {
     this.context = context;
     this.stored = stored;
     this.isLeader = isLeader;
+    this.switchovers = switchovers;
   }
 
   /** Checks regularly from now on. */
@@ -37,6 +43,7 @@ final class EndedOverrideRemover {
     if (isRemoving || !isLeader.getAsBoolean()) {
       return;
     }
+    switchovers.check();
     List<ConfigurationOverride> removals =
         stored.snapshot().overrides().stream()
             .map(override -> override.removalIfEnded(context.clock().instant()))

@@ -30,28 +30,35 @@ final class QueryThread {
    * @param respond receives the answer, or what went wrong, on the event loop
    */
   void answer(Supplier<CommandResponse> query, Consumer<CommandResponse> respond) {
+    compute(query, respond, respond);
+  }
+
+  /** Computes any result. Both consumers run on the event loop. */
+  <T> void compute(Supplier<T> query, Consumer<T> onResult, Consumer<CommandResponse> onFailure) {
     if (!capacity.tryAcquire()) {
-      respond.accept(CommandResponse.unavailable(MAX_WAITING + " queries are already pending"));
+      onFailure.accept(CommandResponse.unavailable(MAX_WAITING + " queries are already pending"));
       return;
     }
     thread.execute(
         () -> {
           try {
-            CommandResponse response = run(query);
-            loop.execute(() -> respond.accept(response));
+            loop.execute(run(query, onResult, onFailure));
           } finally {
             capacity.release();
           }
         });
   }
 
-  private static CommandResponse run(Supplier<CommandResponse> query) {
+  /** Runs a query, and returns the task that delivers its result. */
+  private static <T> Runnable run(
+      Supplier<T> query, Consumer<T> onResult, Consumer<CommandResponse> onFailure) {
     try {
-      return query.get();
+      T result = query.get();
+      return () -> onResult.accept(result);
     } catch (IllegalArgumentException invalid) {
-      return CommandResponse.invalid(String.valueOf(invalid.getMessage()));
+      return () -> onFailure.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
     } catch (RuntimeException | StackOverflowError failed) {
-      return CommandResponse.unavailable("the query failed: " + failed);
+      return () -> onFailure.accept(CommandResponse.unavailable("the query failed: " + failed));
     }
   }
 }

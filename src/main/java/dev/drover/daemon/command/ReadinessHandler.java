@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 record ReadinessHandler(
     NodeContext context, ReadinessMonitor monitor, StoredConfiguration stored, QueryThread thread) {
   /** The operator's command waits for the prediction. */
-  private static final Duration TIME_LIMIT = Duration.ofSeconds(15);
+  static final Duration TIME_LIMIT = Duration.ofSeconds(15);
 
   private static final int MAX_CAUSES = 10;
 

@@ -12,6 +12,7 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Reads the replicated configuration, tells what a change would make of it, and appends that
@@ -49,6 +50,16 @@ record StoredConfiguration(
   /** Returns the configuration that would be in effect with a file and changes of overrides. */
   Configuration effective(Configuration file, List<ConfigurationOverride> changes) {
     return new Overrides(overridesWith(changes)).apply(file, snapshot().nodes());
+  }
+
+  /** Returns {@link #effective} for the present file and overrides, for use on any thread. */
+  Function<List<ConfigurationOverride>, Configuration> captureEffective() {
+    ClusterStateSnapshot snapshot = snapshot();
+    Configuration file = file();
+    long time = context.currentTimeMillis();
+    return changes ->
+        new Overrides(Overrides.change(snapshot.overrides(), changes, time))
+            .apply(file, snapshot.nodes());
   }
 
   /** Replaces the file and removes overrides: in one entry, or in two if a member is older. */

@@ -23,6 +23,9 @@ public final class OutagePredictor {
    */
   public record Outage(String service, String cause) {}
 
+  /** The end of a simulation, with the services that are down then. */
+  public record Prediction(RehearsalResult result, List<Outage> outages) {}
+
   private final LiveCluster cluster;
   private final Instant now;
   private final Runnable checkLimit;
@@ -40,7 +43,12 @@ public final class OutagePredictor {
 
   /** Predicts the outages that another configuration causes. */
   public List<Outage> afterChange(Configuration configuration) {
-    return findOutages(cluster.withConfiguration(configuration).createRehearsal(now), List.of());
+    return simulateChange(configuration).outages();
+  }
+
+  /** Simulates until the cluster has carried out another configuration. */
+  public Prediction simulateChange(Configuration configuration) {
+    return simulate(cluster.withConfiguration(configuration).createRehearsal(now), List.of());
   }
 
   /**
@@ -61,11 +69,11 @@ public final class OutagePredictor {
           .map(service -> new Outage(service.id(), noMajority.get().cause()))
           .toList();
     }
-    return findOutages(
-        rehearsal, nodes.stream().filter(present::isAnswering).map(departure).toList());
+    return simulate(rehearsal, nodes.stream().filter(present::isAnswering).map(departure).toList())
+        .outages();
   }
 
-  private List<Outage> findOutages(FaultRehearsal rehearsal, List<ScenarioEvent> events) {
+  private Prediction simulate(FaultRehearsal rehearsal, List<ScenarioEvent> events) {
     RehearsalResult result = rehearsal.run(events, List.of());
     List<Outage> outages = new ArrayList<>();
     for (ResourceConfig service : rehearsal.services()) {
@@ -81,6 +89,6 @@ public final class OutagePredictor {
             .ifPresent(obstacle -> outages.add(new Outage(service.id(), obstacle.cause())));
       }
     }
-    return outages;
+    return new Prediction(result, outages);
   }
 }

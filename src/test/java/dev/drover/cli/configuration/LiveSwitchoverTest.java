@@ -28,7 +28,7 @@ class LiveSwitchoverTest {
       me="$0.$OCF_RESKEY_CRM_meta_on_node"
       case "$1" in
         start|demote) echo 0 > "$me" ;;
-        promote) echo 8 > "$me" ;;
+        promote) [ ! -e "$me.broken" ] && echo 8 > "$me" ;;
         stop) rm -f "$me" ;;
         monitor) exit "$(cat "$me" 2>/dev/null || echo 7)" ;;
         *) exit 3 ;;
@@ -99,6 +99,38 @@ class LiveSwitchoverTest {
       assertThat(run(1, "resource move db-clone c --promoted --wait=1min"))
           .contains("does not move");
       assertEquals(List.of(), cluster.unexpectedErrors());
+    }
+  }
+
+  @Test
+  void switchoverLeavesNoConstraint() throws Exception {
+    try (TestCluster cluster = new TestCluster(folder, "a", "b", "c").withSlowFailureDetection()) {
+      TestScripts.write(folder, "ocf/resource.d/test/db", AGENT);
+      Files.writeString(
+          folder.resolve("operator.yaml"),
+          SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
+      cluster.start("a", "b", "c").applyConfiguration(CONFIGURATION);
+      cluster.waitUntil("db is promoted", () -> cluster.isLogged("db on a: promote succeeded"));
+      run(0, "cluster wait 1min");
+
+      assertThat(run(1, "resource switchover db-clone b"))
+          .contains("nothing was changed", "the scores would move it back to a");
+      assertThat(run(1, "resource switchover db-clone c --output-as=json"))
+          .containsPattern("\"applied\" ?: false");
+      assertThat(run(64, "resource switchover db-clone --timeout 0s")).contains("one second");
+      cluster.applyConfiguration(CONFIGURATION.replace("score: 100", "score: 10"));
+      assertThat(run(0, "resource switchover db-clone a")).contains("nothing to change");
+      assertThat(run(0, "resource switchover db --dry-run")).contains("from a to b", "Demote");
+      assertPromotedOn("a", "b");
+
+      assertThat(run(0, "resource switchover db")).contains("is complete", "on b (Promoted)");
+      assertPromotedOn("b", "a");
+      assertThat(run(0, "config show")).doesNotContain("is moved");
+
+      Files.createFile(folder.resolve("ocf/resource.d/test/db.a.broken"));
+      assertThat(run(1, "resource switchover db-clone a"))
+          .contains("db has failed on a", "on b (Promoted)");
+      assertThat(run(0, "config show")).doesNotContain("is moved");
     }
   }
 }

@@ -125,6 +125,12 @@ class OperatorRequestTest {
               new ChangeNodes("a", null, true, true)),
           entry("nodes-cancel {force=yes}", new CancelNodeChange(true)),
           entry("checks-run {check=up, node=a, resource=web}", new RunChecks("web", "up", "a")),
+          entry(
+              "switchover {node=a, resource=web, safe=yes, simulate=yes, timeout=60000}",
+              new OperatorRequest.BeginSwitchover("web", "a", Duration.ofMinutes(1), true, true)),
+          entry(
+              "switchover-show {end=5, node=a, resource=web}",
+              new OperatorRequest.ShowSwitchover(new SwitchoverId("web", "a", 5))),
           entry("checks-try {name=c.yaml, text=x}", new TryChangedChecks("c.yaml", "x")),
           entry("nodes-show {}", new ShowNodes()),
           entry("state-show {}", new ShowState()),

@@ -1,0 +1,109 @@
+package dev.drover.daemon.command;
+
+import dev.drover.controller.protocol.JsonResponse;
+import dev.drover.controller.protocol.OperatorRequest.BeginSwitchover;
+import dev.drover.controller.protocol.OperatorRequest.ShowSwitchover;
+import dev.drover.controller.protocol.SwitchoverId;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.readiness.LiveCluster;
+import dev.drover.daemon.readiness.LiveClusterReader;
+import dev.drover.daemon.readiness.OutagePredictor;
+import dev.drover.daemon.switchover.SwitchoverPlanner;
+import dev.drover.daemon.switchover.SwitchoverPlanner.Accepted;
+import dev.drover.daemon.switchover.SwitchoverPlanner.Rejected;
+import dev.drover.daemon.switchover.SwitchoverPlanner.Verdict;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+
+/** Begins switchovers, and reports their progress. On the event loop only. */
+record SwitchoverHandler(
+    NodeContext context,
+    LiveClusterReader reader,
+    StoredConfiguration stored,
+    QueryThread thread,
+    SwitchoverFinisher finisher) {
+  /** Since this version of the protocol, a leader ends a switchover before it expires. */
+  private static final int SWITCHOVER_VERSION = 5;
+
+  void begin(BeginSwitchover command, LeaderCommandContext request) {
+    stored.versions().requireSupported(context.site().memberNames());
+    SwitchoverPlanner planner = createPlanner(request);
+    List<ConfigurationOverride> before = locationOverrides();
+    thread.compute(
+        () -> plan(planner, command),
+        verdict -> {
+          if (verdict instanceof Rejected rejected) {
+            request.reject("nothing was changed: " + rejected.reason());
+          } else if (verdict instanceof Accepted accepted) {
+            carryOut(command, accepted, before, request);
+          }
+        },
+        request.respond());
+  }
+
+  void show(ShowSwitchover command, LeaderCommandContext request) {
+    finisher.report(command.id(), request);
+  }
+
+  private SwitchoverPlanner createPlanner(LeaderCommandContext request) {
+    LiveCluster cluster = reader.read(request.leader());
+    Instant now = context.clock().instant();
+    Instant end = context.monotonicClock().instant().plus(ReadinessHandler.TIME_LIMIT);
+    return new SwitchoverPlanner(
+        cluster,
+        new OutagePredictor(cluster, now, () -> context.monotonicClock().instant().isAfter(end)),
+        stored.captureEffective(),
+        SwitchoverId.findAll(stored.snapshot().overrides()),
+        membersBefore(SWITCHOVER_VERSION).isEmpty(),
+        now);
+  }
+
+  private static Verdict plan(SwitchoverPlanner planner, BeginSwitchover command) {
+    try {
+      return planner.plan(command);
+    } catch (CancellationException timeIsUp) {
+      return new Rejected(
+          "the simulation took longer than %d s%nhint: try again, or use `drover resource move`"
+              .formatted(ReadinessHandler.TIME_LIMIT.toSeconds()));
+    }
+  }
+
+  private void carryOut(
+      BeginSwitchover command,
+      Accepted accepted,
+      List<ConfigurationOverride> before,
+      LeaderCommandContext request) {
+    List<String> withoutRoles = membersBefore(LocationCommandHandler.VERSION_WITH_ROLE);
+    if (accepted.report().promotes() && !withoutRoles.isEmpty()) {
+      request.reject(
+          "nothing was changed: %s runs an older release, or has not reported its release yet%nhint: start or upgrade that member first"
+              .formatted(withoutRoles.get(0)));
+    } else if (command.isSimulation() || accepted.overrides().isEmpty()) {
+      request.respond(JsonResponse.of(accepted.report()));
+    } else if (!before.equals(locationOverrides())) {
+      // The move would replace a ban that an operator has made during the simulation.
+      request.reject(
+          "nothing was changed: another command has moved or banned a resource meanwhile\nhint: run the command again");
+    } else {
+      stored.changeOverrides(
+          accepted.overrides(),
+          request.requestedBy(),
+          response ->
+              request.respond(
+                  response.succeeded() ? JsonResponse.of(accepted.report()) : response));
+    }
+  }
+
+  private List<ConfigurationOverride> locationOverrides() {
+    return stored.snapshot().overrides().stream()
+        .filter(each -> each.kind() == ConfigurationOverride.Kind.LOCATION)
+        .toList();
+  }
+
+  private List<String> membersBefore(int version) {
+    return stored.versions().nodesBefore(version, context.site().memberNames());
+  }
+}

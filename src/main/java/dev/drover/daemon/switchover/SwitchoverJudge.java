@@ -1,0 +1,162 @@
+package dev.drover.daemon.switchover;
+
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
+import dev.drover.controller.protocol.SwitchoverId;
+import dev.drover.controller.protocol.SwitchoverProgress;
+import dev.drover.controller.protocol.SwitchoverProgress.Stage;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FailCount;
+import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ReportedClusterStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Tells from the state of the cluster how far a switchover has come.
+ *
+ * @param effective returns the configuration after changes of the overrides
+ * @param isBusy whether any operation or fencing is in progress
+ */
+public record SwitchoverJudge(
+    TransitionPlanner planner,
+    Function<List<ConfigurationOverride>, Configuration> effective,
+    ReportedClusterStatus status,
+    boolean isBusy,
+    Instant now) {
+
+  /**
+   * Judges a switchover in progress.
+   *
+   * @param overrides its overrides
+   * @param scoresAwaited how long it has been in the stage {@link Stage#AWAITING_SCORES}
+   */
+  public SwitchoverProgress judge(
+      SwitchoverId id, List<ConfigurationOverride> overrides, Duration scoresAwaited) {
+    ClusterState released =
+        stateWith(overrides.stream().map(ConfigurationOverride::exactRemoval).toList());
+    SwitchedService free = SwitchedService.find(decide(released), id.resource()).orElse(null);
+    if (free == null) {
+      return failed(id, "it is no longer configured");
+    }
+    List<String> failures = findFailures(id.node(), overrides.get(0));
+    Optional<String> own = failures.stream().filter(free.primitiveNames()::contains).findFirst();
+    if (own.isPresent()) {
+      return failed(id, describeFailure(own.get(), id));
+    }
+    if (free.decision().assessment().findNode(id.node()).filter(NodeAssessment::online).isEmpty()) {
+      return failed(id, id.node() + " is no longer online");
+    }
+    List<String> target = List.of(id.node());
+    if (free.presentNodes().equals(target) && free.isAtRest() && !free.isHeldBackFrom(id.node())) {
+      return completed(id);
+    }
+    if (isBusy) {
+      return moving(id);
+    }
+    SwitchedService held = free.in(decide(stateWith(List.of())));
+    if (held.isHeldBackFrom(id.node())
+        || ChangePreview.of(held.decision(), List.of()).hasActions()) {
+      return moving(id);
+    }
+    if (!held.presentNodes().equals(target)) {
+      return failed(
+          id,
+          failures.stream()
+              .findFirst()
+              .map(primitive -> describeFailure(primitive, id))
+              .or(() -> held.explainObstacle(id.node()))
+              .orElse(held.describePresence()));
+    }
+    if (free.nextNodes().equals(target)) {
+      return completed(id);
+    }
+    // A dependent that cannot run on the target, such as an address, must not wait for scores.
+    Optional<String> stopped =
+        failures.stream().filter(name -> isStopped(held.decision(), name)).findFirst();
+    if (stopped.isPresent()) {
+      return failed(id, describeFailure(stopped.get(), id));
+    }
+    Duration settlingTime = new PromotionScores(released, free.primitiveNames()).settlingTime();
+    if (free.isPromotable() && scoresAwaited.compareTo(settlingTime) < 0) {
+      return new SwitchoverProgress(
+          Stage.AWAITING_SCORES,
+          held.describePresence() + ", and waits for the promotion score that keeps it there");
+    }
+    return failed(id, "it has arrived, but the scores " + free.describeDeparture());
+  }
+
+  /** Judges a switchover whose overrides have expired, or that somebody else has ended. */
+  public SwitchoverProgress judgeEnded(SwitchoverId id) {
+    boolean hasArrived =
+        SwitchedService.find(decide(stateWith(List.of())), id.resource())
+            .filter(service -> service.presentNodes().equals(List.of(id.node())))
+            .filter(SwitchedService::isAtRest)
+            .isPresent();
+    if (hasArrived) {
+      return completed(id);
+    }
+    return now.toEpochMilli() < id.endsAt()
+        ? failed(id, "another command or an earlier leader has ended it\nhint: see `drover events`")
+        : new SwitchoverProgress(
+            Stage.TIMED_OUT,
+            describe(id)
+                + " has timed out, and the cluster places the service by its scores again\nhint: see `drover status`");
+  }
+
+  /** Returns the primitives that have failed on a node since an override was made. */
+  private List<String> findFailures(String node, ConfigurationOverride override) {
+    long since =
+        Instant.ofEpochMilli(Objects.requireNonNull(override.changedAt())).getEpochSecond();
+    Map<String, String> attributes =
+        status.findNode(node).map(NodeState::attributes).orElse(Map.of());
+    return FailCount.read(attributes, InstanceName::primitiveOf).entrySet().stream()
+        .filter(each -> Objects.requireNonNullElse(each.getValue().lastFailure(), 0L) >= since)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private static boolean isStopped(Decision decision, String primitive) {
+    return decision.assessment().primitivesNamed(primitive).stream()
+        .allMatch(instance -> instance.activeOn().isEmpty());
+  }
+
+  /** Returns the progress of a switchover that still moves its service. */
+  public static SwitchoverProgress moving(SwitchoverId id) {
+    return new SwitchoverProgress(Stage.MOVING, describe(id) + " is in progress");
+  }
+
+  private static SwitchoverProgress completed(SwitchoverId id) {
+    return new SwitchoverProgress(Stage.COMPLETED, describe(id) + " is complete");
+  }
+
+  private static SwitchoverProgress failed(SwitchoverId id, String cause) {
+    return new SwitchoverProgress(Stage.FAILED, describe(id) + " has failed: " + cause);
+  }
+
+  private static String describeFailure(String primitive, SwitchoverId id) {
+    return "%s has failed on %s".formatted(primitive, id.node());
+  }
+
+  private static String describe(SwitchoverId id) {
+    return "the switchover of %s to %s".formatted(id.resource(), id.node());
+  }
+
+  private ClusterState stateWith(List<ConfigurationOverride> changes) {
+    return new ClusterState(effective.apply(changes), status);
+  }
+
+  private Decision decide(ClusterState state) {
+    return planner.plan(state, now).decision();
+  }
+}

@@ -1,0 +1,262 @@
+package dev.drover.daemon.switchover;
+
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.BeginSwitchover;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
+import dev.drover.controller.protocol.SwitchoverId;
+import dev.drover.controller.protocol.SwitchoverProgress;
+import dev.drover.controller.protocol.SwitchoverProgress.Stage;
+import dev.drover.controller.protocol.SwitchoverReport;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.daemon.readiness.LiveCluster;
+import dev.drover.daemon.readiness.OutagePredictor;
+import dev.drover.daemon.readiness.OutagePredictor.Outage;
+import dev.drover.daemon.readiness.OutagePredictor.Prediction;
+import dev.drover.format.ShellCommand;
+import dev.drover.format.report.transition.ChangeReport;
+import dev.drover.model.Score;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.Decision.ResourcePlacement;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.StepReport.PartitionView;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Simulates a switchover, and finds the overrides that carry it out.
+ *
+ * @param effective returns the configuration after changes of the overrides
+ * @param running the switchovers in progress
+ * @param mayBan whether every member would remove a ban as soon as the switchover fails
+ */
+public record SwitchoverPlanner(
+    LiveCluster cluster,
+    OutagePredictor predictor,
+    Function<List<ConfigurationOverride>, Configuration> effective,
+    List<SwitchoverId> running,
+    boolean mayBan,
+    Instant now) {
+  private static final ChangePreview NO_ACTIONS = new ChangePreview(false, List.of(), List.of());
+
+  /** The answer to a request. */
+  public sealed interface Verdict {}
+
+  /**
+   * A switchover that may begin.
+   *
+   * @param overrides empty if it has begun already, or if the service is on that node
+   */
+  public record Accepted(SwitchoverReport report, List<ConfigurationOverride> overrides)
+      implements Verdict {}
+
+  /** A switchover that must not begin. The reason may end with a hint. */
+  public record Rejected(String reason) implements Verdict {}
+
+  /**
+   * Judges a request.
+   *
+   * @throws IllegalArgumentException if a name is unknown
+   */
+  public Verdict plan(BeginSwitchover request) {
+    String node = request.node();
+    NameCheck.checkResource(cluster.state().configuration(), request.resource());
+    if (node != null) {
+      NameCheck.checkNode(cluster.state().configuration(), node);
+    }
+    SwitchedService service =
+        SwitchedService.find(decideWith(List.of()), request.resource()).orElseThrow();
+    Optional<SwitchoverId> earlier =
+        running.stream().filter(id -> id.resource().equals(service.name())).findFirst();
+    if (earlier.isPresent()) {
+      return join(service, earlier.get(), node);
+    }
+    if (service.resource().bundle() != null) {
+      return new Rejected(service.name() + " is a bundle\nhint: use `drover resource move`");
+    }
+    if (service.presentNodes().size() != 1) {
+      return new Rejected(
+          "%s, but a switchover needs exactly one%nhint: see `drover why %s`"
+              .formatted(service.describePresence(), ShellCommand.quote(service.name())));
+    }
+    if (!service.isAtRest()) {
+      return new Rejected(
+          "%s has failed, or is about to change%nhint: see `drover status`, and run `drover cluster wait` first"
+              .formatted(service.name()));
+    }
+    if (node != null && service.presentNodes().contains(node)) {
+      var progress = new SwitchoverProgress(Stage.COMPLETED, service.describePresence());
+      return withoutChange(service, new SwitchoverId(service.name(), node, 0), progress);
+    }
+    SwitchedService afterFailover = simulateFailover(service, node);
+    List<String> successors = afterFailover.nextNodes();
+    if (successors.size() != 1
+        || successors.equals(service.presentNodes())
+        || !afterFailover.nextPrimitives().containsAll(service.nextPrimitives())
+        || (node != null && !successors.contains(node))) {
+      return new Rejected(explainMissingSuccessor(service, node));
+    }
+    return planMove(request, service, successors.get(0));
+  }
+
+  private static Verdict join(SwitchedService service, SwitchoverId id, @Nullable String node) {
+    String text = "%s is already being switched over to %s".formatted(id.resource(), id.node());
+    return node == null || node.equals(id.node())
+        ? withoutChange(service, id, new SwitchoverProgress(Stage.MOVING, text))
+        : new Rejected(
+            "%s%nhint: wait for that, or cancel it with `drover resource clear %s`"
+                .formatted(text, ShellCommand.quote(id.resource())));
+  }
+
+  private static Accepted withoutChange(
+      SwitchedService service, SwitchoverId id, SwitchoverProgress progress) {
+    return new Accepted(
+        new SwitchoverReport(id, service.isPromotable(), progress, "", NO_ACTIONS, List.of()),
+        List.of());
+  }
+
+  /**
+   * Finds out where the service would go by itself if it had to leave. A move would not show that:
+   * its score outweighs the negative one by which an agent marks a replica as unfit.
+   *
+   * @param target the only node that is left to the service; null for all but the present one
+   */
+  private SwitchedService simulateFailover(SwitchedService service, @Nullable String target) {
+    Prediction prediction = predictor.simulateChange(effective.apply(toBans(service, target)));
+    return prediction.result().finalView().map(view -> service.in(view.decision())).orElse(service);
+  }
+
+  private List<ConfigurationOverride> toBans(SwitchedService service, @Nullable String target) {
+    List<String> nodes =
+        target == null
+            ? service.presentNodes()
+            : allNodes(service).stream().filter(node -> !node.equals(target)).toList();
+    return nodes.stream().map(node -> service.toOverride(node, Score.MINUS_INFINITY)).toList();
+  }
+
+  private static List<String> allNodes(SwitchedService service) {
+    return service.decision().assessment().nodes().stream().map(NodeAssessment::name).toList();
+  }
+
+  private String explainMissingSuccessor(SwitchedService service, @Nullable String target) {
+    if (target != null) {
+      // If bans let only a part of a group move, a move shows what the rest lacks.
+      List<ConfigurationOverride> move = List.of(service.toOverride(target, Score.INFINITY));
+      return service
+          .in(decideWith(toBans(service, target)))
+          .explainObstacle(target)
+          .orElseGet(() -> explainObstacle(service.in(decideWith(move)), target));
+    }
+    return "no other node can take %s over%nhint: name a node to see why, or run `drover why %s`"
+        .formatted(service.name(), ShellCommand.quote(service.name()));
+  }
+
+  private static String explainObstacle(SwitchedService service, String target) {
+    return service
+        .explainObstacle(target)
+        .orElse(
+            "%s is not fit for %s%nhint: see `drover why --full %s`"
+                .formatted(target, service.name(), ShellCommand.quote(service.name())));
+  }
+
+  private Verdict planMove(BeginSwitchover request, SwitchedService service, String target) {
+    String source = service.presentNodes().get(0);
+    Instant end = now.plus(request.timeout());
+    List<ConfigurationOverride> overrides = new ArrayList<>();
+    overrides.add(service.toOverride(target, Score.INFINITY).forSwitchover(end));
+    SwitchedService first = service.in(decideWith(overrides));
+    if (first.nextNodes().contains(source)) {
+      // A move does not outweigh a stickiness of INFINITY. A ban does, but must stop nothing else.
+      overrides.add(service.toOverride(source, Score.MINUS_INFINITY).forSwitchover(end));
+      SwitchedService banned = service.in(decideWith(overrides));
+      if (service.isPromotable()
+          || !mayBan
+          || !banned.nextNodes().equals(List.of(target))
+          || !placedPrimitives(banned).containsAll(placedPrimitives(first))) {
+        return new Rejected(explainObstacle(first, target));
+      }
+      first = banned;
+    }
+    Prediction prediction = predictor.simulateChange(effective.apply(overrides));
+    List<String> warnings = prediction.outages().stream().map(SwitchoverPlanner::describe).toList();
+    Optional<String> obstacle = findObstacle(service, target, overrides, prediction);
+    if (obstacle.isPresent()) {
+      return new Rejected(obstacle.get());
+    }
+    if (request.isSafe() && !warnings.isEmpty()) {
+      return new Rejected(warnings.get(0) + "\nhint: omit `--safe` to accept that");
+    }
+    String subject = (service.isPromotable() ? "the promoted role of " : "") + service.name();
+    return new Accepted(
+        new SwitchoverReport(
+            SwitchoverId.of(overrides.get(0)),
+            service.isPromotable(),
+            new SwitchoverProgress(
+                Stage.MOVING, "%s moves from %s to %s".formatted(subject, source, target)),
+            ChangeReport.withWarnings(first.decision()),
+            ChangePreview.of(first.decision(), warnings),
+            warnings),
+        overrides);
+  }
+
+  /** Returns why the service would not end on the target, or would not remain there. */
+  private Optional<String> findObstacle(
+      SwitchedService service,
+      String target,
+      List<ConfigurationOverride> overrides,
+      Prediction prediction) {
+    Optional<Outage> outage =
+        prediction.outages().stream()
+            .filter(each -> each.service().equals(service.name()))
+            .findFirst();
+    if (outage.isPresent()) {
+      return outage.map(SwitchoverPlanner::describe);
+    }
+    PartitionView last = prediction.result().finalView().orElseThrow();
+    SwitchedService moved = service.in(last.decision());
+    if (!moved.presentNodes().equals(List.of(target))) {
+      return Optional.of(explainObstacle(moved, target));
+    }
+    List<ConfigurationOverride> changes = new ArrayList<>(overrides);
+    overrides.forEach(each -> changes.add(each.exactRemoval()));
+    ClusterState released =
+        new PromotionScores(
+                new ClusterState(effective.apply(changes), last.state().status()),
+                service.primitiveNames())
+            .exchange(service.presentNodes().get(0), target);
+    SwitchedService afterwards =
+        service.in(cluster.planner().plan(released, prediction.result().endTime()).decision());
+    if (afterwards.nextNodes().equals(List.of(target))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s would not stay on %s: the scores would %s%nhint: see `drover why --full %s`, or keep it there with `drover resource move`"
+            .formatted(
+                service.name(),
+                target,
+                afterwards.describeDeparture(),
+                ShellCommand.quote(service.name())));
+  }
+
+  /** Returns all primitives of the cluster that are active after a decision. */
+  private static List<String> placedPrimitives(SwitchedService service) {
+    return service.decision().placements().values().stream()
+        .filter(placement -> placement.nextRole().isActive())
+        .map(ResourcePlacement::resource)
+        .toList();
+  }
+
+  private static String describe(Outage outage) {
+    return "%s would be down afterwards: %s".formatted(outage.service(), outage.cause());
+  }
+
+  private Decision decideWith(List<ConfigurationOverride> changes) {
+    ClusterState state = cluster.withConfiguration(effective.apply(changes)).state();
+    return cluster.planner().plan(state, now).decision();
+  }
+}
