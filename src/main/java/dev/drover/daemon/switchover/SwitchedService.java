@@ -92,6 +92,13 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
         .map(StateReferenceCommands::describe);
   }
 
+  /** Whether a node's promotion score is INFINITY, as by the stickiness of a dependent. */
+  boolean hasInfinitePromotionScore(String node) {
+    return decision.explanation().explainBriefly(name()).stream()
+        .flatMap(explanation -> explanation.nodes().stream())
+        .anyMatch(each -> each.node().equals(node) && Score.INFINITY.equals(each.promotionScore()));
+  }
+
   /** Returns the override that gives a node a score for the service. */
   ConfigurationOverride toOverride(String node, Score score) {
     return new ConfigurationOverride(

@@ -174,7 +174,8 @@ public record SwitchoverPlanner(
       // A move does not outweigh a stickiness of INFINITY. A ban does, but must stop nothing else.
       overrides.add(service.toOverride(source, Score.MINUS_INFINITY).forSwitchover(end));
       SwitchedService banned = service.in(decideWith(overrides));
-      if (service.isPromotable()
+      // A promoted role may also stay because its successor has not passed its checks.
+      if ((service.isPromotable() && !service.hasInfinitePromotionScore(source))
           || !mayBan
           || !banned.nextNodes().equals(List.of(target))
           || !placedPrimitives(banned).containsAll(placedPrimitives(first))) {

@@ -361,6 +361,29 @@ class SwitchoverTest {
   }
 
   @Test
+  void promotedRoleMovesAlthoughItsAddressHasInfiniteStickiness() {
+    try (ScriptedCluster cluster = startDatabase()) {
+      cluster.succeed(
+          "amend",
+          Map.of(
+              "kind",
+              "RESOURCE_OPTION",
+              "subject",
+              "address",
+              "name",
+              "resource-stickiness",
+              "value",
+              "INFINITY"));
+
+      assertThat(awaitEnd(cluster, begin(cluster, "db-clone", "n3")).stage())
+          .isEqualTo(Stage.COMPLETED);
+      cluster.assertFenced();
+      assertPromoted(cluster, "n3");
+      assertThat(cluster.countCalls("promote db")).isEqualTo(2);
+    }
+  }
+
+  @Test
   void scoreThatNeverRisesIsReported() {
     try (ScriptedCluster cluster = startDatabase()) {
       SwitchoverId id = begin(cluster, "db-clone", null);
