@@ -25,6 +25,23 @@ major() {
   "$1" -version 2>&1 | sed -n '/^[^ ]* version "/ { s/^[^"]*"\(1\.\)\{0,1\}\([0-9]*\).*/\2/p; q; }'
 }
 
+# read_java_home FILE…: takes JAVA_HOME from the service's settings, unless it is set. Commands then use the daemon's Java, even
+# those that start without an environment, such as DRBD's handlers. The last value counts, as for systemd; no line is executed
+read_java_home() {
+  [ -z "${JAVA_HOME:-}" ] || return 0
+  for settings; do
+    [ -f "$settings" ] && [ -r "$settings" ] || continue
+    while read -r line || [ -n "$line" ]; do
+      case $line in
+        JAVA_HOME=*)
+          line=${line#JAVA_HOME=}
+          line=${line#[\"\']}
+          JAVA_HOME=${line%[\"\']} ;;
+      esac
+    done <"$settings"
+  done
+}
+
 # sets `java` and its major `version`. Searches JAVA_HOME, PATH and the directory of Debian and RHEL. The result is stored next
 # to the archive, with the identity of the file: an update or `alternatives` may later put another Java at the same path
 find_java() {
@@ -153,10 +170,11 @@ choose_locale() {
   export LC_ALL=C.UTF-8
 }
 
-# a daemon does not create the archive, because its node would be fenced if it took longer to restart
+# a daemon does not create the archive, because its node would be fenced if it took longer to restart. Nor does a handler
+# of DRBD, which suspends all writes meanwhile
 update_archive() {
   case ${1:-} in
-    daemon | witness | worker | agent) return ;;
+    daemon | witness | worker | agent | drbd) return ;;
   esac
   if [ -w "$cache" ] && ! is_archived; then
     lock

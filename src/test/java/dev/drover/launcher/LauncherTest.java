@@ -123,6 +123,43 @@ class LauncherTest {
     assertTrue(lastCall().contains("-XX:SharedArchiveFile=" + archive()), lastCall());
   }
 
+  /** DRBD suspends all writes until its handler has answered. */
+  @Test
+  void handlersOfDrbdStartAtOnceWithAnOutdatedArchive() throws Exception {
+    start("status");
+    createFakeJava("17.0.2");
+    start("drbd", "fence-peer");
+    assertEquals(1, archiveAttempts());
+    assertTrue(lastCall().endsWith("drover.jar drbd fence-peer"), lastCall());
+  }
+
+  @Test
+  void commandWithoutEnvironmentUsesTheJavaOfTheService() throws Exception {
+    Path installed = Files.createDirectories(temp.resolve("installed/lib")).getParent();
+    String launcher =
+        Files.readString(Path.of("packaging/drover")).replace(" /etc/", " " + temp + "/");
+    install(Files.writeString(temp.resolve("text"), launcher), installed.resolve("drover"));
+    install(Path.of("packaging/launcher.sh"), installed.resolve("lib/launcher.sh"));
+    Path first = Files.createDirectory(temp.resolve("sysconfig")).resolve("drover");
+    Path second = Files.createDirectory(temp.resolve("default")).resolve("drover");
+    Files.writeString(first, "JAVA_HOME=/replaced\n");
+    List<String> handler =
+        List.of("env", "-i", "HOME=/", "PATH=/usr/bin:/bin", installed + "/drover", "drbd");
+
+    for (String form :
+        List.of("JAVA_HOME=%s\n#JAVA_HOME=/a\n", " JAVA_HOME=\"%s\" ", "JAVA_HOME='%s'")) {
+      Files.deleteIfExists(javaHome.resolve("calls"));
+      Files.writeString(second, "OTHER=$(exit 1) (\n" + form.formatted(javaHome));
+      assertEquals(
+          "", TimeLimitedProgram.run(handler, new byte[0], Duration.ofMinutes(1)).output());
+      assertTrue(lastCall().endsWith("drover.jar drbd"), lastCall());
+    }
+
+    Files.writeString(second, "JAVA_HOME=/overridden\n");
+    start(installed.resolve("drover"), "status");
+    assertTrue(lastCall().endsWith("drover.jar status"), lastCall());
+  }
+
   @Test
   void newJavaGetsNewArchive() throws Exception {
     start("rules");

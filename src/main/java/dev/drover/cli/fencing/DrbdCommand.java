@@ -80,11 +80,9 @@ public final class DrbdCommand extends CommandWithSubcommands {
       List<String> query = List.of("drbdadm", "-c", file, "dstate", resource);
       try {
         var result = TimeLimitedProgram.run(query, new byte[0], Duration.ofSeconds(10));
-        // Each volume has a line, and warnings may be among them.
-        var states = result.output().lines().filter(line -> line.matches("\\w+(/\\w+)?"));
         return result.hasExited()
             && result.exitCode() == 0
-            && states.distinct().toList().equals(List.of("UpToDate/UpToDate"));
+            && DrbdDiskStates.isSynchronized(result.output());
       } catch (IOException unknown) {
         return false; // fences, and keeps a ban
       } catch (InterruptedException interrupted) {
@@ -106,8 +104,9 @@ public final class DrbdCommand extends CommandWithSubcommands {
         names = "--timeout",
         paramLabel = "TIME",
         converter = Seconds.class,
-        description = "How long to try (default: 10min).")
-    private int timeoutSeconds = 600;
+        description =
+            "How long to try (default: 9min). It must be shorter than DRBD's `cmd-timeout-long`, by default 10min.")
+    private int timeoutSeconds = 540;
 
     @Override
     public Integer call() throws IOException, InputException {

@@ -31,25 +31,33 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Answers requests over plain HTTP, and ignores their bodies. Each connection ends after one
- * answer. Time, size and number of connections are limited.
+ * answer. Time, size and number of connections are limited. At that limit, the oldest idle
+ * connection gives way to a new one.
  */
 public final class HttpServer implements AutoCloseable {
-  static final int MAX_CONNECTIONS = 20;
+  static final int MAX_CONNECTIONS = 100;
 
   private static final int MAX_CHUNK_LENGTH = 8192;
 
   /** The time to send a request, so that a slow client does not keep its place. */
   private static final Duration MAX_REQUEST_TIME = Duration.ofSeconds(10);
+
+  /** The beginning of a request target that is a full URL. */
+  private static final Pattern ORIGIN = Pattern.compile("(?i)https?://([^/?#]*)");
 
   private static final Limits PAGE_LIMITS =
       new Limits(MAX_CONNECTIONS, 1024, 8192, MAX_REQUEST_TIME);
@@ -67,7 +75,7 @@ public final class HttpServer implements AutoCloseable {
    *
    * @param port the port at which it has arrived
    * @param method {@code GET} for {@code HEAD}, too; the server leaves out the text of that answer
-   * @param path as it was sent, without the query
+   * @param path as it was sent, without scheme, host and query
    * @param parameters the first value of each parameter in the query
    * @param headers by name in lower case; commas join the values of a repeated header
    */
@@ -121,11 +129,14 @@ public final class HttpServer implements AutoCloseable {
   /** The number of open connections; used on the server's thread only. */
   private int connectionCount;
 
+  /** The connections that have not sent a request, oldest first; likewise. */
+  private final Set<Channel> idleConnections = new LinkedHashSet<>();
+
   /**
-   * Starts to answer GET and HEAD requests for pages, one after the other.
+   * Starts to answer GET, HEAD and OPTIONS requests for pages, one after the other.
    *
    * @param address port 0 chooses a free port
-   * @param pages creates the answer for a path
+   * @param pages creates the answer for a decoded path
    * @param onError receives errors of {@code pages}
    * @throws IOException if the address is not available
    */
@@ -178,12 +189,19 @@ public final class HttpServer implements AutoCloseable {
   }
 
   private void setUpConnection(Channel channel) {
-    if (connectionCount == limits.connections()) {
+    if (connectionCount >= limits.connections() && !closeOldestIdleConnection()) {
       channel.close();
       return;
     }
     connectionCount++;
-    channel.closeFuture().addListener(closed -> connectionCount--);
+    idleConnections.add(channel);
+    channel
+        .closeFuture()
+        .addListener(
+            closed -> {
+              connectionCount--;
+              idleConnections.remove(channel);
+            });
     closeAfter(channel, limits.connectionTime());
     channel
         .pipeline()
@@ -192,8 +210,21 @@ public final class HttpServer implements AutoCloseable {
                 new HttpDecoderConfig()
                     .setMaxInitialLineLength(limits.lineLength())
                     .setMaxHeaderSize(limits.headersLength())
-                    .setMaxChunkSize(MAX_CHUNK_LENGTH)),
+                    .setMaxChunkSize(MAX_CHUNK_LENGTH)
+                    // Scripts end lines with LF alone. No second request can hide behind that.
+                    .setStrictLineParsing(false)),
             new RequestHandler(closeAfter(channel, MAX_REQUEST_TIME)));
+  }
+
+  /** Makes room for a connection, and returns false if all others wait for their answers. */
+  private boolean closeOldestIdleConnection() {
+    if (idleConnections.isEmpty()) {
+      return false;
+    }
+    Channel oldest = idleConnections.iterator().next();
+    idleConnections.remove(oldest);
+    oldest.close();
+    return true;
   }
 
   private static ScheduledFuture<?> closeAfter(Channel channel, Duration time) {
@@ -216,6 +247,7 @@ public final class HttpServer implements AutoCloseable {
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
       if (part instanceof HttpRequest request && !isAnswered) {
         isAnswered = true;
+        idleConnections.remove(context.channel());
         requestTimeout.cancel(false);
         int port = ((InetSocketAddress) context.channel().localAddress()).getPort();
         respond(
@@ -247,7 +279,10 @@ public final class HttpServer implements AutoCloseable {
     if (request.decoderResult().isFailure()) {
       throw new IllegalArgumentException(request.decoderResult().cause());
     }
-    QueryStringDecoder target = new QueryStringDecoder(request.uri());
+    Matcher origin = ORIGIN.matcher(request.uri());
+    boolean isFullUrl = origin.lookingAt();
+    QueryStringDecoder target =
+        new QueryStringDecoder(request.uri().substring(isFullUrl ? origin.end() : 0));
     Map<String, String> parameters = new HashMap<>();
     target.parameters().forEach((name, values) -> parameters.put(name, values.get(0)));
     Map<String, String> headers = new HashMap<>();
@@ -257,9 +292,13 @@ public final class HttpServer implements AutoCloseable {
           header.getValue(),
           (one, other) -> one + "," + other);
     }
+    if (isFullUrl) {
+      headers.put("host", origin.group(1));
+    }
+    String path = target.rawPath().isEmpty() ? "/" : target.rawPath();
     HttpMethod method =
         request.method().equals(HttpMethod.HEAD) ? HttpMethod.GET : request.method();
-    return new Request(port, method.name(), target.rawPath(), parameters, headers);
+    return new Request(port, method.name(), path, parameters, headers);
   }
 
   private Response handle(Request request) {
@@ -271,10 +310,18 @@ public final class HttpServer implements AutoCloseable {
     }
   }
 
+  /** OPTIONS gets the status of the page, because HAProxy checks with that method by default. */
   private static Response findPage(Function<String, Response> pages, Request request) {
-    return request.method().equals("GET")
-        ? pages.apply(request.path())
-        : Response.ofWrongMethod(request, "GET");
+    if (!Set.of("GET", "OPTIONS").contains(request.method())) {
+      return Response.ofWrongMethod(request, "GET, HEAD, OPTIONS");
+    }
+    String path;
+    try {
+      path = new QueryStringDecoder(request.path()).path();
+    } catch (IllegalArgumentException invalid) {
+      return Response.ofText(400, "expected two hexadecimal digits after each % in the path");
+    }
+    return pages.apply(path);
   }
 
   private static FullHttpResponse encode(Response response) {
