@@ -14,13 +14,13 @@ have_new_program() {
 sed -i 's/drover_policy: .*/drover_policy: built-in/' "$ANSIBLE_INVENTORY"
 check "the earlier release runs the validator" create_earlier_cluster
 since=$(now)
-check "check mode only reports the upgrade" leaves_alone changes 3 upgrade.yml --check
-spare=pcmk3
-[[ $(active) != pcmk3* ]] || spare=pcmk2
+check "check mode only reports the upgrade" leaves_alone changes "$LAB_NODES" upgrade.yml --check
+spare=pcmk$LAB_NODES
+[[ $(active) != "$spare"* ]] || spare=pcmk$((LAB_NODES - 1))
 in_node "$spare" systemctl stop drover
 check "no upgrade begins while a node is down" leaves_alone refuses 'all nodes are online' upgrade.yml -e drover_wait_seconds=1
 in_node "$spare" systemctl start drover
-check "the upgrade restarts one daemon at a time" restarts_in_turn changes 3 upgrade.yml
+check "the upgrade restarts one daemon at a time" restarts_in_turn changes "$LAB_NODES" upgrade.yml
 check "all nodes have the new program" have_new_program
 check "a second upgrade changes nothing" changes 0 upgrade.yml
 check_requests "$since"

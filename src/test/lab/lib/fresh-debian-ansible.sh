@@ -47,12 +47,20 @@ check_requests() {
   check "no node was turned off" is "$(awk '$4 == "off"' "$LAB_RUN/power")" ''
 }
 
+# the password of the management controllers, and one that no other text contains
+TOKEN=token-$RANDOM-$RANDOM
+echo secret >"$LAB_RUN/ipmi"
+echo "$TOKEN" >"$LAB_RUN/token"
+echo "vault-$RANDOM" >"$LAB_RUN/vault-password"
+export ANSIBLE_VAULT_PASSWORD_FILE=$LAB_RUN/vault-password
+ansible-vault encrypt "$LAB_RUN/token" </dev/null 2>&1 | cat >>"$LAB_RUN/ansible.log"
+
 cat >"$ANSIBLE_INVENTORY" <<INVENTORY
 drover:
   hosts:
-    pcmk1: {ansible_host: $PAGE_NET.1, drover_addresses: [$PAGE_NET.1, $CLUSTER_NET.1]}
-    pcmk2: {ansible_host: $PAGE_NET.2, drover_addresses: [$PAGE_NET.2, $CLUSTER_NET.2]}
-    pcmk3: {ansible_host: $PAGE_NET.3, drover_addresses: [$PAGE_NET.3, $CLUSTER_NET.3]}
+$(for n in $(seq "$LAB_NODES"); do
+  echo "    pcmk$n: {ansible_host: $PAGE_NET.$n, drover_addresses: [$PAGE_NET.$n, $CLUSTER_NET.$n]}"
+done)
   vars:
     ansible_python_interpreter: /usr/bin/python3
     ansible_user: root
@@ -63,10 +71,12 @@ drover:
     drover_program: $LAB_RUN/control/usr/bin/drover
     drover_package: $PACKAGE
     drover_update_cache: false
+    drover_init_options: [--reach, $PAGE_NET.254]
     drover_operators: {ann: read}
+    drover_secret_files: {ipmi: $LAB_RUN/ipmi, token: $LAB_RUN/token}
     drover_configuration: $LAB/stack/fresh-debian/cluster.yaml.j2
     drover_policy: $CHECKOUT/docs/policies/wait-after-fencing
-    # three nodes and Ansible share the processors of one machine
+    # all nodes and Ansible share the processors of one machine
     slow_machine: {grace-periods: {restart: 60s, boot: 60s}, heartbeat: {interval: 1s}, election: {min: 2s, max: 4s}}
     drover_site_settings: "{{ slow_machine | combine(settings | default({})) }}"
 INVENTORY
@@ -77,5 +87,5 @@ rm "$LAB_RUN/control/usr/share/drover/cache"
 on_all sh -c 'echo "APT::Install-Recommends false;" >/etc/apt/apt.conf.d/lab'
 check "the machines get Python and the agents" on_all apt-get install --yes python3 resource-agents fence-agents ipmitool
 in_node pcmk1 systemctl --quiet disable --now validator
-check "check mode reports changes on fresh machines" changes 3 cluster.yml --check --diff
+check "check mode reports changes on fresh machines" changes "$LAB_NODES" cluster.yml --check --diff
 check "it has created nothing" is_fresh

@@ -7,6 +7,7 @@ drover_update_cache: true
 drover_init_options: []
 drover_site_settings: {}
 drover_operators: {}
+drover_secret_files: {}
 drover_configuration: ""
 drover_configuration_options: [--safe]
 drover_policy: ""

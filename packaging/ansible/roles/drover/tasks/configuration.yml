@@ -5,7 +5,7 @@
     cmd: >-
       drover config apply --output-as=json {{ drover_configuration_options | map('quote') | join(' ') }}
       {{ '--dry-run' if ansible_check_mode else '--wait=' ~ drover_wait_seconds ~ 's' }} -
-    stdin: "{{ lookup('ansible.builtin.template', drover_configuration, convert_data=false) }}"
+    stdin: "{{ lookup('ansible.builtin.template', drover_configuration, **drover_template_options) }}"
     stdin_add_newline: false
   no_log: true
   check_mode: false

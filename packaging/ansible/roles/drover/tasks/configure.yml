@@ -1,17 +1,37 @@
 ---
-- name: Wait for a leader
-  ansible.builtin.command: drover status --output-as=json
-  register: drover_status
-  check_mode: false
-  changed_when: false
-  retries: "{{ drover_wait_seconds | int // 3 + 1 }}"
-  delay: 3
-  until: drover_status.rc == 0 and (drover_status.stdout | from_json).coordinator is defined
+- name: Check that the daemons have formed a cluster
+  ansible.builtin.import_tasks: leader.yml
+  tags: [drover_nodes]
 
 # The first resources must not start without the policy. A later policy may name the resources that come with it.
-- name: Apply the configuration and the policy
-  ansible.builtin.include_tasks: "{{ drover_step }}.yml"
-  loop: "{{ ['configuration', 'policy'] if (drover_status.stdout | from_json).status.resources else ['policy', 'configuration'] }}"
-  loop_control:
-    loop_var: drover_step
-  when: lookup('ansible.builtin.vars', 'drover_' ~ drover_step) is truthy
+- name: Apply the policy of a new cluster
+  when: drover_policy is truthy
+  tags: [drover_policy]
+  block:
+    - name: Read the status
+      ansible.builtin.include_tasks: leader.yml
+
+    - name: Find out whether the cluster has resources
+      ansible.builtin.set_fact:
+        drover_had_resources: "{{ (drover_status.stdout | from_json).status.resources is truthy }}"
+
+    - name: Apply the policy before the first resources
+      ansible.builtin.include_tasks: policy.yml
+      when: not drover_had_resources
+
+- name: Apply the configuration
+  when: drover_configuration is truthy
+  tags: [drover_configuration]
+  block:
+    - name: Wait for a leader, and send it the configuration
+      ansible.builtin.include_tasks: "{{ drover_step }}"
+      loop: [leader.yml, configuration.yml]
+      loop_control:
+        loop_var: drover_step
+
+- name: Apply the policy of a cluster that had resources
+  when: drover_policy is truthy and drover_had_resources
+  tags: [drover_policy]
+  block:
+    - name: Apply the policy after the configuration
+      ansible.builtin.include_tasks: policy.yml

@@ -22,6 +22,9 @@ drover_site: >-
   {{ drover_created_site | from_yaml | combine(drover_site_settings, recursive=true) | to_nice_yaml(indent=2, sort_keys=false)
   if drover_site_settings else drover_created_site }}
 
+# Before 2.19, Ansible would turn a cluster file in the form of JSON into data. Later releases deprecate the option.
+drover_template_options: "{{ {'convert_data': false} if ansible_version.full is version('2.19', '<') else {} }}"
+
 # Two builds can have the same version, so the checksum identifies a package. Its removal deletes this directory.
 drover_checksum_file: /var/cache/drover/package.sha256
 drover_restart_marker: /run/drover.restart-needed
