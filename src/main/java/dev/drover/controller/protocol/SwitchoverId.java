@@ -25,6 +25,16 @@ public record SwitchoverId(String resource, String node, long endsAt) {
         .toList();
   }
 
+  /** Returns the bans of switchovers whose move another command has replaced or removed. */
+  public static List<ConfigurationOverride> findAbandonedBans(
+      List<ConfigurationOverride> overrides) {
+    List<ConfigurationOverride> inUse =
+        findAll(overrides).stream().flatMap(id -> id.selectOverrides(overrides).stream()).toList();
+    return overrides.stream()
+        .filter(each -> each.belongsToSwitchover() && !inUse.contains(each))
+        .toList();
+  }
+
   /** Returns the overrides of this switchover, also if an older member has dropped their mark. */
   public List<ConfigurationOverride> selectOverrides(List<ConfigurationOverride> overrides) {
     return overrides.stream()

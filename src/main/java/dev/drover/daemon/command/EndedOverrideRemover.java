@@ -1,11 +1,13 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.SwitchoverId;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.core.NodeContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Removes overrides that have expired or whose switchover is over, while this member leads. The end
@@ -44,11 +46,14 @@ final class EndedOverrideRemover {
       return;
     }
     switchovers.check();
-    List<ConfigurationOverride> removals =
-        stored.snapshot().overrides().stream()
+    List<ConfigurationOverride> overrides = stored.snapshot().overrides();
+    Stream<ConfigurationOverride> expired =
+        overrides.stream()
             .map(override -> override.removalIfEnded(context.clock().instant()))
-            .flatMap(Optional::stream)
-            .toList();
+            .flatMap(Optional::stream);
+    Stream<ConfigurationOverride> abandoned =
+        SwitchoverId.findAbandonedBans(overrides).stream().map(ConfigurationOverride::exactRemoval);
+    List<ConfigurationOverride> removals = Stream.concat(expired, abandoned).distinct().toList();
     if (!removals.isEmpty()) {
       isRemoving = true;
       stored.changeOverrides(removals, AUTHOR, response -> isRemoving = false);

@@ -343,6 +343,20 @@ class SwitchoverTest {
   }
 
   @Test
+  void banOfTheTargetFreesTheSourceToo() {
+    try (ScriptedCluster cluster = startWeb("INFINITY")) {
+      cluster.machine("n2").services.callTimes.put("start web", Duration.ofSeconds(10));
+      begin(cluster, "web", "n2");
+      assertThat(overrides(cluster)).contains("web is banned from n1");
+
+      cluster.succeed("locate", Map.of("subject", "web", "name", "n2", "value", "-INFINITY"));
+
+      cluster.runFor(Duration.ofSeconds(3));
+      assertThat(overrides(cluster)).contains("web is banned from n2").doesNotContain("from n1");
+    }
+  }
+
+  @Test
   void promotedRoleIsHeldUntilItsAgentHasRaisedItsScore() {
     try (ScriptedCluster cluster = startDatabase()) {
       SwitchoverId id = begin(cluster, "db-clone", "n3");
