@@ -1,10 +1,14 @@
 package dev.drover.simulator;
 
+import dev.drover.model.Role;
+import dev.drover.model.Score;
+import dev.drover.model.plan.Action;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.simulator.cluster.PairObstacle;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -12,13 +16,18 @@ import java.util.stream.Stream;
  * Explains the last decision of a member that waits for an operator. The rules do not know of that
  * wait, and would say that a service starts now.
  */
-final class WaitingPairExplanation implements DecisionExplanation {
+public final class WaitingPairExplanation implements DecisionExplanation {
   private final DecisionExplanation byRules;
   private final PairObstacle obstacle;
 
   WaitingPairExplanation(DecisionExplanation byRules, PairObstacle obstacle) {
     this.byRules = byRules;
     this.obstacle = obstacle;
+  }
+
+  /** Returns what the rules alone say. */
+  public DecisionExplanation byRules() {
+    return byRules;
   }
 
   @Override
@@ -49,6 +58,27 @@ final class WaitingPairExplanation implements DecisionExplanation {
   @Override
   public Optional<SubjectExplanation> explainBriefly(String name) {
     return byRules.explainBriefly(name).map(this::withWait);
+  }
+
+  @Override
+  public DecisionExplanation withFencingErrors(Map<String, String> errors) {
+    return new WaitingPairExplanation(byRules.withFencingErrors(errors), obstacle);
+  }
+
+  @Override
+  public Optional<IneffectiveMove> explainMove(
+      String resource, String node, Score score, boolean isPromotion) {
+    return byRules.explainMove(resource, node, score, isPromotion);
+  }
+
+  @Override
+  public Optional<String> explainDeparture(String resource, Role role, String node) {
+    return byRules.explainDeparture(resource, role, node);
+  }
+
+  @Override
+  public Optional<String> explainAction(Action action) {
+    return byRules.explainAction(action);
   }
 
   private StoppedResource withWait(StoppedResource stopped) {

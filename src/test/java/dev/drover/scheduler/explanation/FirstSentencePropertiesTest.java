@@ -6,6 +6,7 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
@@ -14,6 +15,7 @@ import dev.drover.policy.ScenarioRun;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.scheduler.explanation.reason.Answer.State;
 import dev.drover.scheduler.explanation.reason.Sentences;
+import dev.drover.simulator.WaitingPairExplanation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -61,6 +63,11 @@ class FirstSentencePropertiesTest {
   }
 
   private static Stream<String> findViolations(String input, Decision decision) {
+    if (decision.explanation() instanceof WaitingPairExplanation waiting) {
+      return Stream.concat(
+          findViolations(input, decision.withExplanation(waiting.byRules())),
+          findLongSentencesOfStatus(waiting).map(sentence -> input + ": " + sentence));
+    }
     if (!(decision.explanation() instanceof OnDemandExplanation explanation)) {
       return Stream.of(input + " has a decision without an explanation");
     }
@@ -80,11 +87,14 @@ class FirstSentencePropertiesTest {
                   boolean isCircle = answer.state() != State.NODE && answer.reason().leadsTo(names);
                   return isCircle || isTooLong(sentence) ? Stream.of(sentence) : Stream.empty();
                 });
-    Stream<String> inStatus =
-        explanation.stoppedResources().stream()
-            .map(StoppedResource::sentence)
-            .filter(FirstSentencePropertiesTest::isTooLong);
-    return Stream.concat(circles, inStatus).map(sentence -> input + ": " + sentence);
+    return Stream.concat(circles, findLongSentencesOfStatus(explanation))
+        .map(sentence -> input + ": " + sentence);
+  }
+
+  private static Stream<String> findLongSentencesOfStatus(DecisionExplanation explanation) {
+    return explanation.stoppedResources().stream()
+        .map(StoppedResource::sentence)
+        .filter(FirstSentencePropertiesTest::isTooLong);
   }
 
   /** A sentence that had to be cut off does not count as short. */
