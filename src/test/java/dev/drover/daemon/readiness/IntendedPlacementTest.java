@@ -34,7 +34,9 @@ class IntendedPlacementTest {
     String text = PAIR.text().replace("nodes: [node1, node2]", SCORES) + constraint;
     ClusterState state = ClusterFileReader.read(text, "cluster.yaml");
     TransitionPlanner planner = PAIR.scheduler()::decideWithAgentCalls;
-    MemberVotes votes = new MemberVotes(PAIR.nodeNames(), new TreeMap<>(), true, Set.of());
+    MemberVotes votes =
+        new MemberVotes(
+            PAIR.nodeNames(), new TreeMap<>(), true, Set.of(), MemberVotes.Marks.UNUSED);
     return new IntendedPlacement(
             new LiveCluster(state, planner, planner, votes, List.of()), Instant.EPOCH)
         .dependsOn(state.configuration().findResource("address").orElseThrow(), "node1");
