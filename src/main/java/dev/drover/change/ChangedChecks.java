@@ -32,7 +32,7 @@ public record ChangedChecks(List<CheckTrial> trials, @Nullable String problem) {
     if (after.text().equals(before.text())
         || !after.text().contains("check")
         || ResourceCheck.changedBetween(
-                before.configuration(), new ShownConfiguration(0, after.text()).configuration())
+                store.configurationIn(before.text()), store.configurationIn(after.text()))
             .isEmpty()) {
       return NONE;
     }

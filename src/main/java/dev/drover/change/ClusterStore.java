@@ -1,5 +1,8 @@
 package dev.drover.change;
 
+import dev.drover.model.config.Configuration;
+import java.util.HashMap;
+import java.util.Map;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.LocationRequest;
@@ -31,6 +34,7 @@ public final class ClusterStore implements ConfigurationStore {
   private final SiteConfiguration site;
   private final ClusterSession session;
   private final boolean isForced;
+  private final Map<String, Configuration> configurationsByText = new HashMap<>();
 
   private ShownConfiguration shown = new ShownConfiguration(0, "");
 
@@ -56,6 +60,16 @@ public final class ClusterStore implements ConfigurationStore {
   /** Returns the configuration that was read or stored last. */
   public ShownConfiguration shown() {
     return shown;
+  }
+
+  /** Returns the configuration in a text, which is read once for all steps of a command. */
+  Configuration configurationIn(String text) throws IOException, InputException {
+    Configuration configuration = configurationsByText.get(text);
+    if (configuration == null) {
+      configuration = new ShownConfiguration(0, text).configuration();
+      configurationsByText.put(text, configuration);
+    }
+    return configuration;
   }
 
   String cluster() {

@@ -45,10 +45,9 @@ public record FileApplication(
     ShownConfiguration present = store.shown();
 
     ConfigurationText text = reconcile(present, store);
-    ShownConfiguration wanted = new ShownConfiguration(0, text.text());
     boolean isFirst = present.text().isBlank();
-    Configuration before = present.configuration();
-    Configuration after = wanted.configuration();
+    Configuration before = store.configurationIn(present.text());
+    Configuration after = store.configurationIn(text.text());
     List<String> notes = new ArrayList<>();
     String name = nameOf(after);
     if (!List.of("", store.cluster(), nameOf(before)).contains(name)) {
@@ -69,7 +68,7 @@ public record FileApplication(
                 notes.add(
                     "warning: the cluster ignores `%s`, which was removed from it"
                         .formatted(node)));
-    List<Difference> differences = present.differences(wanted, store::request);
+    List<Difference> differences = ShownConfiguration.differences(before, after, store::request);
     boolean isStored = expectedIndex == null && text.text().equals(present.text());
     var preview =
         new PreviewConfiguration(store.toFile(text), List.of(), !mode.isSimulation(), true);

@@ -112,8 +112,11 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
   /** Returns the differences of another configuration from this one, without secrets. */
   public List<Difference> differences(ShownConfiguration other, Requester cluster)
       throws IOException, InputException {
-    Configuration before = configuration();
-    Configuration after = other.configuration();
+    return differences(configuration(), other.configuration(), cluster);
+  }
+
+  static List<Difference> differences(Configuration before, Configuration after, Requester cluster)
+      throws IOException {
     return before.equals(after)
         ? List.of()
         : ClusterFileComparison.differences(

@@ -1,5 +1,6 @@
 package dev.drover.rules;
 
+import dev.drover.rules.compiler.PackagedOutlines;
 import dev.drover.format.DurableFiles;
 import dev.drover.rules.compiler.CompiledRules;
 import dev.drover.rules.compiler.RuleCompiler;
@@ -80,6 +81,12 @@ public final class RulePrecompiler {
       }
     }
     Files.createDirectories(listFile.getParent());
+    Path outlineFile = classes.resolve(PackagedOutlines.RESOURCE);
+    if (folder == null || models.isEmpty()) {
+      Files.deleteIfExists(outlineFile);
+    } else {
+      Files.write(outlineFile, PackagedOutlines.encode(folder));
+    }
     Files.writeString(classListFile, String.join("\n", classNames));
     Files.writeString(
         listFile,

@@ -1,5 +1,12 @@
 package dev.drover.cli.common;
 
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import java.lang.management.ManagementFactory;
+import dev.drover.rules.RuleClassPreloader;
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.PlannerLoader;
@@ -15,6 +22,10 @@ import java.util.List;
 public final class RulesTrialProcess {
   private static final String HEAP_LIMIT = "-Xmx384m";
 
+  /** An archive fits only the permissions of its creation, which the daemon has too. */
+  private static final List<String> PERMISSIONS =
+      List.of("--enable-native-access=", "--sun-misc-unsafe-memory-access=");
+
   private RulesTrialProcess() {}
 
   /**
@@ -23,7 +34,14 @@ public final class RulesTrialProcess {
    * @param arguments the nodes whose loss is simulated
    */
   public static void main(String[] arguments) {
+    RulesTrial.limitThisProcess();
+    RuleClassPreloader.start();
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+    Runtime.getRuntime().halt(run(System.in, out, List.of(arguments)));
+  }
+
+  /** Does the work of the process, and returns its exit code. */
+  public static int run(InputStream in, PrintStream out, List<String> arguments) {
     // The daemon has already logged what is wrong with the present rules.
     DaemonLogger noLogger = new DaemonLogger(new PrintWriter(Writer.nullWriter()));
     PlannerLoader loader =
@@ -31,21 +49,41 @@ public final class RulesTrialProcess {
             DefaultScheduler.installationFolder().resolve("rules"),
             new TransitionPlannerLoader(SiteConfiguration.Timeouts.DEFAULT.restart()),
             noLogger);
-    int exitCode = RulesTrial.runAsProcess(System.in, out, List.of(arguments), loader);
-    Runtime.getRuntime().halt(exitCode);
+    return RulesTrial.runAsProcess(in, out, arguments, loader);
   }
 
   /** Returns the command that starts this process. */
   static List<String> command() {
-    return List.of(
-        JavaProgram.find(),
-        HEAP_LIMIT,
-        "-XX:TieredStopAtLevel=1",
-        "-XX:+UseSerialGC",
-        "-XX:-UseContainerSupport",
-        "-Ddrover.home=" + DefaultScheduler.installationFolder(),
-        "-cp",
-        System.getProperty("java.class.path"),
-        RulesTrialProcess.class.getName());
+    List<String> command = new ArrayList<>();
+    command.addAll(
+        List.of(
+            JavaProgram.find(),
+            HEAP_LIMIT,
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-XX:-UseContainerSupport"));
+    command.addAll(archiveOptions());
+    command.addAll(
+        List.of(
+            "-Ddrover.home=" + DefaultScheduler.installationFolder(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            RulesTrialProcess.class.getName()));
+    return command;
+  }
+
+  /** Returns the options for the class archive of commands, which the launcher names. */
+  private static List<String> archiveOptions() {
+    String archive = System.getenv("DROVER_COMMAND_ARCHIVE");
+    if (archive == null || !Files.isReadable(Path.of(archive))) {
+      return List.of();
+    }
+    // Java ignores an archive that does not fit. Its warning would become part of the result.
+    Stream<String> sharing =
+        Stream.of("-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:disable");
+    Stream<String> permissions =
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter(option -> PERMISSIONS.stream().anyMatch(option::startsWith));
+    return Stream.concat(sharing, permissions).toList();
   }
 }

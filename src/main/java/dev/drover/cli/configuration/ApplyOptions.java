@@ -1,5 +1,8 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.ProgressOption;
+import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
@@ -46,6 +49,7 @@ public final class ApplyOptions {
 
   @Mixin private WaitOption wait = new WaitOption();
   @Mixin private OutputOption output = new OutputOption();
+  @Mixin private ProgressOption progress = new ProgressOption();
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -78,7 +82,9 @@ public final class ApplyOptions {
     Duration timeout = wait.timeout();
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
-    try (ClusterStore store = site.createClient().openStore(isForced)) {
+    CommandClient client = site.createClient();
+    try (ClusterStore store =
+        new ClusterStore(client.site(), progress.follow(client.open(), err), isForced)) {
       Outcome outcome = application.send(store, new Mode(isDryRun, isSafe, true));
       PrintWriter text = output.isJson() ? err : out;
       if (!outcome.isChanged()) {
@@ -91,6 +97,9 @@ public final class ApplyOptions {
         outcome.result().effect().lines().forEach(err::println);
       }
       text.flush();
+      if (timeout != null && !isDryRun && outcome.result().exitCode() == ExitCode.OK.number()) {
+        progress.begin("Waiting for the cluster to complete the change", err);
+      }
       return new ResultPrinter(out, err, output.isJson(), outcome)
           .report(store, outcome.result(), isDryRun ? null : timeout);
     }

@@ -1,5 +1,7 @@
 package dev.drover.cli.policy;
 
+import dev.drover.cli.common.ProgressOption;
+import picocli.CommandLine.Mixin;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.PolicySupport;
@@ -37,8 +39,11 @@ final class RulesDeployment {
       description = "Apply the rules even if services stop or fencing changes.")
   private boolean isForced;
 
+  @Mixin private ProgressOption progress = new ProgressOption();
+
   /** Rejects a policy that names what the cluster lacks, unless the operator accepts that. */
   private void checkNames(CommandSender sender, Path policy) throws IOException {
+    progress.begin("Checking the names in the policy", sender.err());
     ClusterState state = RulesTrial.readState(PolicyCommand.fetchState(sender));
     int unknown = RuleWarnings.printUnknownNames(policy, List.of(state), sender.err());
     // A policy may be applied before the first configuration.
@@ -83,6 +88,7 @@ final class RulesDeployment {
     if (isDryRun) {
       return ExitCode.OK.number();
     }
+    progress.begin("Trying and loading the rules on the members", sender.err());
     ApplyRules request = new ApplyRules(rules.entries(), expectedIndex, skipsMissing);
     long index = ClusterStore.requireCommitted(sender.send(request)).index();
     String members = skipsMissing ? "all reachable members" : "all members";
@@ -91,6 +97,7 @@ final class RulesDeployment {
 
   /** Prints which decisions the rules change, unless the leader is too old to know. */
   private int preview(CommandSender sender, StoredRules rules) throws IOException {
+    progress.begin("Compiling the rules, and simulating their effect", sender.err());
     CommandResponse response = sender.send(new PreviewRules(rules.entries(), isForced || isDryRun));
     return response.result().isUnknownCommand() && !isDryRun
         ? ExitCode.OK.number()

@@ -103,7 +103,8 @@ final class CommandHandlers {
             versions,
             reachableNodes,
             dependencies.messaging().pendingRequests(),
-            appender);
+            appender,
+            new PreviewedRules(context.monotonicClock()));
     cleanup = new CleanupHandler(context.clock(), rules);
     checkTrials = new CheckTrialHandler(context, stored, rules, survey, queryThread);
     waits = new SkipWaitHandler(context.clock(), rules);

@@ -43,7 +43,8 @@ record RulesUpdateHandler(
     NodeProtocolVersions protocolVersions,
     ReachableNodes reachableNodes,
     PendingRequests pendingRequests,
-    LogEntryAppender logEntryAppender) {
+    LogEntryAppender logEntryAppender,
+    PreviewedRules previewed) {
   /** The verb by which the leader has a member compile rules; its arguments are the files. */
   static final String CHECK_VERB = "member-check-policy";
 
@@ -67,7 +68,10 @@ record RulesUpdateHandler(
                   ? CommandResponse.rejected(
                       changes.text() + "\nhint: use `--force` to apply them anyway")
                   : CommandResponse.ok(changes.text());
-          return () -> request.respond(response);
+          return () -> {
+            previewed.remember(command.files(), view.snapshot());
+            request.respond(response);
+          };
         },
         problem -> request.respond(CommandResponse.invalid(problem)));
   }
@@ -155,14 +159,18 @@ record RulesUpdateHandler(
    */
   void compile(Map<String, String> files, Consumer<@Nullable String> onFinished) {
     Instant now = context.clock().instant();
+    ReplicatedState.View view = replicatedState.current();
+    // A preview has time for fewer worker nodes than a trial.
+    boolean wasTried =
+        previewed.includes(files, view.snapshot()) && context.site().workerNodes().isEmpty();
     startOnOwnThread(
         () -> {
-          ReplicatedState.View view = replicatedState.current();
-          if (!files.isEmpty()) {
+          if (!files.isEmpty() && !wasTried) {
             plannerLoader.tryRules(
                 RulesTrial.withRules(view.snapshot(), files), view.state(), rehearsal(), now);
           }
-          TransitionPlanner planner = plannerLoader.loadNew(files);
+          TransitionPlanner planner =
+ files.isEmpty() ? rules.builtInPlanner() : plannerLoader.loadNew(files);
           if (MigrationHandler.isDisregarded(planner, view.state(), now)) {
             throw new IllegalArgumentException(MigrationHandler.DISREGARDED);
           }

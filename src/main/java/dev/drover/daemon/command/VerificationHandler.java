@@ -1,5 +1,7 @@
 package dev.drover.daemon.command;
 
+import dev.drover.daemon.rules.IsolatedChecks;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ObservationCollector;
 import dev.drover.controller.TransitionPlanner;
@@ -55,7 +57,7 @@ final class VerificationHandler {
   /** How long a preview waits for the checks. */
   private static final Duration PREVIEW_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The same for checks that run in a separate process, which has to load the rules twice. */
+  /** The same for checks that run in a separate process, which has to load the rules first. */
   private static final Duration ISOLATED_PREVIEW_TIMEOUT = Duration.ofSeconds(30);
 
   private static final int MAX_NEW_FINDINGS = 20;
@@ -74,6 +76,28 @@ final class VerificationHandler {
       TransitionPlanner planner,
       ClusterStateSnapshot snapshot,
       boolean runsOwnChecks) {}
+
+  /**
+   * One run of the checks.
+   *
+   * @param decision null if none was made for this input yet
+   * @param isolated the checks in a separate process, if the input needs one
+   */
+  private record CheckRun(
+      Input input,
+      Observations observations,
+      @Nullable Decision decision,
+      ConfigurationChecks isolated) {
+
+    static CheckRun of(
+        Input input,
+        Observations observations,
+        @Nullable Decision decision,
+        IsolatedChecks process) {
+      return new CheckRun(
+          input, observations, decision, process.add(input.snapshot(), observations.facts()));
+    }
+  }
 
   /** What a preview shows whether or not the checks succeed. */
   private record Effect(Decision decision, List<String> warnings) {
@@ -124,7 +148,7 @@ final class VerificationHandler {
         answers ->
             threadFor(input)
                 .answer(
-                    () -> report(command, input, check(input, answers.about(state), suppressions)),
+                    () -> report(command, input, checkFully(input, answers, suppressions)),
                     request.respond()));
   }
 
@@ -305,7 +329,7 @@ final class VerificationHandler {
         answers -> {
           acceptedFile = file;
           Supplier<CommandResponse> checks =
-              () -> describe(findAdded(current, changed, answers), file, effect);
+              () -> describe(findAdded(current, changed, decision, answers), file, effect);
           runWithTimeout(changed, checks, result -> request.respond(toPreview(result, effect)));
         });
   }
@@ -337,11 +361,13 @@ final class VerificationHandler {
     threadFor(input).answer(() -> isFinished.get() ? late : checks.get(), finish);
   }
 
-  private List<Finding> findAdded(Input current, Input changed, Answers answers) {
-    Verification found = checkPartly(changed, answers);
-    return found.findings().isEmpty()
-        ? List.of()
-        : found.findingsSince(checkPartly(current, answers));
+  private List<Finding> findAdded(
+      Input current, Input changed, Decision afterChange, Answers answers) {
+    IsolatedChecks process = rules.loader().isolatedChecks(context.clock().instant());
+    CheckRun after = CheckRun.of(changed, observePartly(changed, answers), afterChange, process);
+    CheckRun before = CheckRun.of(current, observePartly(current, answers), null, process);
+    Verification found = check(after, List.of());
+    return found.findings().isEmpty() ? List.of() : found.findingsSince(check(before, List.of()));
   }
 
   /** Leaves out the warnings of the decision, which a preview shows anyway. */
@@ -385,16 +411,18 @@ final class VerificationHandler {
         .collect(Collectors.toSet());
   }
 
-  private Verification checkPartly(Input input, Answers answers) {
+  private static Observations observePartly(Input input, Answers answers) {
     Observations some = answers.about(input.state());
-    return check(
-        input,
-        new Observations(some.facts(), Observations.NONE.unchecked(), some.isPrivate()),
-        List.of());
+    return new Observations(some.facts(), Observations.NONE.unchecked(), some.isPrivate());
   }
 
-  private Verification check(
-      Input input, Observations observations, List<Suppression> suppressions) {
+  private Verification checkFully(Input input, Answers answers, List<Suppression> suppressions) {
+    IsolatedChecks process = rules.loader().isolatedChecks(context.clock().instant());
+    return check(CheckRun.of(input, answers.about(input.state()), null, process), suppressions);
+  }
+
+  private Verification check(CheckRun run, List<Suppression> suppressions) {
+    Input input = run.input();
     TransitionPlanner planner = input.planner();
     ClusterState state = input.state();
     EndlessChecks endless = endlessChecks;
@@ -405,15 +433,16 @@ final class VerificationHandler {
     boolean isIsolated = isIsolated(input);
     Map<String, String> files = input.snapshot().rules();
     try {
-      Decision planned = planner.plan(state, start).decision();
+      Decision planned =
+ run.decision() == null ? planner.plan(state, start).decision() : run.decision();
       Decision decision =
           isIsolated
-              ? planned.withChecks(rules.loader().isolatedChecks(input.snapshot(), start))
+              ? planned.withChecks(run.isolated())
               : rules.loader().isolatesChecks(files)
                   ? planned.withChecks(rules.builtInChecks(files, state, start))
                   : planned;
       return DecisionTimeLimit.decideOffline(
-          () -> Verification.of(decision, state, start, observations, suppressions));
+          () -> Verification.of(decision, state, start, run.observations(), suppressions));
     } catch (InvalidRulesException | IllegalArgumentException failure) {
       String message =
           "a check fails: %s%nhint: fix the rule, and run `drover policy apply`"

@@ -128,6 +128,23 @@ public final class ClusterRules {
     };
   }
 
+  /** Returns whether {@link #planner()} would return without compiling rules. */
+  public boolean isPrepared() {
+    Map<String, String> files = replicatedState.current().snapshot().rules();
+    return files.isEmpty() || rules.uses(files) || files.equals(compiledFiles);
+  }
+
+  /**
+   * Has the cluster's rules decide if they have not done so on this member yet. Only then do they
+   * become the {@link #plannerForReports}.
+   */
+  public void makeFirstDecision(ClusterState state, Instant now) {
+    TransitionPlanner current = planner();
+    if (rules.needsTrial()) {
+      current.plan(state, now);
+    }
+  }
+
   public DecisionRecorder recorder() {
     return recorder;
   }

@@ -1,5 +1,10 @@
 package dev.drover.daemon.rules;
 
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.model.plan.ConfigurationChecks.Result;
+import java.io.ByteArrayOutputStream;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.drover.controller.protocol.MessageCodec;
@@ -14,42 +19,107 @@ import java.util.List;
 /**
  * Runs checks in the process of a {@link RulesTrial}. An operator's check may exhaust the memory
  * with any new configuration or report, and no thread of the daemon could be stopped before that.
- *
- * @param command starts the process
- * @param snapshot the state to check, with the rules that contain the checks
+ * One process checks the states before and after a change, so that it loads the rules once.
  */
-record IsolatedChecks(List<String> command, ClusterStateSnapshot snapshot, Instant now)
-    implements ConfigurationChecks {
+public final class IsolatedChecks {
+
   /** The arguments that have the process run checks. */
   static final List<String> ARGUMENTS = List.of("--checks");
+
+  static final int MAX_STATES = 2;
 
   record Request(ClusterStateSnapshot snapshot, long time, List<EncodedFact> facts) {}
 
   record EncodedFact(String type, byte[] json) {}
 
-  @Override
-  public Result run(List<Object> reportedFacts) {
-    String output = RulesTrial.runSuccessfully(command, encodeRequest(reportedFacts), ARGUMENTS);
-    try {
+  private record Subject(ClusterStateSnapshot snapshot, List<Object> reportedFacts) {}
+
+  private final List<String> command;
+  private final Instant now;
+  private final List<Subject> subjects = new ArrayList<>();
+
+  /** Null until the process has run. */
+  private @Nullable List<Result> results;
+
+  /**
+   * Creates checks without a state.
+   *
+   * @param command starts the process
+   */
+  IsolatedChecks(List<String> command, Instant now) {
+    this.command = command;
+    this.now = now;
+  }
+
+  /**
+   * Adds a state, and returns its checks. The first that are run start the process for all states.
+   * They throw {@link IllegalArgumentException} if that fails.
+   *
+   * @param snapshot the state to check, with the rules, which are the same for all states
+   * @param reportedFacts the facts with which the checks will be run
+   */
+  public synchronized ConfigurationChecks add(
+      ClusterStateSnapshot snapshot, List<Object> reportedFacts) {
+    int position = subjects.size();
+    subjects.add(new Subject(snapshot, reportedFacts));
+    return sameFacts -> results().get(position);
+  }
+
+  private synchronized List<Result> results() {
+    if (results == null) {
+      List<String> lines =
+          RulesTrial.runSuccessfully(command, encodeRequests(), ARGUMENTS).lines().toList();
+      if (lines.size() < subjects.size()) {
+        throw new IllegalArgumentException("the process of the checks gave no result");
+      }
       // The JVM may print warnings first.
-      String lastLine = output.substring(output.lastIndexOf('\n') + 1);
-      return MessageCodec.fromJson(lastLine.getBytes(UTF_8), Result.class);
+      results =
+          lines.stream()
+              .skip(lines.size() - subjects.size())
+              .map(IsolatedChecks::decodeResult)
+              .toList();
+    }
+    return results;
+  }
+
+  private static Result decodeResult(String line) {
+    try {
+      return MessageCodec.fromJson(line.getBytes(UTF_8), Result.class);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  byte[] encodeRequest(List<Object> reportedFacts) {
-    List<EncodedFact> facts =
-        reportedFacts.stream()
-            .map(fact -> new EncodedFact(fact.getClass().getName(), MessageCodec.toJson(fact)))
-            .toList();
-    return MessageCodec.toJson(new Request(snapshot, now.toEpochMilli(), facts));
+  /** Returns a line for each state. */
+  byte[] encodeRequests() {
+    ByteArrayOutputStream lines = new ByteArrayOutputStream();
+    for (Subject subject : subjects) {
+      List<EncodedFact> facts =
+          subject.reportedFacts.stream()
+              .map(fact -> new EncodedFact(fact.getClass().getName(), MessageCodec.toJson(fact)))
+              .toList();
+      lines.writeBytes(
+          MessageCodec.toJson(new Request(subject.snapshot, now.toEpochMilli(), facts)));
+      lines.write('\n');
+    }
+    return lines.toByteArray();
   }
 
-  /** Runs the checks of a request, and returns their result; called in the separate process. */
+  /** Runs the checks, and returns a line for each request; called in the separate process. */
   static String answer(byte[] input, PlannerLoader loader) throws IOException {
-    Request request = MessageCodec.fromJson(input, Request.class);
+    List<Request> requests = new ArrayList<>();
+    for (String line : new String(input, UTF_8).lines().toList()) {
+      requests.add(MessageCodec.fromJson(line.getBytes(UTF_8), Request.class));
+    }
+    TransitionPlanner planner = loader.loadAccepted(requests.get(0).snapshot.rules());
+    StringJoiner lines = new StringJoiner("\n");
+    for (Request request : requests) {
+      lines.add(answer(request, planner));
+    }
+    return lines.toString();
+  }
+
+  private static String answer(Request request, TransitionPlanner planner) throws IOException {
     List<Object> facts = new ArrayList<>();
     for (EncodedFact fact : request.facts) {
       try {
@@ -59,8 +129,7 @@ record IsolatedChecks(List<String> command, ClusterStateSnapshot snapshot, Insta
       }
     }
     Result result =
-        loader
-            .loadAccepted(request.snapshot.rules())
+        planner
             .plan(RulesTrial.readState(request.snapshot), Instant.ofEpochMilli(request.time))
             .decision()
             .checks()

@@ -1,5 +1,6 @@
 package dev.drover.daemon.rules;
 
+import java.util.function.Supplier;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
@@ -135,7 +136,8 @@ public final class PlannerLoader {
   }
 
   /**
-   * Compares the decisions by new rules with those by the present ones.
+   * Compares the decisions by new rules with those by the present ones. That includes all that
+   * {@link #tryRules} does, except that fewer worker nodes may be tried.
    *
    * @param snapshot the cluster as it is, with its present rules
    * @param newRules text by path; empty for the built-in rules
@@ -161,14 +163,9 @@ public final class PlannerLoader {
         && new StoredRules(files).ruleFiles().stages().contains(StageNames.VERIFY);
   }
 
-  /**
-   * Returns checks that run in a separate process. They throw {@link IllegalArgumentException} if
-   * that fails.
-   *
-   * @param snapshot the state to check, with the rules
-   */
-  public ConfigurationChecks isolatedChecks(ClusterStateSnapshot snapshot, Instant now) {
-    return new IsolatedChecks(ruleLoader.trialCommand(), snapshot, now);
+  /** Returns checks that run in a separate process. */
+  public IsolatedChecks isolatedChecks(Instant now) {
+    return new IsolatedChecks(ruleLoader.trialCommand(), now);
   }
 
   /** Compares decisions in this process. */
@@ -178,8 +175,15 @@ public final class PlannerLoader {
       ClusterState state,
       NodeLossRehearsal losses,
       Instant now) {
-    PresentRules present = new PresentRules(presentRules);
-    RulesChanges changes = RulesComparison.compare(present, loadNew(newRules), state, losses, now);
+    TransitionPlanner proposed = loadNew(newRules);
+    if (!newRules.isEmpty()) {
+      RulesTrial.tryChecks(proposed, state, now);
+    }
+    PresentRules present =
+        new PresentRules(
+            () -> presentRules.equals(newRules) ? proposed : loadAccepted(presentRules));
+    RulesChanges changes =
+        RulesComparison.compare(present, proposed, state, losses, now);
     return present.failure == null
         ? changes
         : new RulesChanges(
@@ -196,9 +200,9 @@ public final class PlannerLoader {
     private TransitionPlanner planner;
     private @Nullable String failure;
 
-    PresentRules(Map<String, String> files) {
+    PresentRules(Supplier<TransitionPlanner> loader) {
       try {
-        planner = loadAccepted(files);
+        planner = loader.get();
       } catch (RuntimeException | StackOverflowError invalid) {
         planner = loadAccepted(Map.of());
         failure = String.valueOf(invalid.getMessage());

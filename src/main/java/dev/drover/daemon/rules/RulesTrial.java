@@ -35,7 +35,7 @@ public final class RulesTrial {
 
   private static final Duration MAX_PROCESSOR_TIME = TIMEOUT.multipliedBy(2);
 
-  /** The maximum size of the findings of {@link IsolatedChecks}, in bytes. */
+  /** The maximum size of the findings of {@link IsolatedChecks} for one state, in bytes. */
   static final int MAX_RESULT_SIZE = 4 << 20;
 
   /** The maximum length of an output that is shown to people. */
@@ -52,12 +52,16 @@ public final class RulesTrial {
   /** Makes all decisions of a trial, and discards them. */
   static void tryDecisions(
       TransitionPlanner rules, ClusterState state, NodeLossRehearsal losses, Instant now) {
-    // A check that fails already is rejected with its policy.
-    rules.plan(state, now).decision().checks().run(List.of());
+    tryChecks(rules, state, now);
     losses.forEachLoss(
         state,
         NodeLossRehearsal.TIME_FOR_WORKER_NODES,
         (node, stateAfterLoss) -> rules.plan(stateAfterLoss, now));
+  }
+
+  /** Runs the checks, so that one that fails already is rejected with its policy. */
+  static void tryChecks(TransitionPlanner rules, ClusterState state, Instant now) {
+    rules.plan(state, now).decision().checks().run(List.of());
   }
 
   /**
@@ -96,15 +100,22 @@ public final class RulesTrial {
       ClusterStateSnapshot snapshot,
       Map<String, String> newRules,
       NodeLossRehearsal losses) {
-    ByteArrayOutputStream input = new ByteArrayOutputStream();
-    input.writeBytes(MessageCodec.encode(snapshot));
-    input.write('\n');
-    input.writeBytes(MessageCodec.encode(withRules(snapshot, newRules)));
-    TimeLimitedProgram.Result result = run(command, input.toByteArray(), losses.toArguments());
+    TimeLimitedProgram.Result result =
+        run(command, encodeComparison(snapshot, newRules), losses.toArguments());
     if (result.exitCode() != ACCEPTED && result.exitCode() != HARMFUL) {
       throw new IllegalArgumentException(reason(result));
     }
     return new RulesChanges(text(result), result.exitCode() == HARMFUL);
+  }
+
+  /** Returns the input with which {@link #runAsProcess} compares rules with the present ones. */
+  public static byte[] encodeComparison(
+      ClusterStateSnapshot snapshot, Map<String, String> newRules) {
+    ByteArrayOutputStream input = new ByteArrayOutputStream();
+    input.writeBytes(MessageCodec.encode(withRules(snapshot, snapshot.rules())));
+    input.write('\n');
+    input.writeBytes(MessageCodec.encode(withRules(snapshot, newRules)));
+    return input.toByteArray();
   }
 
   /** Returns a snapshot with other rules, and without the history, which no decision needs. */
@@ -118,7 +129,8 @@ public final class RulesTrial {
     List<String> commandLine = new ArrayList<>(command);
     commandLine.addAll(arguments);
     try {
-      return TimeLimitedProgram.run(commandLine, input, TIMEOUT, MAX_RESULT_SIZE + MAX_TEXT_LENGTH);
+      int maxOutput = IsolatedChecks.MAX_STATES * MAX_RESULT_SIZE + MAX_TEXT_LENGTH;
+      return TimeLimitedProgram.run(commandLine, input, TIMEOUT, maxOutput);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -157,7 +169,6 @@ public final class RulesTrial {
    */
   public static int runAsProcess(
       InputStream in, PrintStream out, List<String> arguments, PlannerLoader loader) {
-    limitThisProcess();
     try {
       if (arguments.equals(IsolatedChecks.ARGUMENTS)) {
         out.println(IsolatedChecks.answer(in.readAllBytes(), loader));
@@ -204,7 +215,7 @@ public final class RulesTrial {
    * Limits the processor time of this process, in case the daemon that would end it no longer runs.
    * If memory runs out, the kernel ends this process before the daemon.
    */
-  private static void limitThisProcess() {
+  public static void limitThisProcess() {
     DaemonThreads.start(
         "end",
         () -> {

@@ -26,7 +26,7 @@ public final class SuspiciousRuleFinder {
   private final Map<String, String> shippedTexts;
 
   /**
-   * Returns a finder. The latest one is reused, because parsing the built-in rules takes seconds.
+   * Returns a finder. The latest one is reused, because edited built-in rules must be parsed.
    *
    * @param shippedFolder the built-in rules, to which others are compared
    */
@@ -38,7 +38,7 @@ public final class SuspiciousRuleFinder {
   }
 
   private SuspiciousRuleFinder(RuleFolder shippedFolder) {
-    shippedRules = readOutlines(shippedFolder, model, new ArrayList<>());
+    shippedRules = PackagedOutlines.of(shippedFolder);
     shippedTexts = shippedFolder.textsByName();
   }
 

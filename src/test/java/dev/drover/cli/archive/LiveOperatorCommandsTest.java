@@ -1,5 +1,8 @@
 package dev.drover.cli.archive;
 
+import dev.drover.cli.common.TerminalWriter;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -245,6 +248,26 @@ class LiveOperatorCommandsTest {
         end
         """);
     assertRun(1, "names that the cluster does not know", "ann", "policy apply " + policy);
+  }
+
+  @Test
+  @Order(3)
+  void progressIsPrintedOnlyForPeopleOrOnRequest() {
+    for (String command :
+        List.of("policy apply --built-in", "config apply --force " + path("c.yaml"))) {
+      String[] words = (command + " --dry-run --site " + path("ann.yaml")).split(" ");
+      ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+      StringWriter output = new StringWriter();
+
+      assertEquals(0, Drover.run(new PrintWriter(output), new TerminalWriter(terminal), words));
+
+      String steps = terminal.toString(StandardCharsets.UTF_8);
+      assertTrue(steps.contains("simulating") && steps.endsWith(" ...\n"), steps);
+      assertFalse(output.toString().contains("simulating"), output::toString);
+      assertFalse(run("ann", command + " --dry-run").contains("simulating"), command);
+      assertRun(0, steps.lines().toList().get(0), "ann", command + " --dry-run --progress");
+    }
+    assertRun(0, "rules on the members ...\n", "ann", "policy apply --built-in --progress");
   }
 
   @Test

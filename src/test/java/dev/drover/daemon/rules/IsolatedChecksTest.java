@@ -1,5 +1,7 @@
 package dev.drover.daemon.rules;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import dev.drover.model.plan.ConfigurationChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.SchedulerLoader;
@@ -56,17 +58,29 @@ class IsolatedChecksTest {
             null,
             null);
     TransitionPlanner planner = SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls;
+    AtomicInteger loads = new AtomicInteger();
     PlannerLoader loader =
         new PlannerLoader(
-            folder, rules -> planner, new DaemonLogger(new PrintWriter(Writer.nullWriter())));
+            folder,
+            rules -> {
+              loads.incrementAndGet();
+              return planner;
+            },
+            new DaemonLogger(new PrintWriter(Writer.nullWriter())));
     Path output = folder.resolve("output");
-    IsolatedChecks checks =
-        new IsolatedChecks(List.of("sh", "-c", "cat \"$0\"", output.toString()), snapshot, NOW);
+    // A second process would find no file.
+    List<String> command = List.of("sh", "-c", "cat \"$0\" && rm \"$0\"", output.toString());
+    IsolatedChecks process = new IsolatedChecks(command, NOW);
+    ConfigurationChecks withReports = process.add(snapshot, REPORTED);
+    ConfigurationChecks withoutReports = process.add(snapshot, List.of());
     Files.writeString(
-        output, "a warning\n" + IsolatedChecks.answer(checks.encodeRequest(REPORTED), loader));
+        output, "a warning\n" + IsolatedChecks.answer(process.encodeRequests(), loader));
 
-    Result isolated = checks.run(REPORTED);
+    Result isolated = withReports.run(REPORTED);
 
+    assertThat(loads).hasValue(1);
+    assertThat(withoutReports.run(List.of()).findings())
+        .noneMatch(finding -> isolated.checksOfReports().contains(finding.check()));
     Result expected =
         planner.plan(RulesTrial.readState(snapshot), NOW).decision().checks().run(REPORTED);
     assertThat(isolated.findings())

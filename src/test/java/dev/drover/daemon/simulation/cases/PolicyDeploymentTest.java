@@ -1,5 +1,14 @@
 package dev.drover.daemon.simulation.cases;
 
+import java.util.List;
+import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
+import dev.drover.daemon.simulation.Setup;
+import dev.drover.controller.TransitionPlanner;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.util.concurrent.atomic.AtomicInteger;
+import dev.drover.model.plan.ConfigurationChecks;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -22,6 +31,12 @@ class PolicyDeploymentTest {
           .encode()
           .arguments()
           .values();
+
+  private static final String OWN_FILE = "3-score/own.drl";
+  private static final Map<String, String> OWN_RULES = Map.of(OWN_FILE, "// never compiled");
+
+  private final AtomicInteger loads = new AtomicInteger();
+  private ConfigurationChecks checks = ConfigurationChecks.NONE;
 
   @Test
   void convertedCopyDoesNotStartServiceThatWasLeftRunning() {
@@ -71,5 +86,70 @@ class PolicyDeploymentTest {
           () -> cluster.send("policy-support", Map.of()).exitCode() == CommandResponse.OK);
       cluster.succeed("policy-apply", request);
     }
+  }
+
+  @Test
+  void leaderDoesNotRepeatTheTrialThatItsPreviewHasIncluded() {
+    try (ScriptedCluster cluster = startCountingLoads()) {
+      cluster.succeed("policy-plan", OWN_RULES);
+      assertThat(loads.getAndSet(0)).isEqualTo(1);
+
+      cluster.succeed("policy-apply", OWN_RULES);
+      cluster.runFor(Duration.ofSeconds(5));
+
+      // Each daemon loads the rules for itself, and the two followers for a trial before that.
+      assertThat(loads).hasValue(3 + 2);
+    }
+  }
+
+  @Test
+  void leaderTriesRulesAgainIfThePreviewIsOutdated() {
+    try (ScriptedCluster cluster = startCountingLoads()) {
+      for (Runnable change :
+          List.<Runnable>of(
+              () -> cluster.succeed("amend", MAINTENANCE),
+              () -> cluster.runFor(Duration.ofMinutes(1)),
+              () -> cluster.succeed("policy-plan", Map.of(OWN_FILE, "// other rules")))) {
+        cluster.succeed("policy-plan", OWN_RULES);
+        change.run();
+        loads.set(0);
+
+        cluster.succeed("policy-apply", OWN_RULES);
+
+        assertThat(loads).hasValue(3 + 3);
+      }
+    }
+  }
+
+  @Test
+  void previewRejectsRulesWhoseChecksFail() {
+    try (ScriptedCluster cluster = startCountingLoads()) {
+      checks =
+          facts -> {
+            throw new IllegalArgumentException("the check divides by zero");
+          };
+
+      assertThat(cluster.send("policy-plan", OWN_RULES).text()).contains("divides by zero");
+      assertThat(cluster.send("policy-apply", OWN_RULES).text())
+          .contains("n1: the check", "n2: the check", "n3: the check");
+    }
+  }
+
+  /** Starts three members, whose own rules decide like the built-in ones. */
+  private ScriptedCluster startCountingLoads() {
+    ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0));
+    RuleLoader builtIn = cluster.simulation.ruleLoader;
+    cluster.simulation.ruleLoader =
+        folder -> {
+          if (!Files.exists(folder.resolve(OWN_FILE))) {
+            return builtIn.load(folder);
+          }
+          loads.incrementAndGet();
+          return (state, now) -> {
+            ExecutableDecision made = cluster.simulation.scheduler.decideWithAgentCalls(state, now);
+            return made.withDecision(made.decision().withChecks(checks));
+          };
+        };
+    return cluster.start(cluster.configuration());
   }
 }

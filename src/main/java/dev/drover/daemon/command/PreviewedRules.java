@@ -1,0 +1,43 @@
+package dev.drover.daemon.command;
+
+import dev.drover.controller.state.ClusterStateSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the rules that have passed the latest preview, because they are applied right
+ * afterwards. The preview includes their trial on this member. On the event loop only.
+ */
+final class PreviewedRules {
+
+  private static final Duration MAX_AGE = Duration.ofSeconds(30);
+
+  private record Subject(Map<String, String> files, long configurationIndex, long nodesVersion) {
+
+    static Subject of(Map<String, String> files, ClusterStateSnapshot cluster) {
+      return new Subject(files, cluster.configurationIndex(), cluster.nodesVersion());
+    }
+  }
+
+  private final InstantSource monotonicClock;
+  private @Nullable Subject latest;
+  private Instant expiry = Instant.MIN;
+
+  PreviewedRules(InstantSource monotonicClock) {
+    this.monotonicClock = monotonicClock;
+  }
+
+  /** Notes that rules have decided about a cluster without a failure. */
+  void remember(Map<String, String> files, ClusterStateSnapshot cluster) {
+    latest = Subject.of(files, cluster);
+    expiry = monotonicClock.instant().plus(MAX_AGE);
+  }
+
+  /** Returns whether rules have just been tried with the present configuration and nodes. */
+  boolean includes(Map<String, String> files, ClusterStateSnapshot cluster) {
+    return monotonicClock.instant().isBefore(expiry) && Subject.of(files, cluster).equals(latest);
+  }
+}
