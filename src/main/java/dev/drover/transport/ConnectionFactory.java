@@ -1,5 +1,7 @@
 package dev.drover.transport;
 
+import dev.drover.transport.tls.NettyProviders;
+import io.netty.handler.ssl.util.BouncyCastleUtil;
 import dev.drover.transport.Connection.ConnectionListener;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.tls.TlsCredentials;
@@ -21,6 +23,10 @@ import javax.net.ssl.SSLException;
 
 /** Creates acceptors and dialers that share a certificate, limits and threads. */
 public final class ConnectionFactory implements Connector {
+
+  static {
+    NettyProviders.useOnlyJdk(BouncyCastleUtil.class);
+  }
   private final TlsContexts tls;
   private final Supplier<ConnectionLimits> limits;
   private final NetworkThreads networkThreads;

@@ -1,5 +1,7 @@
 package dev.drover.raft.ratis;
 
+import dev.drover.transport.tls.NettyProviders;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.util.BouncyCastleUtil;
 import dev.drover.format.DurableFiles;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.ReplicaDependencies;
@@ -51,6 +53,7 @@ public final class RatisServer implements Closeable {
     // Ratis must not end the process when the disk fails; the listener is notified instead
     ExitUtils.disableSystemExit();
     ReconnectingProvider.register();
+    NettyProviders.useOnlyJdk(BouncyCastleUtil.class);
   }
 
   private final ClientId clientId = ClientId.randomId();
