@@ -1,5 +1,7 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.idle.WarmUp;
+import dev.drover.model.status.ClusterReadiness;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -10,7 +12,6 @@ import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.AgentToolHandler;
 import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.command.socket.CommandSocketServer;
-import dev.drover.daemon.core.DecisionWarmUp;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
@@ -68,7 +69,7 @@ public final class ClusterMember
   private final MemberParts parts;
   private final AppliedConfigurationNotifier configurationNotifier;
   private final MessageHandlers messageHandlers = new MessageHandlers();
-  private final DecisionWarmUp warmUp;
+  private final WarmUp warmUp;
   private final OperationDeadlines ownDeadlines = new OperationDeadlines();
   private final CompletableFuture<String> replicationFailure = new CompletableFuture<>();
   private boolean isClosed;
@@ -84,13 +85,7 @@ public final class ClusterMember
         new AppliedConfigurationNotifier(context.loop(), this::configurationChanged);
     this.parts = new MemberParts(runtime, plannerLoader, this);
     this.warmUp =
-        new DecisionWarmUp(
-            context.loop(),
-            context.monotonicClock(),
-            () -> activeLeader() != null,
-            this::isBusy,
-            this::decideAboutLostMember,
-            DecisionWarmUp.Schedule.DEFAULT);
+        new WarmUp(context, parts.replicatedState, parts.rules, runtime.fencingService, runtime.activity, this::hasUrgentWork);
     registerMessageHandlers();
     context.nodes().onChange(list -> context.loop().execute(this::nodesChanged));
   }
@@ -112,6 +107,11 @@ public final class ClusterMember
   /** Handles an entry of the log after it was applied. Called on any thread. */
   void entryApplied(LogEntry entry, ClusterState before) {
     context.statistics().entryApplied(entry);
+    if (entry instanceof LogEntry.StatusChange change && change.events().isEmpty()) {
+      runtime.activity.noteRoutineEvent();
+    } else {
+      runtime.activity.noteActivity();
+    }
     context
         .loop()
         .execute(
@@ -319,6 +319,9 @@ public final class ClusterMember
       return; // received just before the removal
     }
     parts.messaging.protocolVersions().recordVersion(from.name(), message);
+    if (message instanceof ClusterMessage.OperationResultMessage) {
+      runtime.activity.noteRoutineEvent(); // a decision may precede its log entry
+    }
     if (message instanceof ClusterMessage.NodeReportMessage report) {
       if (from.role() == PeerRole.WORKER) {
         parts.faultyNodes.daemonSeen(from, report.report().daemonStartId(), false);
@@ -423,7 +426,9 @@ public final class ClusterMember
         .loop()
         .repeat(
             CHECK_INTERVAL, () -> parts.rules.prepare(context, () -> configurationChanged(true)));
-    if (runtime.environment.needsWarmUp()) {
+    runtime.shrinkHeapWhenQuiet();
+    if (runtime.environment.needsWarmUp() && context.site().role() == PeerRole.MEMBER) {
+      runtime.activity.watch(context.loop(), this::isBusy);
       warmUp.start();
     }
   }
@@ -451,24 +456,19 @@ public final class ClusterMember
     parts.nodeListUpdater.proceed();
   }
 
+  /** Whether the cluster has no leader, or carries out a transition. */
   private boolean isBusy() {
     ActiveLeader activeLeader = activeLeader();
-    return parts.nodeWorker.isChangingResources()
+    return leader() == null
+        || parts.nodeWorker.isChangingResources()
         || (activeLeader != null && activeLeader.clusterController().isBusy());
   }
 
-  private void decideAboutLostMember() {
-    ClusterState state = parts.replicatedState.current().state();
-    try {
-      context.site().members().stream()
-          .filter(member -> !member.isWitness() && !member.name().equals(context.node()))
-          .findFirst()
-          .map(other -> LostNodeMarker.withMemberLost(state, other.name()))
-          .ifPresent(lost -> parts.rules.planner().plan(lost, context.clock().instant()));
-    } catch (RuntimeException error) {
-      // Nothing depends on this decision, so the daemon can continue.
-      context.logger().logInternalError(error);
-    }
+  /** A leader predicts the readiness before it warms up, so that both do not compete. */
+  private boolean hasUrgentWork() {
+    ClusterReadiness readiness = parts.readiness.current();
+    return isBusy()
+        || (readiness != null && readiness.limitation() == ClusterReadiness.Limitation.OUTDATED);
   }
 
   @Override
@@ -518,6 +518,7 @@ public final class ClusterMember
     if (peer.role().isOperator() || isClosed) {
       return;
     }
+    runtime.activity.noteActivity();
     parts.failureDetector.heartbeatsChanged(peer, isReachable);
     if (!isReachable) {
       context.statistics().heartbeatsLost(peer.name());
@@ -563,11 +564,9 @@ public final class ClusterMember
 
   private void configurationChanged(boolean hasNewRules) {
     runtime.fencingService.useConfiguration(parts.replicatedState.current().state());
+    warmUp.configurationChanged();
     ActiveLeader activeLeader = activeLeader();
     if (activeLeader == null) {
-      if (runtime.environment.needsWarmUp()) {
-        warmUp.scheduleOnce();
-      }
       return;
     }
     if (hasNewRules) {
@@ -707,6 +706,7 @@ public final class ClusterMember
     parts.failover.close();
     parts.powerFencing.close();
     parts.readiness.close();
+    warmUp.close();
     RaftReplica replica = parts.membership.log().replica();
     if (replica != null) {
       replica.close();

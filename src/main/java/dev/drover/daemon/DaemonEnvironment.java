@@ -1,5 +1,7 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.idle.Heap;
+import java.util.Optional;
 import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
@@ -82,8 +84,11 @@ public interface DaemonEnvironment extends AutoCloseable {
   /** Returns a directory that needs no disk, and keeps its files until the machine boots. */
   Path runtimeFolder();
 
-  /** Returns whether unused decisions make the first real ones faster. */
+  /** Returns whether members rehearse failovers. Only tests save that time. */
   boolean needsWarmUp();
+
+  /** Returns the heap if the daemon controls its size. */
+  Optional<Heap> heap();
 
   /** Returns whether the leader keeps simulating faults. Only tests save that time. */
   boolean monitorsReadiness();

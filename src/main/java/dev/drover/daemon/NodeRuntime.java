@@ -1,5 +1,7 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.idle.ActivityMonitor;
+import dev.drover.daemon.idle.HeapShrinker;
 import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
@@ -37,6 +39,7 @@ final class NodeRuntime implements AutoCloseable {
   final WatchdogFeeder watchdogFeeder;
   final AgentQuestionHandler agentQuestions;
   final StopRequestHandler stopRequests;
+  final ActivityMonitor activity;
   private final StartRecords startRecords;
   private final ResourceAgent resourceAgent;
   private @Nullable NodeWorker worker;
@@ -82,6 +85,7 @@ final class NodeRuntime implements AutoCloseable {
             environment.autostartFinder(),
             environment.startGuards());
     this.stopRequests = new StopRequestHandler(site.node(), logger);
+    this.activity = new ActivityMonitor(machine.monotonicClock());
     this.leaseClock = new LeaseClock(machine.monotonicClock(), machine.random());
     this.watchdogFeeder =
         new WatchdogFeeder(
@@ -133,6 +137,14 @@ final class NodeRuntime implements AutoCloseable {
     return watchdogFeeder.isLeaseRequired()
         && worker != null
         && worker.hasLeftServicesWithoutLeader();
+  }
+
+  /** Returns the memory that this daemon needs only while the cluster is active. */
+  void shrinkHeapWhenQuiet() {
+    environment
+        .heap()
+        .map(heap -> new HeapShrinker(heap, activity, context.monotonicClock()))
+        .ifPresent(shrinker -> context.loop().repeat(HeapShrinker.CHECK_INTERVAL, shrinker::check));
   }
 
   /** Arms the watchdog if the site file names one. */

@@ -1,5 +1,8 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.idle.Heap;
+import dev.drover.daemon.idle.JvmHeap;
+import java.util.Optional;
 import dev.drover.daemon.command.socket.CommandSocket;
 import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.CertificateReloader;
@@ -229,6 +232,11 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public boolean needsWarmUp() {
     return true;
+  }
+
+  @Override
+  public Optional<Heap> heap() {
+    return JvmHeap.find();
   }
 
   @Override

@@ -172,6 +172,7 @@ public final class WorkerDaemon implements Daemon {
     if (rebootAfter != null) {
       watchContact(rebootAfter);
     }
+    runtime.shrinkHeapWhenQuiet();
     runtime.parts.register(
         MonitoringServer.start(context, environment::condition, this::health, null));
   }

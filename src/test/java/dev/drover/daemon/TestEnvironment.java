@@ -69,6 +69,12 @@ public final class TestEnvironment extends SystemEnvironment {
     return monitorsReadiness;
   }
 
+  /** All tests share one JVM, whose code is warm. */
+  @Override
+  public boolean needsWarmUp() {
+    return false;
+  }
+
   @Override
   public Path runtimeFolder() {
     return site.dataFolder().resolveSibling("run");

@@ -49,6 +49,15 @@ public final class ReplicatedState implements ReplicatedStateMachine {
     this.current = new View(stateMachine.snapshot(), stateMachine.state());
   }
 
+  /** Creates a copy that takes further changes of the status, and reports them to nobody. */
+  public static ReplicatedState copyOf(View original) {
+    ReplicatedState copy =
+        new ReplicatedState((name, text) -> original.state.configuration(), (entry, before) -> {});
+    copy.stateMachine.restore(original.snapshot);
+    copy.publish();
+    return copy;
+  }
+
   /** Returns the latest state. */
   public View current() {
     View tentative = assumed;

@@ -124,6 +124,19 @@ public final class FencingService implements AutoCloseable {
         new FencingConfiguration(devices, FencingTopologyBuilder.build(state, clock.instant())));
   }
 
+  /**
+   * Asks the agents of all devices for their metadata, unless that is known. A fencing needs it
+   * first, and a member that monitors no such device would have to wait for it.
+   */
+  public void loadAgentMetadata(ClusterState state) {
+    FencingTopologyBuilder.devices(state.configuration(), clock.instant())
+        .forEach(
+            parsed -> {
+              // A fencing asks again after a failure, and reports it.
+              var unused = runner.metadata(parsed.device());
+            });
+  }
+
   private FencingDevice withLoggedProblems(ParsedDevice parsedDevice) {
     FencingDevice device = parsedDevice.device();
     parsedDevice.problems().forEach(problem -> daemonLogger.warn(device.id() + ": " + problem));

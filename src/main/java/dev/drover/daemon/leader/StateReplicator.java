@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  * Appends state changes to the log, and sends messages only after those changes are committed. On
  * the event loop only.
  */
-final class StateReplicator {
+public final class StateReplicator {
   /** The size from which an entry is split if possible: half of the log's maximum. */
   static final int MAX_ENTRY_BYTES = 1 << 19;
 
   /** Port: receives the outcome of appends, on the event loop. */
-  interface CommitListener {
+  public interface CommitListener {
     /**
      * Handles that a status was committed, with all statuses before it.
      *
@@ -69,7 +69,7 @@ final class StateReplicator {
    * @param log appends an entry; may throw an exception if it rejects the entry
    * @param status the status that is committed already
    */
-  StateReplicator(
+  public StateReplicator(
       Executor loop,
       InstantSource clock,
       Function<byte[], ? extends CompletableFuture<?>> log,
@@ -83,7 +83,7 @@ final class StateReplicator {
   }
 
   /** Runs an action once the next appended state is committed. */
-  void sendAfterCommit(Runnable action) {
+  public void sendAfterCommit(Runnable action) {
     actionsAfterCommit.add(action);
   }
 
@@ -120,7 +120,7 @@ final class StateReplicator {
   }
 
   /** Appends a state, in several entries if it is large. */
-  void append(ClusterState state, List<EventLine> eventLines) {
+  public void append(ClusterState state, List<EventLine> eventLines) {
     StatusPatch patch = StatusPatch.between(latestStatus, state.status());
     if (mustRepeatMemory) {
       mustRepeatMemory = false;

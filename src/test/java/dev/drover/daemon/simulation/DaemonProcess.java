@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.Daemon;
 import dev.drover.daemon.DaemonEnvironment;
 import dev.drover.daemon.command.socket.CommandSocketServer;
@@ -289,7 +290,12 @@ public final class DaemonProcess implements DaemonEnvironment {
 
   @Override
   public boolean needsWarmUp() {
-    return false;
+    return cluster.warmsUp;
+  }
+
+  @Override
+  public Optional<Heap> heap() {
+    return Optional.ofNullable(cluster.heaps.get(machine.name));
   }
 
   @Override

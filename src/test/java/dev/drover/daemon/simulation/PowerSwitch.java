@@ -32,6 +32,9 @@ public final class PowerSwitch {
       </resource-agent>
       """;
 
+  /** The node of each call that has asked the agent for its metadata. */
+  final List<String> metadataReaders = new ArrayList<>();
+
   /** How long {@code ipmitool} repeats a command that gets no answer. */
   private static final long RETRY_MILLIS = 20_000;
 
@@ -72,6 +75,7 @@ public final class PowerSwitch {
 
   CompletableFuture<FenceAgentResult> run(DaemonProcess caller, FenceAgentCall call) {
     if (call.actionName().equals("metadata")) {
+      metadataReaders.add(caller.machine.name);
       String metadata =
           isStorageOnly ? METADATA.replace("<action name=\"reboot\"/>", "") : METADATA;
       return CompletableFuture.completedFuture(

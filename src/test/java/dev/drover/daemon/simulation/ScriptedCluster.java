@@ -272,6 +272,11 @@ public final class ScriptedCluster implements AutoCloseable {
     return simulation.agentCalls.stream().filter(call -> call.startsWith(prefix)).count();
   }
 
+  /** Returns the node of each call that has asked the fence agent for its metadata. */
+  public List<String> fenceMetadataReaders() {
+    return List.copyOf(simulation.powerSwitch.metadataReaders);
+  }
+
   /** Returns whether one log line contains all texts. */
   public boolean isLogged(String... texts) {
     return lines.stream().anyMatch(line -> Stream.of(texts).allMatch(line::contains));

@@ -1,5 +1,7 @@
 package dev.drover.daemon.simulation;
 
+import dev.drover.daemon.idle.Heap;
+import java.util.HashMap;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.core.DaemonLogger;
@@ -72,6 +74,12 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /** Whether daemons that start from now on monitor the readiness, which takes many decisions. */
   public boolean monitorsReadiness;
+
+  /** Off unless a test needs it, because it takes many decisions. */
+  public boolean warmsUp;
+
+  /** The heaps that daemons control, by the name of their machine. */
+  public final Map<String, Heap> heaps = new HashMap<>();
 
   /** Whether the next decision of any member throws an exception. */
   public boolean failsNextDecision;

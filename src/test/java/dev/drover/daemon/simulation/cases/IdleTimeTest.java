@@ -1,0 +1,221 @@
+package dev.drover.daemon.simulation.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.daemon.idle.Heap;
+import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
+import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Setup;
+import dev.drover.model.status.ClusterState;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what daemons do while the cluster is quiet: they warm up, and return memory. */
+class IdleTimeTest {
+
+  private static final String OWN_FILE = "3-score/own.drl";
+  private static final Duration SERIES_TIME = Duration.ofSeconds(20);
+
+  /** The states with a lost member about which the built-in and the own rules have decided. */
+  private final List<ClusterState> losses = new ArrayList<>();
+
+  private final List<ClusterState> lossesForOwnRules = new ArrayList<>();
+
+  private boolean failsAfterLoss;
+
+  private ScriptedCluster create(int members) {
+    ScriptedCluster cluster = new ScriptedCluster(Setup.of(members, 0));
+    cluster.simulation.warmsUp = true;
+    RuleLoader ownAndBuiltIn =
+        folder -> {
+          List<ClusterState> seen =
+              Files.exists(folder.resolve(OWN_FILE)) ? lossesForOwnRules : losses;
+          return (state, now) -> {
+            if (state.status().nodes().stream().anyMatch(node -> !node.belongsToCluster())) {
+              seen.add(state);
+              if (failsAfterLoss) {
+                throw new IllegalStateException("no answer to a loss");
+              }
+            }
+            return cluster.simulation.scheduler.decideWithAgentCalls(state, now);
+          };
+        };
+    cluster.simulation.ruleLoader = ownAndBuiltIn;
+    return cluster;
+  }
+
+  private ScriptedCluster start(int members) {
+    ScriptedCluster cluster = create(members);
+    cluster.start(cluster.configuration());
+    losses.clear();
+    return cluster;
+  }
+
+  private static boolean hasFailure(ClusterState state) {
+    return state.status().nodes().stream()
+        .flatMap(node -> node.history().stream())
+        .flatMap(history -> history.operations().stream())
+        .anyMatch(operation -> operation.hasFailed() && operation.intervalMs() > 0);
+  }
+
+  private static long lastIndex(ScriptedCluster cluster) {
+    return cluster.machine("n1").member().orElseThrow().replicatedState().applied().index();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void rehearsalsLeaveNoTraceAndARealFailoverFollows(int members) {
+    try (ScriptedCluster cluster = start(members)) {
+      cluster.runFor(Duration.ofSeconds(1)); // until all members have the last entry
+      long index = lastIndex(cluster);
+      List<String> calls = List.copyOf(cluster.simulation.agentCalls);
+
+      cluster.runFor(SERIES_TIME);
+
+      assertThat(losses).hasSizeGreaterThan(20 * members).anyMatch(IdleTimeTest::hasFailure);
+      assertThat(lastIndex(cluster)).isEqualTo(index);
+      assertThat(cluster.simulation.agentCalls).isEqualTo(calls);
+      assertThat(cluster.log()).doesNotContain("warm-up");
+
+      losses.clear();
+      cluster.runFor(Duration.ofMinutes(2));
+      assertThat(losses).isEmpty();
+
+      cluster.cutPower("n1");
+      cluster.awaitRunningElsewhere("web", "n1");
+    }
+  }
+
+  @Test
+  void fencingNeedNotAskItsAgentForMetadataOnAnyMember() {
+    try (ScriptedCluster cluster = start(3)) {
+      cluster.runFor(SERIES_TIME);
+      List<String> readers = cluster.fenceMetadataReaders();
+      assertThat(readers).contains("n1", "n2", "n3");
+
+      cluster.cutPower("n1");
+      cluster.awaitRunningElsewhere("web", "n1");
+
+      assertThat(cluster.fenceMetadataReaders()).filteredOn(node -> !node.equals("n1"))
+          .isEqualTo(readers.stream().filter(node -> !node.equals("n1")).toList());
+    }
+  }
+
+  @Test
+  void nothingIsRehearsedWithoutResources() {
+    try (ScriptedCluster cluster = create(2)) {
+      cluster.boot("n1", "n2");
+      cluster.awaitLeader();
+
+      cluster.runFor(SERIES_TIME);
+
+      assertThat(losses).isEmpty();
+    }
+  }
+
+  @Test
+  void rehearsalsWaitUntilTheClusterIsQuiet() {
+    try (ScriptedCluster cluster = start(2)) {
+      for (int i = 0; i < 10; i++) {
+        cluster.apply(cluster.configuration() + "\n# version " + i + "\n");
+        cluster.runFor(Duration.ofSeconds(1));
+      }
+      assertThat(losses).isEmpty();
+
+      cluster.await("a loss is rehearsed", () -> !losses.isEmpty());
+    }
+  }
+
+  @Test
+  void ownRulesSeeNoOtherStateThanTheLossOfAMember() {
+    try (ScriptedCluster cluster = start(2)) {
+      cluster.succeed("policy-apply", Map.of(OWN_FILE, "// never compiled"));
+      lossesForOwnRules.clear();
+
+      cluster.runFor(SERIES_TIME);
+
+      assertThat(lossesForOwnRules).hasSizeGreaterThan(20).noneMatch(IdleTimeTest::hasFailure);
+    }
+  }
+
+  @Test
+  void failedRehearsalIsLoggedAndNotRepeated() {
+    try (ScriptedCluster cluster = start(2)) {
+      failsAfterLoss = true;
+
+      cluster.runFor(Duration.ofMinutes(11));
+
+      assertThat(cluster.countLogLines("warm-up: ")).isEqualTo(2);
+      assertThat(losses).hasSize(2);
+    }
+  }
+
+  @Test
+  void heapGrowsOnlyWhileTheClusterIsActiveAndIsSeldomCollected() {
+    FakeHeap heap = new FakeHeap(30);
+    FakeHeap large = new FakeHeap(400);
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0))) {
+      cluster.simulation.heaps.putAll(Map.of("n1", large, "n2", heap));
+      cluster.start(cluster.configuration());
+      assertThat(heap.collections).isZero();
+
+      cluster.runFor(Duration.ofMinutes(1));
+      assertThat(heap.mayGrow).isFalse();
+      assertThat(heap.collections).isEqualTo(1);
+
+      cluster.apply(cluster.configuration() + "\n# changed\n");
+      cluster.runFor(Duration.ofSeconds(2));
+      assertThat(heap.mayGrow).isTrue();
+      heap.grow();
+      cluster.runFor(Duration.ofMinutes(2));
+      assertThat(heap.collections).isEqualTo(1);
+
+      cluster.runFor(Duration.ofMinutes(10));
+      assertThat(heap.collections).isEqualTo(2);
+      assertThat(large.collections).as("the pause would be too long").isZero();
+    }
+  }
+
+  private static final class FakeHeap implements Heap {
+    private final long liveBytes;
+    private long size;
+    private boolean mayGrow = true;
+    private int collections;
+
+    FakeHeap(long liveMegabytes) {
+      liveBytes = liveMegabytes << 20;
+      grow();
+    }
+
+    void grow() {
+      size = 5 * liveBytes;
+    }
+
+    @Override
+    public long size() {
+      return size;
+    }
+
+    @Override
+    public long liveBytes() {
+      return liveBytes;
+    }
+
+    @Override
+    public void allowGrowth(boolean isAllowed) {
+      mayGrow = isAllowed;
+    }
+
+    @Override
+    public void collect() {
+      collections++;
+      size = mayGrow ? size : liveBytes;
+    }
+  }
+}
