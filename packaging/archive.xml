@@ -20,6 +20,11 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>packaging/training.sh</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>packaging/launcher.sh</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>

@@ -8,6 +8,7 @@
 
 archive=$cache/drover.jsa
 archived=$cache/drover.archived # what the last attempt to create an archive was for, so that a failure is not repeated
+daemon_archive=$cache/daemon.jsa # only training.sh creates it
 remembered=$cache/drover.java
 
 # die CAUSE HINT [EXIT_CODE]: prints an error as Drover does, and exits
@@ -88,7 +89,7 @@ is_archived() {
 # runs the daily commands to find the classes that they need, and archives them; without an archive a start is only slower
 dump() {
   # shellcheck disable=SC2086 # options are words
-  set -- $quick $permissions -Ddrover.home="$home" -cp "$jar" dev.drover.cli.ClassArchiveTraining "$cache"
+  set -- $quick $permissions -Ddrover.home="$home" -cp "$jar" "${training_class:-dev.drover.cli.ClassArchiveTraining}" "$cache"
   if [ "$version" -ge 25 ]; then
     # also contains linked classes
     "$java" -XX:AOTCacheOutput="$archive.part" "$@"
@@ -100,8 +101,8 @@ dump() {
 }
 
 create_archive() {
-  rm -f "$archive"
-  dump || :
+  rm -f "$archive" "$daemon_archive"
+  { [ "${DROVER_TRAINING:-}" = full ] && train EditTraining "$archive"; } || dump || :
   rm -f "$archive.list" "$archive.part"
   identity "$jar" "$java" >"$archived"
 }
@@ -135,10 +136,16 @@ choose_options() {
   options=$quick
   case ${1:-} in
     daemon | witness | worker | agent)
-      # a small young generation, and an old one that grows with its content: a node of a pair needs less than 200 MB
-      options="$quick -Xms16m -Xmn12m -Xmx${DROVER_HEAP:-512m} -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25"
+      # the young generation grows to the size of the live data; HeapShrinker returns that memory when the cluster is quiet
+      options="$quick -Xms48m -Xmx${DROVER_HEAP:-512m} -XX:NewSize=12m -XX:NewRatio=3"
+      options="$options -XX:MinHeapFreeRatio=75 -XX:MaxHeapFreeRatio=85 -XX:-ShrinkHeapInSteps"
+      # otherwise the loading of classes causes a dozen full collections during the start
+      options="$options -XX:MetaspaceSize=128m"
       options="$options -XX:ReservedCodeCacheSize=32m -Xss512k -XX:+ExitOnOutOfMemoryError"
       options="$options $no_cgroups $no_spawn_helper"
+      # the process that tries new rules uses the archive of commands, which has the compiler
+      export DROVER_COMMAND_ARCHIVE="$archive"
+      [ ! -r "$daemon_archive" ] || archive=$daemon_archive
       # each arena of the C library keeps memory that was freed
       export MALLOC_ARENA_MAX=2 ;;
     explore)
@@ -176,6 +183,10 @@ update_archive() {
   case ${1:-} in
     daemon | witness | worker | agent | drbd) return ;;
   esac
+  if [ -w "$cache" ] && [ "${DROVER_TRAINING:-}" = full ]; then
+    if [ -r "$home/lib/training.sh" ]; then . "$home/lib/training.sh"; else . "$home/packaging/training.sh"; fi
+    train_fully
+  fi
   if [ -w "$cache" ] && ! is_archived; then
     lock
     is_archived || create_archive

@@ -26,11 +26,11 @@ create_user() {
   fi
 }
 
-# without the archive, Drover starts more slowly
+# without the archives, Drover starts more slowly
 create_class_archive() {
   mkdir -p /var/cache/drover
-  rm -f /var/cache/drover/drover.java
-  env -u JAVA_HOME -u DROVER_JAVA_OPTIONS drover --version >/dev/null 2>&1 || :
+  rm -rf /var/cache/drover/drover.java /var/cache/drover/training.*
+  env -u JAVA_HOME -u DROVER_JAVA_OPTIONS DROVER_TRAINING=full drover --version >/dev/null 2>&1 || :
 }
 
 # start_service PROGRAM: starts the daemon after an installation, with `systemctl` or a program like it. An upgrade restarts

@@ -31,6 +31,7 @@ class LauncherTest {
       echo "$*" >>"${0%/bin/java}/calls"
       for argument; do
         case $argument in
+          *Training) [ ! -e "${0%/bin/java}/broken-${argument##*.}" ] || exit 1 ;;
           -version) echo 'openjdk version "VERSION"' >&2; exit 0 ;;
           -XX:SharedArchiveFile=*.part | -XX:AOTCacheOutput=*) [ -e "${0%/bin/java}/broken" ] || echo classes >"${argument#*=}" ;;
         esac
@@ -47,6 +48,7 @@ class LauncherTest {
     install(Path.of("drover"), home.resolve("drover"));
     Files.createDirectories(home.resolve("packaging"));
     install(Path.of("packaging/launcher.sh"), home.resolve("packaging/launcher.sh"));
+    install(Path.of("packaging/training.sh"), home.resolve("packaging/training.sh"));
     Files.createDirectories(home.resolve("src/main"));
     Files.createDirectories(home.resolve("target"));
     Files.writeString(home.resolve("pom.xml"), "");
@@ -121,6 +123,57 @@ class LauncherTest {
     start("status");
     start("daemon");
     assertTrue(lastCall().contains("-XX:SharedArchiveFile=" + archive()), lastCall());
+  }
+
+  @Test
+  void fullTrainingGivesDaemonsAnArchiveOfTheirOwn() throws Exception {
+    start("status");
+    assertEquals("", trainFully());
+    assertEquals("", trainFully());
+
+    assertThat(trainings())
+        .containsExactly("ClassArchiveTraining", "EditTraining", "DaemonTraining");
+    assertThat(home.resolve("target")).isDirectoryNotContaining("glob:**/training.*");
+    start("status");
+    assertThat(lastCall()).contains("-XX:SharedArchiveFile=" + archive());
+    start("daemon");
+    assertThat(lastCall())
+        .contains("-XX:SharedArchiveFile=" + archive().resolveSibling("daemon.jsa"));
+  }
+
+  @Test
+  void outdatedArchiveOfDaemonsGivesWayToThatOfCommands() throws Exception {
+    trainFully();
+    createJar(Instant.now().plusSeconds(60));
+
+    start("status");
+    start("daemon");
+
+    assertThat(lastCall()).contains("-XX:SharedArchiveFile=" + archive());
+  }
+
+  @Test
+  void failedTrainingLeavesTheShortOneAndRunsTheCommand() throws Exception {
+    Files.writeString(javaHome.resolve("broken-EditTraining"), "");
+    Files.writeString(javaHome.resolve("broken-DaemonTraining"), "");
+
+    assertEquals("", trainFully());
+
+    assertThat(lastCall()).endsWith("drover.jar --version");
+    assertThat(home.resolve("target")).isDirectoryNotContaining("glob:**/training.*");
+    start("daemon");
+    assertThat(lastCall()).contains("-XX:SharedArchiveFile=" + archive());
+  }
+
+  private String trainFully() throws Exception {
+    return start(Path.of("env"), "DROVER_TRAINING=full", home + "/drover", "--version");
+  }
+
+  private List<String> trainings() throws IOException {
+    return javaCalls().stream()
+        .filter(call -> call.contains("Training "))
+        .map(call -> call.replaceFirst(".*\\.(\\w+Training) .*", "$1"))
+        .toList();
   }
 
   /** DRBD suspends all writes until its handler has answered. */

@@ -140,6 +140,7 @@ class PackageIT {
             "usr/share/drover/drover",
             "usr/share/drover/drover.jar",
             "usr/share/drover/lib/launcher.sh",
+            "usr/share/drover/lib/training.sh",
             "usr/share/drover/rules/2-fence/who-is-fenced.drl",
             "usr/share/drover/scenarios/validator-pair/cluster.yaml",
             "usr/lib/systemd/system/drover.service",
@@ -360,6 +361,7 @@ class PackageIT {
     scripts.forEach(script -> assertEquals("755", script.mode()));
     scripts.add(data.get("usr/share/drover/drover"));
     scripts.add(data.get("usr/share/drover/lib/launcher.sh"));
+    scripts.add(data.get("usr/share/drover/lib/training.sh"));
     for (PackedFile script : scripts) {
       Path file = Files.writeString(folder.resolve("script"), script.text());
       Process shell =

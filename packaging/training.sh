@@ -1,0 +1,37 @@
+# Creates larger archives of classes than a first command has time for. launcher.sh reads this file if DROVER_TRAINING is `full`,
+# which the scripts of the packages set. The archive of commands then has the compiler of rules too. Daemons get an archive of their
+# own, because all of an archive becomes private memory when Java moves it to a random address.
+#
+# A failure only leaves Drover slower: commands get the short training, and daemons the archive of commands.
+# shellcheck shell=sh
+
+training_timeout=300
+
+# runs Java with a low priority and a time limit, and without any setting or file of a real daemon or user
+confined_java() {
+  env -i PATH=/usr/bin:/bin LC_ALL=C.UTF-8 XDG_CACHE_HOME="$work/cache" XDG_STATE_HOME="$work/state" \
+    timeout --kill-after=10 "$training_timeout" nice "$real_java" \
+    -XX:-UsePerfData "$no_cgroups" -Xmx512m -Duser.home="$work" -Djava.io.tmpdir="$work" "$@" </dev/null
+}
+
+# train CLASS FILE: archives the classes that a training loads. It runs in a temporary directory
+train() {
+  work=$(mktemp -d "$cache/training.XXXXXX") || return
+  (
+    real_java=$java java=confined_java training_class=dev.drover.cli.training.$1 cache=$work archive=$work/archive
+    dump
+  ) && mv -f "$work/archive" "$2"
+  trained=$?
+  rm -rf "$work"
+  return "$trained"
+}
+
+train_fully() {
+  if ! is_archived || [ ! -e "$daemon_archive" ]; then
+    lock
+    create_archive
+    unlock
+    # other commands need not wait for this one
+    train DaemonTraining "$daemon_archive" || :
+  fi
+}
