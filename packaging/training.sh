@@ -7,11 +7,18 @@
 
 training_timeout=300
 
+# Java 17 archives no class of a signed jar, and crashes if the list of classes has a lambda that depends on one
+omit_lambdas_of_signed_jars() {
+  [ ! -e "$archive.list" ] || sed -i -E '\,^@lambda-proxy .*org/(eclipse|drools/ecj|bouncycastle)/,d' "$archive.list"
+}
+
 # runs Java with a low priority and a time limit, and without any setting or file of a real daemon or user
 confined_java() {
+  omit_lambdas_of_signed_jars
   env -i PATH=/usr/bin:/bin LC_ALL=C.UTF-8 XDG_CACHE_HOME="$work/cache" XDG_STATE_HOME="$work/state" \
     timeout --kill-after=10 "$training_timeout" nice "$real_java" \
-    -XX:-UsePerfData "$no_cgroups" -Xmx512m -Duser.home="$work" -Djava.io.tmpdir="$work" "$@" </dev/null
+    -XX:-UsePerfData -XX:ErrorFile="$work/crash.log" -XX:-CreateCoredumpOnCrash \
+    "$no_cgroups" -Xmx512m -Duser.home="$work" -Djava.io.tmpdir="$work" "$@" </dev/null
 }
 
 # train CLASS FILE: archives the classes that a training loads. It runs in a temporary directory
