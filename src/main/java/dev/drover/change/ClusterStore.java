@@ -1,8 +1,5 @@
 package dev.drover.change;
 
-import dev.drover.model.config.Configuration;
-import java.util.HashMap;
-import java.util.Map;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.LocationRequest;
@@ -22,9 +19,12 @@ import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.config.Configuration;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**

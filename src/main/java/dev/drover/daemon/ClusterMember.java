@@ -1,7 +1,5 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.idle.WarmUp;
-import dev.drover.model.status.ClusterReadiness;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -12,12 +10,12 @@ import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.AgentToolHandler;
 import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.command.socket.CommandSocketServer;
-import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.core.ReplicatedState.AppliedConfigurationNotifier;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.idle.WarmUp;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeaderMessageHandler;
 import dev.drover.daemon.leader.OperationDeadlines;
@@ -31,6 +29,7 @@ import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.executor.AgentResult;
 import dev.drover.format.report.ClusterStatusData.Votes;
+import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.LeadershipListener;
@@ -85,7 +84,13 @@ public final class ClusterMember
         new AppliedConfigurationNotifier(context.loop(), this::configurationChanged);
     this.parts = new MemberParts(runtime, plannerLoader, this);
     this.warmUp =
-        new WarmUp(context, parts.replicatedState, parts.rules, runtime.fencingService, runtime.activity, this::hasUrgentWork);
+        new WarmUp(
+            context,
+            parts.replicatedState,
+            parts.rules,
+            runtime.fencingService,
+            runtime.activity,
+            this::hasUrgentWork);
     registerMessageHandlers();
     context.nodes().onChange(list -> context.loop().execute(this::nodesChanged));
   }

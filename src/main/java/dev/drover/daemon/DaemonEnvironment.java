@@ -1,11 +1,10 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.idle.Heap;
-import java.util.Optional;
 import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.diagnosis.NodeCondition;
+import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ResourceAgent;
@@ -21,6 +20,7 @@ import dev.drover.raft.engine.RaftEngine;
 import dev.drover.transport.Admission;
 import dev.drover.transport.Connector;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,5 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.idle.ActivityMonitor;
-import dev.drover.daemon.idle.HeapShrinker;
 import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
@@ -16,6 +14,8 @@ import dev.drover.daemon.execution.OperationLog;
 import dev.drover.daemon.execution.StartRecords;
 import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.execution.UnconfirmedActivationFiles;
+import dev.drover.daemon.idle.ActivityMonitor;
+import dev.drover.daemon.idle.HeapShrinker;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.daemon.watchdog.WatchdogFeeder;

@@ -1,8 +1,5 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.idle.Heap;
-import dev.drover.daemon.idle.JvmHeap;
-import java.util.Optional;
 import dev.drover.daemon.command.socket.CommandSocket;
 import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.CertificateReloader;
@@ -19,6 +16,8 @@ import dev.drover.daemon.core.SystemdRestartCheck;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.daemon.execution.MachineExecutor;
+import dev.drover.daemon.idle.Heap;
+import dev.drover.daemon.idle.JvmHeap;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.daemon.membership.TcpHostProbe;
 import dev.drover.daemon.watchdog.WatchdogFeeder;
@@ -50,6 +49,7 @@ import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

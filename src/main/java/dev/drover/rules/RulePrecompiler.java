@@ -1,8 +1,8 @@
 package dev.drover.rules;
 
-import dev.drover.rules.compiler.PackagedOutlines;
 import dev.drover.format.DurableFiles;
 import dev.drover.rules.compiler.CompiledRules;
+import dev.drover.rules.compiler.PackagedOutlines;
 import dev.drover.rules.compiler.RuleCompiler;
 import dev.drover.rules.compiler.RuleParts;
 import dev.drover.rules.source.InvalidRulesException;

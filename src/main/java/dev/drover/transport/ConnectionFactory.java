@@ -1,9 +1,8 @@
 package dev.drover.transport;
 
-import dev.drover.transport.tls.NettyProviders;
-import io.netty.handler.ssl.util.BouncyCastleUtil;
 import dev.drover.transport.Connection.ConnectionListener;
 import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.tls.NettyProviders;
 import dev.drover.transport.tls.TlsCredentials;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -12,6 +11,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.BouncyCastleUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,6 +27,7 @@ public final class ConnectionFactory implements Connector {
   static {
     NettyProviders.useOnlyJdk(BouncyCastleUtil.class);
   }
+
   private final TlsContexts tls;
   private final Supplier<ConnectionLimits> limits;
   private final NetworkThreads networkThreads;

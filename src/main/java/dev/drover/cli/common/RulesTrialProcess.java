@@ -1,22 +1,22 @@
 package dev.drover.cli.common;
 
-import java.io.InputStream;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.lang.management.ManagementFactory;
-import dev.drover.rules.RuleClassPreloader;
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.rules.RuleClassPreloader;
 import dev.drover.transport.peer.SiteConfiguration;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The process in which a daemon tests new rules before the cluster uses them. */
 public final class RulesTrialProcess {

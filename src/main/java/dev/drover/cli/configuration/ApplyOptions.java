@@ -1,8 +1,5 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.ProgressOption;
-import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
@@ -10,8 +7,11 @@ import dev.drover.change.FileApplication;
 import dev.drover.change.FileApplication.Outcome;
 import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
+import dev.drover.cli.common.ProgressOption;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ProblemCollector;

@@ -1,12 +1,11 @@
 package dev.drover.cli.policy;
 
-import dev.drover.cli.common.ProgressOption;
-import picocli.CommandLine.Mixin;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.PolicySupport;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.ProgressOption;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Previews and applies rules in a running cluster, as the options of a command say. */

@@ -31,7 +31,9 @@ public final class DaemonTraining {
 
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(90);
 
-  /** Ends a training on a machine that is too busy. Its daemons have loaded most classes by then. */
+  /**
+   * Ends a training on a machine that is too busy. Its daemons have loaded most classes by then.
+   */
   private static final class StepTimeoutException extends IOException {
     private static final long serialVersionUID = 1L;
 

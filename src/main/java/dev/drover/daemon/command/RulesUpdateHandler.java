@@ -170,7 +170,7 @@ record RulesUpdateHandler(
                 RulesTrial.withRules(view.snapshot(), files), view.state(), rehearsal(), now);
           }
           TransitionPlanner planner =
- files.isEmpty() ? rules.builtInPlanner() : plannerLoader.loadNew(files);
+              files.isEmpty() ? rules.builtInPlanner() : plannerLoader.loadNew(files);
           if (MigrationHandler.isDisregarded(planner, view.state(), now)) {
             throw new IllegalArgumentException(MigrationHandler.DISREGARDED);
           }

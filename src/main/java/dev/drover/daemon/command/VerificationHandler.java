@@ -1,7 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.daemon.rules.IsolatedChecks;
-import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ObservationCollector;
 import dev.drover.controller.TransitionPlanner;
@@ -18,11 +16,13 @@ import dev.drover.daemon.diagnosis.SingleNodeServices;
 import dev.drover.daemon.diagnosis.UnitStarters;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.DecisionTimeLimit;
+import dev.drover.daemon.rules.IsolatedChecks;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.ClusterAssessment.NodeProblem;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.InvalidRulesException;
@@ -434,7 +434,7 @@ final class VerificationHandler {
     Map<String, String> files = input.snapshot().rules();
     try {
       Decision planned =
- run.decision() == null ? planner.plan(state, start).decision() : run.decision();
+          run.decision() == null ? planner.plan(state, start).decision() : run.decision();
       Decision decision =
           isIsolated
               ? planned.withChecks(run.isolated())

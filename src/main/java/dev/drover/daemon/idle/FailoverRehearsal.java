@@ -54,7 +54,10 @@ final class FailoverRehearsal implements ActionDispatcher, StateReplicator.Commi
    * @param mustEnd is checked before each step and each decision
    */
   FailoverRehearsal(
-      ReplicatedState.View cluster, TransitionPlanner planner, Instant now, BooleanSupplier mustEnd) {
+      ReplicatedState.View cluster,
+      TransitionPlanner planner,
+      Instant now,
+      BooleanSupplier mustEnd) {
     this.now = now;
     this.mustEnd = mustEnd;
     ClusterState state = cluster.state();

@@ -1,13 +1,13 @@
 package dev.drover.daemon.idle;
 
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.rules.ClusterRules;
-import dev.drover.model.status.ClusterState;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;

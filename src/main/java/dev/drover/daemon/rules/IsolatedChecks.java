@@ -1,20 +1,20 @@
 package dev.drover.daemon.rules;
 
-import dev.drover.controller.TransitionPlanner;
-import dev.drover.model.plan.ConfigurationChecks.Result;
-import java.io.ByteArrayOutputStream;
-import java.util.StringJoiner;
-import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.model.plan.ConfigurationChecks;
+import dev.drover.model.plan.ConfigurationChecks.Result;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs checks in the process of a {@link RulesTrial}. An operator's check may exhaust the memory

@@ -1,12 +1,10 @@
 package dev.drover.daemon.rules;
 
-import java.util.function.Supplier;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.format.DurableFiles;
-import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.StageNames;
@@ -20,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Loads the built-in rules, and rules that a cluster was given as text. */
@@ -182,8 +181,7 @@ public final class PlannerLoader {
     PresentRules present =
         new PresentRules(
             () -> presentRules.equals(newRules) ? proposed : loadAccepted(presentRules));
-    RulesChanges changes =
-        RulesComparison.compare(present, proposed, state, losses, now);
+    RulesChanges changes = RulesComparison.compare(present, proposed, state, losses, now);
     return present.failure == null
         ? changes
         : new RulesChanges(

@@ -1,7 +1,5 @@
 package dev.drover.raft.ratis;
 
-import dev.drover.transport.tls.NettyProviders;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.util.BouncyCastleUtil;
 import dev.drover.format.DurableFiles;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.ReplicaDependencies;
@@ -9,6 +7,7 @@ import dev.drover.raft.engine.RaftNode;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.ratis.ReconnectingLoadBalancer.ReconnectingProvider;
+import dev.drover.transport.tls.NettyProviders;
 import dev.drover.transport.tls.TlsCredentials;
 import java.io.Closeable;
 import java.io.IOException;
@@ -39,6 +38,7 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.util.BouncyCastleUtil;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 

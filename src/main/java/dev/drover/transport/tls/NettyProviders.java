@@ -1,8 +1,8 @@
 package dev.drover.transport.tls;
 
-import java.util.stream.Stream;
 import java.lang.reflect.Field;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Keeps Netty from loading Bouncy Castle, which Drover needs only to issue certificates. Before its
@@ -16,7 +16,8 @@ public final class NettyProviders {
   private NettyProviders() {}
 
   /**
-   * Records in one copy of Netty that it has not found Bouncy Castle. Netty has no setting for that.
+   * Records in one copy of Netty that it has not found Bouncy Castle. Netty has no setting for
+   * that.
    *
    * @param bouncyCastleUtil the class {@code BouncyCastleUtil} of this copy
    */

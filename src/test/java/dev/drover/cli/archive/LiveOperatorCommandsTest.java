@@ -1,14 +1,12 @@
 package dev.drover.cli.archive;
 
-import dev.drover.cli.common.TerminalWriter;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.drover.cli.Drover;
+import dev.drover.cli.common.TerminalWriter;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
 import dev.drover.format.yaml.ClusterFileReader;
@@ -16,8 +14,10 @@ import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileReader;
 import dev.drover.transport.peer.SiteFileWriter;
+import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,7 +1,5 @@
 package dev.drover.daemon.rules;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import dev.drover.model.plan.ConfigurationChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.SchedulerLoader;
@@ -16,6 +14,7 @@ import dev.drover.model.fact.ReportedUnit;
 import dev.drover.model.fact.StartsAtBoot;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.fact.WithoutReach;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.ConfigurationChecks.Result;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -24,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

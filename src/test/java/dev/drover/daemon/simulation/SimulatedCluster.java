@@ -1,10 +1,9 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.daemon.idle.Heap;
-import java.util.HashMap;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.model.status.ClusterState;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

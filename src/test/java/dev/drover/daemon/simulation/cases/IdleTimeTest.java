@@ -102,7 +102,8 @@ class IdleTimeTest {
       cluster.cutPower("n1");
       cluster.awaitRunningElsewhere("web", "n1");
 
-      assertThat(cluster.fenceMetadataReaders()).filteredOn(node -> !node.equals("n1"))
+      assertThat(cluster.fenceMetadataReaders())
+          .filteredOn(node -> !node.equals("n1"))
           .isEqualTo(readers.stream().filter(node -> !node.equals("n1")).toList());
     }
   }

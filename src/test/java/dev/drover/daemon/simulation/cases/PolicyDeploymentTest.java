@@ -1,26 +1,24 @@
 package dev.drover.daemon.simulation.cases;
 
-import java.util.List;
-import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
-import dev.drover.daemon.simulation.Setup;
-import dev.drover.controller.TransitionPlanner;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.concurrent.atomic.AtomicInteger;
-import dev.drover.model.plan.ConfigurationChecks;
-import dev.drover.model.plan.Decision.ExecutableDecision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
+import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Setup;
+import dev.drover.model.plan.ConfigurationChecks;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.rules.upgrade.FirstReleaseCopy;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Gives a running cluster a policy. */
