@@ -34,6 +34,7 @@ import dev.drover.cli.simulation.WhyCommand;
 import dev.drover.cli.status.EventsCommand;
 import dev.drover.cli.status.QuorumCommand;
 import dev.drover.cli.status.StatusCommand;
+import dev.drover.cli.watch.WatchingStrategy;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
@@ -178,6 +179,7 @@ public final class Drover implements Runnable {
         .setErr(err)
         .setColorScheme(
             Help.defaultColorScheme(out instanceof ColorWriter ? Help.Ansi.ON : Help.Ansi.OFF))
+        .setExecutionStrategy(new WatchingStrategy(Drover::run, List.of(args).subList(0, skipped)))
         .setExecutionExceptionHandler(new ErrorReporter(args))
         .setParameterExceptionHandler(
             (error, parsedArgs) -> ErrorReporter.reportUsageError(error, args))

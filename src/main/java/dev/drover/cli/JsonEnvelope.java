@@ -49,11 +49,12 @@ final class JsonEnvelope {
     PrintWriter out = command.getOut();
     var err = new Diagnostics.ErrorRecorder(command.getErr());
     command.setErr(err).setOut(new PrintWriter(new Output(out), true));
+    CommandLine.IExecutionStrategy strategy = command.getExecutionStrategy();
     command.setExecutionStrategy(
         parsed -> {
           List<CommandLine> path = parsed.asCommandLineList();
           isWrapped = path.get(path.size() - 1).getMixins().containsKey(MIXIN);
-          return new CommandLine.RunLast().execute(parsed);
+          return strategy.execute(parsed);
         });
     int exitCode = command.execute(args);
     if (isWrapped || (exitCode != 0 && !hasOwnOutput)) {

@@ -34,6 +34,16 @@ public final class ColorWriter extends TerminalWriter {
         : new TerminalWriter(stream);
   }
 
+  /** Creates a writer for which text is formatted and coloured as for another one. */
+  public static PrintWriter like(PrintWriter model, OutputStream stream) {
+    if (model instanceof ColorWriter) {
+      return new ColorWriter(stream);
+    }
+    return model instanceof TerminalWriter
+        ? new TerminalWriter(stream)
+        : new PrintWriter(stream, true, StandardCharsets.UTF_8);
+  }
+
   /** Checks one stream, which {@link System#console()} cannot do. */
   private static boolean isTerminal(Path link) {
     try {

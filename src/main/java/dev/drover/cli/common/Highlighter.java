@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
  */
 public enum Highlighter {
   DIAGNOSTICS("^error:", "^warning:", "^hint:", Colors.CYAN),
+  CHANGES("^- .*", "(?!)", "^\\+ .*", Colors.GREEN),
   TEST_RESULTS(
       "^ *(?:FAILED|SAFETY VIOLATION|ERROR):|(?<=scenario |scenarios |expectations )failed\\b",
       "could not be read",

@@ -6,6 +6,8 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.UsageException;
+import dev.drover.cli.watch.WatchOption;
+import dev.drover.cli.watch.Watchable;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
 import dev.drover.model.status.ClusterState;
@@ -24,8 +26,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -200,7 +204,7 @@ public final class RulesCommand implements Callable<Integer> {
         "Warnings point out rules that compile, but are probably wrong."
       },
       footer = "  drover rules check my-rules")
-  static final class CheckCommand implements Callable<Integer> {
+  static final class CheckCommand implements Callable<Integer>, Watchable {
     @Parameters(
         paramLabel = "DIR",
         arity = "0..1",
@@ -210,6 +214,10 @@ public final class RulesCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it before the call
     @ParentCommand
     private RulesCommand parent;
+
+    @SuppressWarnings("UnusedVariable") // picocli reads it
+    @Mixin
+    private WatchOption watch = new WatchOption();
 
     @Spec private CommandSpec spec;
 
@@ -223,8 +231,22 @@ public final class RulesCommand implements Callable<Integer> {
     private boolean isStrict;
 
     @Override
+    public List<Path> watchedInputs() {
+      return Stream.ofNullable(cluster).toList();
+    }
+
+    @Override
+    public Optional<Path> watchedRules() {
+      return Optional.of(checkedFolder());
+    }
+
+    private Path checkedFolder() {
+      return folder != null ? folder : parent.folder();
+    }
+
+    @Override
     public Integer call() throws IOException, InputException {
-      Path checkedFolder = folder != null ? folder : parent.folder();
+      Path checkedFolder = checkedFolder();
       RuleEngine engine = RuleEngine.load(checkedFolder);
       engine.openSession().close();
       PrintWriter err = spec.commandLine().getErr();

@@ -4,6 +4,8 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
+import dev.drover.cli.watch.WatchOption;
+import dev.drover.cli.watch.Watchable;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
 import dev.drover.model.DurationParser;
@@ -18,7 +20,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,7 +42,7 @@ import picocli.CommandLine.Spec;
     },
     sortOptions = false,
     footer = {"  drover explore cluster.yaml", "  drover explore --faults 2 --max-sequences 50"})
-public final class ExploreCommand implements Callable<Integer> {
+public final class ExploreCommand implements Callable<Integer>, Watchable {
   private static final int MAX_FAULTS = 10;
   private static final int MAX_SEQUENCES = 5_000_000;
   private static final int MAX_THREADS = 256;
@@ -107,7 +112,26 @@ public final class ExploreCommand implements Callable<Integer> {
   @Option(names = "--fencing-requests", description = "Also try `stonith fence` on each node.")
   private boolean triesFencingRequests;
 
+  @SuppressWarnings("UnusedVariable") // picocli reads it
+  @Mixin
+  private WatchOption watch = new WatchOption();
+
   @Spec private CommandSpec spec;
+
+  @Override
+  public List<Path> watchedInputs() {
+    return Stream.concat(Stream.ofNullable(file), Stream.ofNullable(invariantsFile)).toList();
+  }
+
+  @Override
+  public Optional<Path> watchedRules() {
+    return Optional.ofNullable(rulesFolder);
+  }
+
+  @Override
+  public boolean showsProgress() {
+    return true;
+  }
 
   @Override
   public Integer call() throws IOException, InputException {

@@ -9,6 +9,8 @@ import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.TerminalWriter;
 import dev.drover.cli.common.UsageException;
+import dev.drover.cli.watch.WatchOption;
+import dev.drover.cli.watch.Watchable;
 import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.InputException;
@@ -30,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -59,7 +62,7 @@ import picocli.CommandLine.TypeConversionException;
       "  drover simulate cluster.yaml",
       "  drover simulate --node-fail node1 --explain cluster.yaml"
     })
-public final class SimulateCommand implements Callable<Integer> {
+public final class SimulateCommand implements Callable<Integer>, Watchable {
   private static final int MAX_WARM_UP_SECONDS = 3_600;
 
   private static final Set<String> SAVE_OPTIONS =
@@ -183,6 +186,10 @@ public final class SimulateCommand implements Callable<Integer> {
           "Write NAME.summary (or NAME.html), NAME.dot and NAME.scores for each input, NAME.stopped (with text) about resources that do not run, NAME.warnings about settings that have no effect, and NAME.error if it fails. NAME is the name of the input, prefixed with its directory if that name is taken.")
   private @Nullable Path outputFolder;
 
+  @SuppressWarnings("UnusedVariable") // picocli reads it
+  @Mixin
+  private WatchOption watch = new WatchOption();
+
   @Spec private CommandSpec spec;
 
   /**
@@ -203,6 +210,16 @@ public final class SimulateCommand implements Callable<Integer> {
         }
       }
     }
+  }
+
+  @Override
+  public List<Path> watchedInputs() {
+    return new ScenarioSelection().takeLines(paths);
+  }
+
+  @Override
+  public Optional<Path> watchedRules() {
+    return Optional.ofNullable(rulesFolder);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.drover.cli.simulation;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.watch.InputSources;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.PrintableText;
@@ -183,29 +184,13 @@ final class TestSuite {
           .forEach(scenario -> checkExpectations(path, scenario));
       return new TestFile(
           scenarios.stream().map(scenario -> new Test(path, scenario, !files.isEmpty())).toList(),
-          withOthers(
-              path,
-              scenarios.stream()
-                  .flatMap(
-                      scenario ->
-                          Stream.ofNullable(scenario.origin().clusterFile()).map(Path::of))),
+          InputSources.of(path, scenarios),
           null);
     } catch (InputException invalid) {
-      // A cluster file that is missing will probably be created next to the test.
-      Stream<Path> named =
-          invalid.problems().stream()
-              .map(InputProblem::source)
-              .flatMap(name -> Stream.of(Path.of(name), path.resolveSibling(name)));
-      return new TestFile(List.of(), withOthers(path, named), invalid);
+      return new TestFile(List.of(), InputSources.ofInvalid(path, invalid), invalid);
     } catch (IOException unreadable) {
-      return new TestFile(List.of(), withOthers(path, Stream.empty()), unreadable);
+      return new TestFile(List.of(), InputSources.of(path, List.of()), unreadable);
     }
-  }
-
-  private static Set<Path> withOthers(Path file, Stream<Path> others) {
-    return Stream.concat(Stream.of(file), others)
-        .map(FileWatcher::identity)
-        .collect(Collectors.toSet());
   }
 
   private void checkExpectations(Path file, Scenario scenario) {

@@ -1,12 +1,9 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.cli.watch.WatchLoop;
 import dev.drover.format.InputException;
-import dev.drover.format.PrintableText;
-import dev.drover.rules.RuleEngine;
-import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.scheduler.Scheduler;
 import java.io.IOException;
@@ -14,19 +11,14 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code drover test --watch}: runs the tests again whenever a file is saved. */
 final class TestWatch {
-  private static final int MAX_FILES_NAMED = 3;
-
   private final TestSuite suite;
-  private final Path builtInRules = DefaultScheduler.installationFolder().resolve("rules");
   private final Path rules;
-  private final FileWatcher watcher;
-  private final PrintWriter out;
+  private final WatchLoop loop;
   private final PrintWriter err;
 
   /** Null until the current rules were loaded. */
@@ -35,52 +27,20 @@ final class TestWatch {
   TestWatch(TestSuite suite, List<Path> paths, Path rules, PrintWriter out, PrintWriter err) {
     this.suite = suite;
     this.rules = rules;
-    this.out = out;
     this.err = err;
-    // A policy extends the built-in rules, which can be edited in a checkout.
-    watcher =
-        new FileWatcher(
-            Stream.concat(paths.stream(), Stream.of(rules, builtInRules)).distinct().toList());
+    loop = new WatchLoop(Stream.concat(paths.stream(), Stream.of(rules)).toList(), out);
   }
 
   /** Runs until the process ends, the thread is interrupted, or nobody reads the output. */
   void run() {
-    try {
-      runTests();
-      warmUpCompiler();
-      while (!out.checkError()) {
-        if (!watcher.hasChanges()) {
-          out.println("Watching for changes. Press Ctrl-C to exit.");
-          out.flush();
-        }
-        apply(watcher.awaitChanges());
-        runTests();
-      }
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-    }
+    loop.run(
+        changed -> {
+          forget(changed);
+          runTests();
+        });
   }
 
-  private void warmUpCompiler() {
-    try {
-      RuleEngine.warmUpCompiler(builtInRules);
-    } catch (InvalidRulesException reportedByTests) {
-      // The attempt has loaded most of the compiler, too.
-    }
-  }
-
-  private void apply(Set<Path> changed) {
-    Path here = FileWatcher.identity(Path.of(""));
-    String names =
-        changed.stream()
-            .limit(MAX_FILES_NAMED)
-            .map(file -> (file.startsWith(here) ? here.relativize(file) : file).toString())
-            .collect(Collectors.joining(", "));
-    int others = changed.size() - MAX_FILES_NAMED;
-    out.println();
-    out.println(
-        "Changed: " + PrintableText.inLine(names) + (others > 0 ? " and " + others + " more" : ""));
-    out.flush();
+  private void forget(Set<Path> changed) {
     suite.forgetFiles(changed);
     if (changed.stream().anyMatch(TestWatch::affectsRules)) {
       scheduler = null;
@@ -94,16 +54,16 @@ final class TestWatch {
 
   private void runTests() {
     try {
-      suite.run(this::loadScheduler, watcher::hasChanges);
+      suite.run(this::loadScheduler, loop::hasChanges);
     } catch (InputException | IOException | RuntimeException failure) {
       Diagnostics.error(err, failure);
     }
-    watcher.alsoWatch(suite.sources());
+    loop.alsoWatch(suite.sources());
   }
 
   private Scheduler loadScheduler() {
     // From now on, a cluster file may change after it was read.
-    watcher.alsoWatch(suite.sources());
+    loop.alsoWatch(suite.sources());
     Scheduler loaded =
         scheduler == null ? SchedulerLoader.loadInBackground(rules, err).get() : scheduler;
     scheduler = loaded;

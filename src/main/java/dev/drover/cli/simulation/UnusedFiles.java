@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.watch.FileWatcher;
 import dev.drover.format.FolderWalk;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.Prose;

@@ -8,6 +8,8 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.StatePositionReader;
+import dev.drover.cli.watch.WatchOption;
+import dev.drover.cli.watch.Watchable;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.daemon.recording.RecordingSummary;
@@ -34,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,7 +63,7 @@ import picocli.CommandLine.Spec;
       "  drover why web --at now",
       "  drover why node1 cluster.yaml"
     })
-public final class WhyCommand implements Callable<Integer> {
+public final class WhyCommand implements Callable<Integer>, Watchable {
   public static final String SUBJECT_LABEL = "RESOURCE|NODE";
 
   private static final int MAX_FILES_NAMED = 3;
@@ -105,7 +108,21 @@ public final class WhyCommand implements Callable<Integer> {
 
   @Mixin private SiteOption site = new SiteOption();
 
+  @SuppressWarnings("UnusedVariable") // picocli reads it
+  @Mixin
+  private WatchOption watch = new WatchOption();
+
   @Spec private CommandSpec spec;
+
+  @Override
+  public List<Path> watchedInputs() {
+    return new ScenarioSelection().takeLines(Stream.ofNullable(file).toList());
+  }
+
+  @Override
+  public Optional<Path> watchedRules() {
+    return Optional.ofNullable(rulesFolder);
+  }
 
   @Override
   public Integer call() throws IOException, InputException {

@@ -1,4 +1,4 @@
-package dev.drover.cli.simulation;
+package dev.drover.cli.watch;
 
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Finds changes of rule files, tests and cluster files. It compares their attributes periodically.
  * Unlike notifications, that also works for renamed directories, links and network file systems.
  */
-final class FileWatcher {
+public final class FileWatcher {
   private static final Pattern WATCHED_NAME = Pattern.compile("(?is)[^.].*\\.(drl|feature|ya?ml)");
   private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(2);
@@ -53,7 +53,7 @@ final class FileWatcher {
   }
 
   /** Returns the form of a path in which changes are reported. */
-  static Path identity(Path path) {
+  public static Path identity(Path path) {
     return path.toAbsolutePath().normalize();
   }
 
