@@ -1,31 +1,39 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.SwitchoverId;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.core.NodeContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
- * Removes overrides that have expired, while this member leads. The end is in the replicated state,
- * so that the next leader also knows it. On the event loop only.
+ * Removes overrides that have expired or whose switchover is over, while this member leads. The end
+ * is in the replicated state, so that the next leader also knows it. On the event loop only.
  */
 final class EndedOverrideRemover {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   /** The author of the removals. */
-  private static final String AUTHOR = "drover";
+  static final String AUTHOR = "drover";
 
   private final NodeContext context;
   private final StoredConfiguration stored;
   private final BooleanSupplier isLeader;
+  private final SwitchoverFinisher switchovers;
   private boolean isRemoving;
 
-  EndedOverrideRemover(NodeContext context, StoredConfiguration stored, BooleanSupplier isLeader) {
+  EndedOverrideRemover(
+      NodeContext context,
+      StoredConfiguration stored,
+      BooleanSupplier isLeader,
+      SwitchoverFinisher switchovers) {
     this.context = context;
     this.stored = stored;
     this.isLeader = isLeader;
+    this.switchovers = switchovers;
   }
 
   /** Checks regularly from now on. */
@@ -37,11 +45,15 @@ final class EndedOverrideRemover {
     if (isRemoving || !isLeader.getAsBoolean()) {
       return;
     }
-    List<ConfigurationOverride> removals =
-        stored.snapshot().overrides().stream()
+    switchovers.check();
+    List<ConfigurationOverride> overrides = stored.snapshot().overrides();
+    Stream<ConfigurationOverride> expired =
+        overrides.stream()
             .map(override -> override.removalIfEnded(context.clock().instant()))
-            .flatMap(Optional::stream)
-            .toList();
+            .flatMap(Optional::stream);
+    Stream<ConfigurationOverride> abandoned =
+        SwitchoverId.findAbandonedBans(overrides).stream().map(ConfigurationOverride::exactRemoval);
+    List<ConfigurationOverride> removals = Stream.concat(expired, abandoned).distinct().toList();
     if (!removals.isEmpty()) {
       isRemoving = true;
       stored.changeOverrides(removals, AUTHOR, response -> isRemoving = false);

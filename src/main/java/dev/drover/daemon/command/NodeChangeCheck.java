@@ -2,6 +2,7 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.controller.state.ListedNodes;
+import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
@@ -51,6 +52,7 @@ final class NodeChangeCheck {
     NewNode arriving = command.arriving();
     String leaving = command.leaving();
     return (arriving == null ? Optional.<String>empty() : findConflict(arriving, remaining))
+        .or(() -> SafeToRunTwiceCheck.findSplit(leader.state()))
         .or(() -> findSizeProblem(command, list, remaining, result))
         .or(() -> leaving == null ? Optional.empty() : findRemovalProblem(leaving, list, leader))
         .or(() -> findNodeProblem(command, list));

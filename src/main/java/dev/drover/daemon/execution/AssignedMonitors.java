@@ -10,9 +10,11 @@ import dev.drover.model.status.OperationResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -248,6 +250,17 @@ final class AssignedMonitors {
                     () -> earlyRunFinished(monitor, runCount, result.operationResult())));
       }
     }
+  }
+
+  /** Makes a further call for each resource whose monitor runs, and ignores its result. */
+  void runOnce(Function<AgentCall, Optional<AgentCall>> variant) {
+    monitorsByKey.values().stream()
+        .filter(monitor -> monitor.recurring != null)
+        .flatMap(
+            monitor ->
+                variant.apply(ResourceOperationQueue.toAgentCall(monitor.assignment)).stream())
+        .distinct()
+        .forEach(call -> agents.start(call, result -> {}));
   }
 
   /** Lets a running monitor of a resource report a failure. Returns false if there is none. */

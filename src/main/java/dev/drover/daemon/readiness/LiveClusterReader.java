@@ -8,6 +8,8 @@ import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.noquorum.PowerFencingCheck;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SafeToRunTwice;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,6 +56,16 @@ public record LiveClusterReader(
         .distinct()
         .forEach(
             name -> workingVotes.findProblem(name).ifPresent(text -> problems.put(name, text)));
-    return new MemberVotes(names, problems, isPair(), powerFencing.fenceableMembers());
+    return new MemberVotes(names, problems, isPair(), powerFencing.fenceableMembers(), readMarks());
+  }
+
+  private MemberVotes.Marks readMarks() {
+    Configuration configuration = replicatedState.current().state().configuration();
+    if (failover.mayTakeOverWithoutFencing(configuration)) {
+      return MemberVotes.Marks.REPLACE_FENCING;
+    }
+    return SafeToRunTwice.isMeantToReplaceFencing(configuration)
+        ? MemberVotes.Marks.INSUFFICIENT
+        : MemberVotes.Marks.UNUSED;
   }
 }

@@ -19,6 +19,7 @@ import dev.drover.model.fact.ProbesRequested;
 import dev.drover.model.fact.Quorum;
 import dev.drover.model.fact.RemoteNodeReported;
 import dev.drover.model.fact.SelfFencingNode;
+import dev.drover.model.fact.TakenOverWithoutFencing;
 import dev.drover.model.fact.Ticket;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.fact.WorkerSession;
@@ -65,6 +66,9 @@ final class ClusterFacts {
       }
       if (node.kind() != NodeKind.GUEST && !deviceReach.covers(node.name())) {
         facts.add(new NoFencingDevice(node.id()));
+      }
+      if (report != null && report.has(NodeFlag.SPLIT_INDEX)) {
+        facts.add(new TakenOverWithoutFencing(node.id()));
       }
       if (report != null && report.selfFencingTimeMs() > 0) {
         facts.add(new SelfFencingNode(node.id(), report.selfFencingTimeMs()));
