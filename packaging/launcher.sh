@@ -159,6 +159,16 @@ choose_options() {
   esac
 }
 
+# Commands map the archive at its own address, because moving it takes longer than Java's start. Servers keep a random address.
+# Unless it is named, Java opens every jar in search of a provider of sockets
+add_command_options() {
+  case ${1:-} in
+    daemon | witness | worker | agent | demo | console) return ;;
+  esac
+  options="$options -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
+  options="$options -Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"
+}
+
 # Java encodes arguments, variables and file names as the locale says, and replaces other characters by `?`. Daemons always
 # use UTF-8, so that agents get the same parameters on every node. Commands keep the user's encoding, unless it is ASCII.
 # LANGUAGE overrides the locale, and would translate the errors of the C library, which Java tells apart only by their text
@@ -188,7 +198,13 @@ start() {
   choose_version_options
   update_archive "$@"
   choose_options "$@"
-  set -- $permissions -Xshare:auto "-Ddrover.home=$home" "-Ddrover.java=$java" ${DROVER_JAVA_OPTIONS:-} -jar "$jar" "$@"
+  add_command_options "$@"
+  case $* in
+    # without `-jar`, Java need not open the jar at all
+    status | 'status --check') set -- "-Ddrover.cache=$cache" -cp "$jar" dev.drover.cli.Drover "$@" ;;
+    *) set -- -jar "$jar" "$@" ;;
+  esac
+  set -- $permissions -Xshare:auto "-Ddrover.home=$home" "-Ddrover.java=$java" ${DROVER_JAVA_OPTIONS:-} "$@"
   # Java ignores an archive that does not fit, and need not say so
   [ -r "$archive" ] && set -- "-XX:SharedArchiveFile=$archive" '-Xlog:cds*=off' "$@"
   # shellcheck disable=SC2086 # options are words

@@ -2,15 +2,12 @@ package dev.drover.cli;
 
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.DurableFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Runs the daily commands, so that the launcher can archive the classes that they load. */
 public final class ClassArchiveTraining {
@@ -59,9 +56,7 @@ public final class ClassArchiveTraining {
     run("events", "--site", site);
     run("node", "standby", "a", "--site", site);
     run("resource", "disable", "web", "-f", cluster);
-    MessageCodec.decodeResponseData(
-        MessageCodec.encode(
-            new ChangePreview(false, List.of(), List.of()).toResponse("").result()));
+    LocalCommandTraining.run(Path.of(site));
   }
 
   private static void run(String... args) {

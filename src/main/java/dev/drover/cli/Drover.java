@@ -4,6 +4,7 @@ import dev.drover.change.InterruptionNotice;
 import dev.drover.cli.common.ColorWriter;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.cli.configuration.AlertCommand;
 import dev.drover.cli.configuration.AttributeCommand;
@@ -32,10 +33,14 @@ import dev.drover.cli.simulation.SimulateCommand;
 import dev.drover.cli.simulation.TestCommand;
 import dev.drover.cli.simulation.WhyCommand;
 import dev.drover.cli.status.EventsCommand;
+import dev.drover.cli.status.MinimalStatusClient;
 import dev.drover.cli.status.QuorumCommand;
 import dev.drover.cli.status.StatusCommand;
 import dev.drover.cli.watch.WatchingStrategy;
+import dev.drover.format.InputException;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +123,11 @@ public final class Drover implements Runnable {
 
   /** These are found without loading all other commands. */
   private static final Map<String, Class<?>> COMMON_COMMANDS =
-      Map.of("simulate", SimulateCommand.class, "status", StatusCommand.class);
+      Map.of(
+          "simulate", SimulateCommand.class,
+          "status", StatusCommand.class,
+          "resource", ResourceCommand.class,
+          "node", NodeCommand.class);
 
   @Spec private CommandSpec spec;
 
@@ -128,13 +137,22 @@ public final class Drover implements Runnable {
       System.out.println(new Version().getVersion()[0]);
       return;
     }
+    PrintWriter out = ColorWriter.open(System.out, 1);
+    PrintWriter err = ColorWriter.open(System.err, 2);
+    if (MinimalStatusClient.accepts(args)) {
+      String cache = System.getProperty("drover.cache");
+      System.exit(
+          run(
+              new MinimalStatusClient(
+                  new SiteOption(), cache == null ? null : Path.of(cache), args),
+              out,
+              err));
+    }
     SchedulerLoader.preloadIfSimulating(args);
     // Otherwise picocli searches all libraries for Groovy, and loads converters that no option
     // needs.
     System.setProperty("picocli.disable.closures", "true");
     System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
-    PrintWriter out = ColorWriter.open(System.out, 1);
-    PrintWriter err = ColorWriter.open(System.err, 2);
     AtomicBoolean isEndExpected =
         new AtomicBoolean(args.length > 0 && JsonEnvelope.SERVERS.contains(args[0]));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> reportEnd(isEndExpected.get(), err)));
@@ -149,20 +167,28 @@ public final class Drover implements Runnable {
     }
   }
 
+  /** Prints the status or an error, and returns the exit code. */
+  static int run(MinimalStatusClient client, PrintWriter out, PrintWriter err) {
+    try {
+      return client.run(out, err);
+    } catch (IOException | InputException | RuntimeException | Error failure) {
+      return ErrorReporter.report(failure, err);
+    }
+  }
+
   /** Runs one command, and returns its exit code. */
   public static int run(PrintWriter out, PrintWriter err, String... givenArgs) {
     boolean isSimulation = givenArgs.length > 0 && givenArgs[0].equals("simulate");
     String[] args = isSimulation ? givenArgs : PacemakerArguments.normalize(givenArgs);
     Class<?> named = args.length == 0 ? null : findCommand(args[0]);
     boolean showsHelp = Stream.of(args).anyMatch(HELP_OPTIONS::contains);
-    boolean runsAlone = named != null && !showsHelp;
-    CommandLine command =
-        runsAlone
-            ? new CommandLine(named).setCommandName("drover " + args[0])
-            : named != null || (showsHelp && args.length == 1)
-                ? outline(named)
-                : new CommandLine(new Drover());
-    return execute(command, out, err, args, runsAlone ? 1 : 0);
+    if (named != null && !showsHelp) {
+      CommandLine branch = CommandBranch.create(named, List.of(args).subList(1, args.length));
+      return execute(branch.setCommandName("drover " + args[0]), out, err, args, 1);
+    }
+    boolean needsOutline = named != null || (showsHelp && args.length == 1);
+    CommandLine command = needsOutline ? outline(named) : new CommandLine(new Drover());
+    return execute(command, out, err, args, 0);
   }
 
   /**
@@ -241,8 +267,7 @@ public final class Drover implements Runnable {
       return common;
     }
     for (Class<?> type : Drover.class.getAnnotation(Command.class).subcommands()) {
-      Command command = type.getAnnotation(Command.class);
-      if (command.name().equals(name) || List.of(command.aliases()).contains(name)) {
+      if (CommandBranch.hasName(type.getAnnotation(Command.class), name)) {
         return COMMANDS_ABOUT_OTHERS.contains(type) ? null : type;
       }
     }

@@ -106,6 +106,26 @@ class LauncherTest {
   }
 
   @Test
+  void onlyCommandsMapTheArchiveAtAFixedAddress() throws Exception {
+    start("resource", "enable", "web");
+    assertThat(lastCall()).contains("-XX:ArchiveRelocationMode=0");
+    for (String server : List.of("daemon", "witness", "worker", "agent", "demo", "console")) {
+      start(server);
+      assertThat(lastCall()).doesNotContain("ArchiveRelocationMode");
+    }
+  }
+
+  @Test
+  void statusMayRememberItsRouteBesideTheArchive() throws Exception {
+    start("status", "--check");
+    assertThat(lastCall())
+        .contains("-Ddrover.cache=" + archive().getParent() + " ")
+        .endsWith("drover.jar dev.drover.cli.Drover status --check");
+    start("status", "--full");
+    assertThat(lastCall()).endsWith("drover.jar status --full");
+  }
+
+  @Test
   void daemonsIgnoreControlGroups() throws Exception {
     for (String node : List.of("daemon", "witness", "agent", "demo")) {
       start(node);
@@ -156,8 +176,8 @@ class LauncherTest {
     }
 
     Files.writeString(second, "JAVA_HOME=/overridden\n");
-    start(installed.resolve("drover"), "status");
-    assertTrue(lastCall().endsWith("drover.jar status"), lastCall());
+    start(installed.resolve("drover"), "events");
+    assertTrue(lastCall().endsWith("drover.jar events"), lastCall());
   }
 
   @Test

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** A writer for a terminal that shows colours. {@link Highlighter} colours text for no other. */
 public final class ColorWriter extends TerminalWriter {
-  ColorWriter(OutputStream stream) {
+  public ColorWriter(OutputStream stream) {
     super(stream);
   }
 

@@ -1,6 +1,5 @@
 package dev.drover.cli.common;
 
-import dev.drover.change.FailedCommandException;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.daemon.command.client.CommandClient;
@@ -42,26 +41,18 @@ public record CommandSender(CommandClient client, PrintWriter out, PrintWriter e
     return isSilent ? print("done") : print(response);
   }
 
-  /**
-   * Prints a response: to standard output if the command succeeded, else to standard error.
-   *
-   * @return the exit code of the response
-   */
+  /** Prints a response or its error, and returns its exit code. */
   public int print(ClusterMessage.CommandResponse response) {
-    if (response.exitCode() == ExitCode.OK.number()) {
-      return print(response.text());
-    }
-    Diagnostics.error(err, FailedCommandException.describe(response));
-    return response.exitCode();
+    return printer().print(response);
   }
 
   /** Prints the result of a command that succeeded. */
   public int print(String result) {
-    if (!result.isEmpty()) {
-      out.println(Highlighter.DIAGNOSTICS.apply(result.stripTrailing(), out));
-      out.flush();
-    }
-    return ExitCode.OK.number();
+    return printer().print(result);
+  }
+
+  public ResponsePrinter printer() {
+    return new ResponsePrinter(out, err);
   }
 
   /** Prints a warning. */

@@ -4,9 +4,15 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command that needs one of its subcommands. */
+/** A command that needs one of its subcommands, and has no options or parameters of its own. */
 public abstract class CommandWithSubcommands implements Runnable {
   @Spec protected CommandSpec spec;
+
+  /** Describes this command without reading its annotations, which would create all subcommands. */
+  public final CommandSpec createSpecWithoutSubcommands() {
+    spec = CommandSpec.wrapWithoutInspection(this);
+    return spec;
+  }
 
   @Override
   public final void run() {

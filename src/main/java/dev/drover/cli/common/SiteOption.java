@@ -4,6 +4,7 @@ import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.socket.CommandSocket;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeDirectory;
+import dev.drover.daemon.core.NodeListFile;
 import dev.drover.format.InputException;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,9 +35,15 @@ public final class SiteOption {
 
   /** Creates an option with a value, for a command that declares the option itself. */
   public static SiteOption of(Path file, CommandSpec spec) {
+    SiteOption site = of(file);
+    site.spec = spec;
+    return site;
+  }
+
+  /** Creates an option with a value, outside a command. Its senders need explicit writers. */
+  public static SiteOption of(Path file) {
     SiteOption site = new SiteOption();
     site.file = file;
-    site.spec = spec;
     return site;
   }
 
@@ -69,6 +77,17 @@ public final class SiteOption {
         operator,
         selected.role() == PeerRole.MEMBER ? CommandSocket.in(selected.dataFolder()) : null,
         operatorFile::tryToFollow);
+  }
+
+  /** Returns all files on which {@link #createClient} depends, including missing ones. */
+  public List<Path> clientFiles() {
+    Path selected = file();
+    Path operator = new SiteFile(selected).ofOperator().path();
+    return List.of(
+        selected,
+        NodeListFile.beside(selected).path(),
+        operator,
+        NodeListFile.beside(operator).path());
   }
 
   /** Logs it if the node of a site file is known to be removed, and returns whether it is. */

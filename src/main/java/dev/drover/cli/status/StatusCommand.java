@@ -2,7 +2,6 @@ package dev.drover.cli.status;
 
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
-import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.ReadinessQuery;
 import dev.drover.cli.common.Seconds;
 import dev.drover.cli.common.SiteOption;
@@ -94,15 +93,13 @@ public final class StatusCommand implements Callable<Integer> {
           "found `--ready` without `--check`\nhint: use `drover status --check --ready`");
     }
     ShowStatus request =
-        format == Format.XML
-            ? ShowStatus.XML
-            : new ShowStatus(format == Format.JSON, full, check, null, false, check);
+        format == Format.XML ? ShowStatus.XML : request(format == Format.JSON, full, check);
     Integer seconds = watchSeconds;
     CommandSender sender = site.createSender();
     if (seconds == null) {
       try {
         boolean isReady = !needsReadiness || ReadinessQuery.ask(sender).succeeded();
-        int exitCode = print(sender, sender.send(request));
+        int exitCode = print(sender, request, sender.send(request));
         return exitCode == CommandResponse.OK && !isReady ? CommandResponse.REJECTED : exitCode;
       } catch (IOException unreachable) {
         printErrorAsXml(sender, String.valueOf(unreachable.getMessage()));
@@ -140,15 +137,17 @@ public final class StatusCommand implements Callable<Integer> {
     return sender.print(PrintableText.of(JsonValues.select(status, List.of(pointers))));
   }
 
-  private int print(CommandSender sender, CommandResponse response) {
-    if (response.exitCode() > (check ? CommandResponse.REJECTED : CommandResponse.OK)) {
+  /** Returns the request for text or JSON. */
+  static ShowStatus request(boolean isJson, boolean isFull, boolean isCheck) {
+    return new ShowStatus(isJson, isFull, isCheck, null, false, isCheck);
+  }
+
+  private int print(CommandSender sender, ShowStatus request, CommandResponse response) {
+    StatusPrinter printer = new StatusPrinter(request, sender.printer());
+    if (printer.isError(response)) {
       printErrorAsXml(sender, response.text());
-      return sender.print(response);
     }
-    String text = PrintableText.of(response.text());
-    sender.print(
-        format != Format.TEXT ? text : Highlighter.STATUS.apply(text, spec.commandLine().getOut()));
-    return response.exitCode();
+    return printer.print(response);
   }
 
   /** Prints a document even if there is no status, as {@code crm_mon} does. */
@@ -176,7 +175,7 @@ public final class StatusCommand implements Callable<Integer> {
       } else if (!isFirst) {
         out.println();
       }
-      print(sender, response);
+      print(sender, request, response);
       Thread.sleep(interval.toMillis());
     }
   }

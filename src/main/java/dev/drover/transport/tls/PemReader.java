@@ -25,8 +25,9 @@ public final class PemReader {
   /** Far more than a chain of certificates needs. */
   private static final int MAX_FILE_BYTES = 256 * 1024;
 
-  private static final Pattern PRIVATE_KEY =
-      Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----");
+  /** Compiled at each use, because a command on a member reads no key. */
+  private static final String PRIVATE_KEY =
+      "-----BEGIN PRIVATE KEY-----([^-]*)-----END PRIVATE KEY-----";
 
   private static final Map<String, String> SIGNATURE_ALGORITHMS =
       Map.of("EC", "SHA256withECDSA", "RSA", "SHA256withRSA", "EdDSA", "EdDSA");
@@ -85,7 +86,8 @@ public final class PemReader {
    */
   public static PrivateKey parseKey(Path file, byte[] content, X509Certificate certificate)
       throws GeneralSecurityException {
-    Matcher block = PRIVATE_KEY.matcher(new String(content, StandardCharsets.US_ASCII));
+    Matcher block =
+        Pattern.compile(PRIVATE_KEY).matcher(new String(content, StandardCharsets.US_ASCII));
     String algorithm = certificate.getPublicKey().getAlgorithm();
     if (!block.find() || !SIGNATURE_ALGORITHMS.containsKey(algorithm)) {
       throw new GeneralSecurityException(

@@ -87,7 +87,9 @@ class CommandWatchTest {
 
   @Test
   void exploreMarksChangedRows() throws IOException {
-    assertThat(start("explore --max-sequences=3 --rules DIR/policy --output-dir DIR/out DIR/cluster.txt"))
+    assertThat(
+            start(
+                "explore --max-sequences=3 --rules DIR/policy --output-dir DIR/out DIR/cluster.txt"))
         .containsPattern("a loses power +moves to b");
     save("policy/3-score/own.drl", BAN);
     assertThat(nextReport()).containsPattern("(?m)^\\+ b loses power +moves to c");

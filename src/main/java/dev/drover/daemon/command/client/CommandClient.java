@@ -6,12 +6,11 @@ import dev.drover.change.InterruptionNotice;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.daemon.command.socket.CommandSocket;
+import dev.drover.daemon.command.socket.CommandSocket.EncodedResponse;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -54,13 +53,33 @@ public final class CommandClient {
     return site;
   }
 
+  /** Returns the route to the daemon of this machine; null if commands need the network. */
+  public @Nullable LocalRoute localRoute() {
+    if (socket == null) {
+      return null;
+    }
+    LocalRoute route = new LocalRoute(socket, site.tls().certificate(), site.tls().key());
+    return route.hasCredentials() ? route : null;
+  }
+
+  /** Returns whether a response has a later list of nodes than the site file. */
+  public boolean hasLaterNodes(ClusterMessage.CommandResponse response) {
+    return findLaterNodes(site, response) != null;
+  }
+
+  private static @Nullable NodeList findLaterNodes(
+      SiteConfiguration site, ClusterMessage.CommandResponse response) {
+    NodeList nodes = response.result().nodes();
+    return nodes != null && nodes.version() > site.nodeList().version() ? nodes : null;
+  }
+
   /**
    * Opens a session for several commands. The first command waits for a connection.
    *
    * @throws IOException if the certificate cannot be read
    */
   public CommandSession open() throws IOException {
-    return new CommandSession(site, socket, onLaterNodes);
+    return new CommandSession(site, localRoute(), onLaterNodes);
   }
 
   /**
@@ -84,27 +103,38 @@ public final class CommandClient {
   }
 
   /**
+   * Completes a request for the status that the caller has already tried on the {@link
+   * #localRoute}. The result is that of {@link #send}.
+   *
+   * @param local the response of this machine's daemon; null if it has not taken the request
+   */
+  public ClusterMessage.CommandResponse complete(
+      OperatorRequest.ShowStatus request, @Nullable EncodedResponse local) throws IOException {
+    OperatorRequest.Encoded encoded = request.encode();
+    try (CommandSession session = open()) {
+      return LegacyResponseAdapter.exchange(
+          request, same -> session.complete(encoded.verb(), encoded.arguments().values(), local));
+    }
+  }
+
+  /**
    * Sends several commands of one operator. Each goes to the daemon of this machine if that admits
    * the operator, and otherwise over the network. Thread-safe.
    */
   public static final class CommandSession implements ClusterSession {
-    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(70);
-
     private final SiteConfiguration site;
-    private final @Nullable CommandSocket socket;
+    private final @Nullable LocalRoute route;
     private final Consumer<NodeList> onLaterNodes;
     private @Nullable NetworkSession network;
 
     private CommandSession(
-        SiteConfiguration site, @Nullable CommandSocket socket, Consumer<NodeList> onLaterNodes)
+        SiteConfiguration site, @Nullable LocalRoute route, Consumer<NodeList> onLaterNodes)
         throws IOException {
       this.onLaterNodes = onLaterNodes;
       this.site = site;
+      this.route = route;
       // The network reports unreadable credentials at once, before a command could be retried.
-      boolean hasCredentials =
-          Files.isReadable(site.tls().key()) && Files.isReadable(site.tls().certificate());
-      this.socket = hasCredentials ? socket : null;
-      this.network = this.socket == null ? new NetworkSession(site) : null;
+      this.network = route == null ? new NetworkSession(site) : null;
     }
 
     /**
@@ -129,18 +159,18 @@ public final class CommandClient {
     /** Sends a verb with its arguments, and returns the response as it arrives. */
     public ClusterMessage.CommandResponse sendRaw(String verb, Map<String, String> arguments)
         throws IOException {
+      return complete(verb, arguments, route == null ? null : route.send(verb, arguments));
+    }
+
+    private ClusterMessage.CommandResponse complete(
+        String verb, Map<String, String> arguments, @Nullable EncodedResponse local)
+        throws IOException {
       ClusterMessage.CommandResponse response =
-          socket == null
-              ? null
-              : socket.send(
-                  site.tls().certificate(),
-                  new ClusterMessage.CommandRequest(0, site.node(), verb, arguments),
-                  RESPONSE_TIMEOUT);
-      if (response == null) {
-        response = network().send(verb, arguments, RESPONSE_TIMEOUT);
-      }
-      NodeList nodes = response.result().nodes();
-      if (nodes != null && nodes.version() > site.nodeList().version()) {
+          local == null
+              ? network().send(verb, arguments, LocalRoute.RESPONSE_TIMEOUT)
+              : local.decode();
+      NodeList nodes = findLaterNodes(site, response);
+      if (nodes != null) {
         onLaterNodes.accept(nodes);
       }
       return response;

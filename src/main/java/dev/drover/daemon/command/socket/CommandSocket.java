@@ -35,7 +35,39 @@ public record CommandSocket(Path file, Duration greetingTimeout) {
 
   /** Returns the socket in the data directory of a member. */
   public static CommandSocket in(Path dataDirectory) {
-    return new CommandSocket(dataDirectory.resolve("commands.sock"), Duration.ofSeconds(2));
+    return at(dataDirectory.resolve("commands.sock"));
+  }
+
+  /** Returns the socket with this path. */
+  public static CommandSocket at(Path file) {
+    return new CommandSocket(file, Duration.ofSeconds(2));
+  }
+
+  /**
+   * A response whose data are not decoded yet, because decoding takes longer than the exchange.
+   *
+   * @param data JSON; empty for {@link ResponseData#EMPTY}, and null if the response has no data
+   */
+  public record EncodedResponse(int exitCode, String text, @Nullable String data) {
+    /** Returns the response with its data. */
+    public CommandResponse decode() throws IOException {
+      CommandResponse response = withoutData();
+      if (data == null) {
+        return response;
+      }
+      try {
+        return response.withData(
+            data.isEmpty()
+                ? ResponseData.EMPTY
+                : MessageCodec.decodeResponseData(data.getBytes(StandardCharsets.UTF_8)));
+      } catch (IOException invalid) {
+        throw noResponse(invalid);
+      }
+    }
+
+    public CommandResponse withoutData() {
+      return new CommandResponse(0, exitCode, text);
+    }
   }
 
   /**
@@ -44,7 +76,8 @@ public record CommandSocket(Path file, Duration greetingTimeout) {
    * @return null if the command was not sent, because no daemon admits this operator here
    * @throws IOException if there is no response; the command may have been carried out
    */
-  public @Nullable CommandResponse send(Path certificate, CommandRequest request, Duration timeout)
+  public @Nullable EncodedResponse send(
+      Path certificate, String verb, Map<String, String> arguments, Duration timeout)
       throws IOException {
     try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         SocketConversation daemon = new SocketConversation(channel)) {
@@ -52,13 +85,19 @@ public record CommandSocket(Path file, Duration greetingTimeout) {
         return null;
       }
       try {
-        daemon.send(encode(request), timeout);
-        return decodeResponse(daemon.receive(timeout));
+        daemon.send(encode(verb, arguments), timeout);
+        List<String> texts = daemon.receive(timeout);
+        return new EncodedResponse(
+            Integer.parseInt(texts.get(0)), texts.get(1), texts.size() == 2 ? null : texts.get(2));
       } catch (IOException | NumberFormatException | IndexOutOfBoundsException failure) {
-        throw new IOException(
-            "no response from the daemon of this node: " + failure.getMessage(), failure);
+        throw noResponse(failure);
       }
     }
+  }
+
+  private static IOException noResponse(Exception failure) {
+    return new IOException(
+        "no response from the daemon of this node: " + failure.getMessage(), failure);
   }
 
   private boolean isAdmitted(SocketChannel channel, SocketConversation daemon, Path certificate) {
@@ -76,9 +115,9 @@ public record CommandSocket(Path file, Duration greetingTimeout) {
     }
   }
 
-  private static List<String> encode(CommandRequest request) {
-    List<String> texts = new ArrayList<>(List.of(request.command()));
-    for (Map.Entry<String, String> argument : request.arguments().entrySet()) {
+  private static List<String> encode(String verb, Map<String, String> arguments) {
+    List<String> texts = new ArrayList<>(List.of(verb));
+    for (Map.Entry<String, String> argument : arguments.entrySet()) {
       texts.add(argument.getKey());
       texts.add(argument.getValue());
     }
@@ -109,17 +148,5 @@ public record CommandSocket(Path file, Duration greetingTimeout) {
         data.equals(ResponseData.EMPTY)
             ? ""
             : new String(MessageCodec.encode(data), StandardCharsets.UTF_8));
-  }
-
-  private static CommandResponse decodeResponse(List<String> texts) throws IOException {
-    CommandResponse response = new CommandResponse(0, Integer.parseInt(texts.get(0)), texts.get(1));
-    if (texts.size() == 2) {
-      return response;
-    }
-    String json = texts.get(2);
-    return response.withData(
-        json.isEmpty()
-            ? ResponseData.EMPTY
-            : MessageCodec.decodeResponseData(json.getBytes(StandardCharsets.UTF_8)));
   }
 }

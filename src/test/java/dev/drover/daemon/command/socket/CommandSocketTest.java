@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.Drover;
-import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
+import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.status.MinimalStatusClient;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.daemon.command.socket.CommandSocket.EncodedResponse;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerRole;
@@ -74,10 +76,9 @@ class CommandSocketTest {
   }
 
   private CommandResponse send(String sender, String verb) throws IOException {
-    return socket.send(
-        cluster.tls(sender).certificate(),
-        new CommandRequest(0, "claimed", verb, Map.of()),
-        TIMEOUT);
+    EncodedResponse response =
+        socket.send(cluster.tls(sender).certificate(), verb, Map.of(), TIMEOUT);
+    return response == null ? null : response.decode();
   }
 
   @Test
@@ -116,6 +117,33 @@ class CommandSocketTest {
   }
 
   @Test
+  void rememberedRouteOfStatusEndsWithItsOperator(@TempDir Path own) throws Exception {
+    cluster.addOperator("rob", OperatorRole.READ);
+    Path site =
+        Files.writeString(
+            own.resolve("site.yaml"), SiteFileWriter.write(cluster.site("a", PeerRole.MEMBER)));
+    Files.writeString(
+        Files.createDirectory(own.resolve("operator")).resolve("site.yaml"),
+        SiteFileWriter.write(cluster.site("rob", PeerRole.OPERATOR)));
+    Path administrator =
+        Files.writeString(
+            own.resolve("ann.yaml"), SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
+    MinimalStatusClient client = new MinimalStatusClient(SiteOption.of(site), own, "status");
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
+    for (int call = 0; call < 3; call++) {
+      assertEquals(0, client.run(out, out), output::toString);
+    }
+    assertThat(own.resolve("drover.route")).exists();
+
+    assertEquals(
+        0, Drover.run(out, out, "cluster", "operator", "remove", "rob", "--site=" + administrator));
+
+    assertEquals(1, client.run(out, out));
+    assertThat(output.toString()).contains("error: the operator `rob` was removed");
+  }
+
+  @Test
   void roleAndRemovalOfTheOperatorApply() throws Exception {
     cluster.addOperator("rita", OperatorRole.READ);
 
@@ -144,10 +172,7 @@ class CommandSocketTest {
       assertTrue(Files.exists(file));
       assertNull(
           new CommandSocket(file, TIMEOUT)
-              .send(
-                  other.tls("ann").certificate(),
-                  new CommandRequest(0, "ann", "status", Map.of()),
-                  TIMEOUT));
+              .send(other.tls("ann").certificate(), "status", Map.of(), TIMEOUT));
     }
   }
 
@@ -156,11 +181,7 @@ class CommandSocketTest {
       throws Exception {
     assertNull(send("a", "status"));
     try (TestCluster other = new TestCluster(otherDirectory, "a")) {
-      assertNull(
-          socket.send(
-              other.tls("ann").certificate(),
-              new CommandRequest(0, "ann", "status", Map.of()),
-              TIMEOUT));
+      assertNull(socket.send(other.tls("ann").certificate(), "status", Map.of(), TIMEOUT));
     }
   }
 

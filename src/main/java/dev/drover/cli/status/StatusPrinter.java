@@ -1,0 +1,27 @@
+package dev.drover.cli.status;
+
+import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.common.ResponsePrinter;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
+import dev.drover.format.PrintableText;
+
+/** Prints the response to a request for the status. */
+record StatusPrinter(ShowStatus request, ResponsePrinter printer) {
+  /** Returns whether a response has no status. The problems that a check finds are a status. */
+  boolean isError(CommandResponse response) {
+    return response.exitCode()
+        > (request.showsOnlyProblems() ? CommandResponse.REJECTED : CommandResponse.OK);
+  }
+
+  /** Prints the status or the error, and returns the exit code. */
+  int print(CommandResponse response) {
+    if (isError(response)) {
+      return printer.print(response);
+    }
+    String text = PrintableText.of(response.text());
+    boolean isForPrograms = request.isJson() || request.isXml();
+    printer.print(isForPrograms ? text : Highlighter.STATUS.apply(text, printer.out()));
+    return response.exitCode();
+  }
+}
