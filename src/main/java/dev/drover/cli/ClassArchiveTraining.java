@@ -2,12 +2,15 @@ package dev.drover.cli;
 
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.DurableFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Runs the daily commands, so that the launcher can archive the classes that they load. */
 public final class ClassArchiveTraining {
@@ -57,6 +60,9 @@ public final class ClassArchiveTraining {
     run("node", "standby", "a", "--site", site);
     run("resource", "disable", "web", "-f", cluster);
     LocalCommandTraining.run(Path.of(site));
+    MessageCodec.decodeResponseData(
+        MessageCodec.encode(
+            new ChangePreview(false, List.of(), List.of()).toResponse("").result()));
   }
 
   private static void run(String... args) {
