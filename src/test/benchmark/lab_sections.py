@@ -3,7 +3,7 @@ import json
 import subprocess
 import time
 
-from results import MeasurementError, run
+from results import MeasurementError, run, table
 
 # Scenarios that restart daemons come last, so that the others do not measure a Java that has just started.
 SCENARIOS = ("flap", "kill", "standby", "off", "cut", "split", "cold")
@@ -25,10 +25,13 @@ def lab(results, stack, options, *arguments):
 
 
 def report(rows):
-    table = run("src/test/lab/report", "/dev/stdin", input="\n".join(map(json.dumps, rows)))
+    return run("src/test/lab/report", "/dev/stdin", input="\n".join(map(json.dumps, rows))) + list_problems(rows)
+
+
+def list_problems(rows):
     problems = (f"\n- {row['stack']}, {row.get('scenario') or row['step']}: {row['verdict']}"
                 for row in rows if row["verdict"] != "ok")
-    return table + "".join(dict.fromkeys(problems))
+    return "".join(dict.fromkeys(problems))
 
 
 def failover(nodes, results):
@@ -48,6 +51,23 @@ def failover(nodes, results):
                 raise MeasurementError(f"the lab ended before `{missing[0]}`")
         rows += map(results.read, wanted)
     return report(rows)
+
+
+def outages(scenarios, results, comparison):
+    """Lets both releases take turns. Each run has a new cluster of three nodes, which has been quiet for a while."""
+    def measure(release):
+        release.install()
+        quiet = 0 if scenarios == ("cold",) else results.quiet_seconds
+        options = [f"from={release.home}", f"quiet={quiet}", "replay=off"]
+        rows = list(lab(results, "drover", options, "--nodes", 3, "--runs", 1, "--scenario", ",".join(scenarios)))
+        if len(rows) < len(scenarios) or any(row["outage_ms"] is None for row in rows):
+            raise MeasurementError(f"the service of {release.name} has not returned in each scenario{list_problems(rows)}")
+        return {row["scenario"]: row for row in rows}
+
+    rounds = comparison.take_rounds(results, measure)
+    lines = ((name, *comparison.cells(rounds, 0, lambda rows: rows[name]["outage_ms"])) for name in scenarios)
+    problems = list_problems(row for releases in rounds for rows in releases.values() for row in rows.values())
+    return f"{table(('outage in ms, three nodes', *comparison.columns()), *lines)}\n{problems}"
 
 
 def database(name, results):

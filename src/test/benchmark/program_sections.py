@@ -4,109 +4,139 @@ import json
 import os
 import shutil
 import statistics
-import subprocess
 import tempfile
 import time
 from pathlib import Path
 
-from results import HOME, MeasurementError, run
+from loopback_cluster import clusters
+from results import JAVA, MeasurementError, elapsed, run, spread, table
+from watched_command import WatchedCommand, save
 
-JAVA = f"{os.environ['JAVA_HOME']}/bin/java" if os.environ.get("JAVA_HOME") else "java"
-PORT = int(os.environ.get("PORT", 17800))  # and the next two, on loopback
 SCENARIO = "scenarios/validator-pair/active-node-loses-power.yaml"
-COMMANDS = ("--version", "--help", "status", "events", "node unstandby node1", "resource enable web", f"simulate {SCENARIO}")
+STATUS = ("status", "status --check")
+ENABLE = ("resource enable web",)
+SIMULATE = (f"simulate {SCENARIO}",)
+COMMANDS = ("--version", "--help", *STATUS, "events", "node unstandby node1", *ENABLE, *SIMULATE)
+WARM_UP_ROUNDS = 2  # for the daemon and the file cache
 
 
-def elapsed(*command, **options):
-    begin = time.monotonic()
-    run(*command, **options)
-    return time.monotonic() - begin
+def edited(file, text, old, new):
+    if old not in text:
+        raise MeasurementError(f"`{file.name}` does not contain `{old}`; hint: choose another edit in {__file__}")
+    return text.replace(old, new)
 
 
-def spread(values, digits):
-    return f"{min(values):.{digits}f} / **{statistics.median(values):.{digits}f}** / {max(values):.{digits}f}"
+def commands(lines, results, comparison):
+    """Runs commands on the only member of a cluster. Each release simulates its own copy of the scenario."""
+    def time_command(release, line, running):
+        environment = running[release.name].environment() if running else None
+        codes = (0, 1) if line == "status --check" else (0,)
+        return 1000 * elapsed(run, release.drover, *line.split(), codes=codes, env=environment, cwd=release.home)
 
+    def measure_round(number, running):
+        times = {line: {release.name: time_command(release, line, running) for release in comparison.in_turn(number)} for line in lines}
+        return {**times, "java": 1000 * elapsed(run, JAVA, "-version")}
 
-def table(head, *rows):
-    return "\n".join(f"| {' | '.join(row)} |" for row in (head, ["---"] * len(head), *rows))
-
-
-def decisions(results):
     def measure():
-        return run(JAVA, "-Xmx1g", "-XX:+UseSerialGC", f"-Ddrover.home={HOME}", "-cp",
-                   "target/test-classes:target/classes:target/lib/*", "dev.drover.benchmark.Benchmark",
-                   "--size=100-on-16,1000-on-16", "--situation=NODE_LOST", f"--rounds={results.runs}", "--warm-up=5")
+        comparison.install()
+        with contextlib.nullcontext() if lines == SIMULATE else clusters(comparison.both, 1) as running:
+            return [measure_round(number, running) for number in range(WARM_UP_ROUNDS + results.runs)][WARM_UP_ROUNDS:]
 
-    return next(part for part in results.take(f"{results.runs}-runs", measure).split("\n\n") if part.startswith("| primitives"))
+    rounds = comparison.take(results, f"{results.runs}-runs", measure)
+    java = [times["java"] for times in rounds]
 
+    def row(line):
+        multiple = statistics.median(times[line][comparison.current.name] for times in rounds) / statistics.median(java)
+        return f"`drover {line}`", *comparison.cells([times[line] for times in rounds], 0), f"{multiple:.1f}"
 
-def install(folder):
-    """Returns the launcher of a copy as in the packages. That of a checkout first searches for changed sources."""
-    shutil.copytree("target/lib", folder / "lib")
-    shutil.copytree("rules", folder / "rules")
-    shutil.copy("packaging/launcher.sh", folder / "lib")
-    shutil.copy("target/drover.jar", folder)
-    (folder / "cache").mkdir()
-    return shutil.copy("packaging/drover", folder)
+    return table(("ms", *comparison.columns(), "multiple of `java -version`"),
+                 ("`java -version`", spread(java, 0), "", "", "1.0"), *map(row, lines))
 
 
-@contextlib.contextmanager
-def single_member(drover, work):
-    """Runs a cluster with one resource, and yields the environment for commands on its member."""
-    run(drover, "cluster", "init", "--cluster=bench", f"--member=node1=127.0.0.1:{PORT}", f"--replication-port={PORT + 1}",
-        "--data=data", cwd=work)
-    site, cluster, log = work / "bench/node1/site.yaml", work / "cluster.yaml", work / "log"
-    site.write_text(f'{site.read_text()}metrics: {{address: "127.0.0.1:{PORT + 2}"}}\n')
-    cluster.write_text("nodes: [node1]\noptions: {fencing-enabled: false}\n"
-                       f"resources: [{{primitive: web, agent: 'ocf:heartbeat:Dummy', parameters: {{state: {work}/web}}}}]\n")
-    environment = dict(os.environ, DROVER_SITE=str(site), XDG_STATE_HOME=str(work / "state"))
-    with log.open("w") as output, subprocess.Popen([drover, "daemon"], env=environment, stdout=output, stderr=output) as daemon:
-        try:
-            end = time.monotonic() + 60
-            while " leads" not in log.read_text():
-                if time.monotonic() > end or daemon.poll() is not None:
-                    raise MeasurementError(f"the daemon does not lead:\n{log.read_text()}")
-                time.sleep(0.2)
-            run(drover, "config", "apply", "--wait=1min", cluster, env=environment)
-            yield environment
-        finally:
-            daemon.kill()
+class RuleCopy:
+    """A copy of a release's built-in rules with its own cache, so that each edit has to be compiled."""
+
+    def __init__(self, release, work):
+        rules = shutil.copytree(release.home / "rules", work / "rules")
+        self.file = rules / "3-score/stickiness.drl"
+        self.text = self.file.read_text()
+        self.command = [release.drover, "simulate", "--rules", rules, SCENARIO]
+        self.options = {"cwd": release.home, "env": dict(os.environ, XDG_CACHE_HOME=str(work / "cache"))}
+
+    def edit(self, number):
+        save(self.file, edited(self.file, self.text, "new Stickiness($id, 1)", f"new Stickiness($id, {number + 2})"))
 
 
-def commands(results):
+def rule(results, comparison):
+    """Measures the time from an edit to the timeline: in a new process of each release, and with `--watch` from its first edit on."""
     def measure():
+        comparison.install()
         with tempfile.TemporaryDirectory() as work:
-            drover = install(Path(work, "program"))
-            lines = {"java -version": [JAVA, "-version"], **{f"drover {line}": [drover, *line.split()] for line in COMMANDS}}
-            with single_member(drover, Path(work)) as environment:
-                # two rounds warm up the daemon and the file cache
-                rounds = [{name: 1000 * elapsed(*line, env=environment) for name, line in lines.items()}
-                          for _ in range(2 + results.runs)][2:]
-        return {name: [times[name] for times in rounds] for name in lines}
+            copies = {release.name: RuleCopy(release, Path(work, release.home.name)) for release in comparison.both}
+            watched = RuleCopy(comparison.current, Path(work, "watched"))
+            rounds = []
+            with WatchedCommand(watched.command, **watched.options) as watch:
+                for number in range(results.runs):
+                    times = {}
+                    for release in comparison.in_turn(number):
+                        copy = copies[release.name]
+                        copy.edit(number)
+                        times[release.name] = elapsed(run, *copy.command, **copy.options)
+                    watched.edit(number)
+                    rounds.append({**times, "watched": elapsed(watch.read_result)})
+            return rounds
 
-    found = results.take(f"{results.runs}-runs", measure)
-    java = statistics.median(found["java -version"])
-    return table(("command", "ms", "multiple of `java -version`"),
-                 *((f"`{name}`", spread(times, 0), f"{statistics.median(times) / java:.1f}") for name, times in found.items()))
+    rounds = comparison.take(results, f"{results.runs}-runs", measure)
+    watched, cold = ([times[name] for times in rounds] for name in ("watched", comparison.current.name))
+    return table(("seconds after an edit of one rule", *comparison.columns(), "share of a new process"),
+                 (f"`drover simulate --rules COPY {SCENARIO}`", *comparison.cells(rounds, 2), ""),
+                 ("the same with `--watch`", spread(watched, 2), "", "", f"{statistics.median(watched) / statistics.median(cold):.2f}"))
 
 
-def rule(results):
-    """Measures a simulation after each of several different edits, none of which is in the cache."""
+def policy_apply(results, comparison):
+    """Applies the policy of `drover policy init` to three members, each time with another score."""
+    def apply(cluster, score):
+        policy = f"policy-{score}"
+        cluster.drover("policy", "init", policy)
+        file = cluster.work / policy / "3-score/fast-disk.drl"
+        file.write_text(edited(file, file.read_text(), "Score(100)", f"Score({score})"))
+        seconds = elapsed(cluster.drover, "policy", "apply", policy)
+        cluster.await_quiet()
+        return seconds
+
     def measure():
-        run("./drover", "--version")  # creates the archive of classes
-        with tempfile.TemporaryDirectory() as work:
-            copy = shutil.copytree("rules", Path(work, "rules"))
-            file, old = copy / "3-score/stickiness.drl", "new Stickiness($id, 1)"
-            text, times = file.read_text(), []
-            if old not in text:
-                raise MeasurementError(f"`{file.name}` does not contain `{old}`; hint: choose another edit in {__file__}")
-            for number in range(results.runs):
-                file.write_text(text.replace(old, f"new Stickiness($id, {number + 2})"))
-                times.append(elapsed("./drover", "simulate", "--rules", copy, SCENARIO, env=dict(os.environ, XDG_CACHE_HOME=work)))
-            return times
+        comparison.install()
+        with clusters(comparison.both, 3) as running:
+            return [{release.name: apply(running[release.name], 101 + number) for release in comparison.in_turn(number)}
+                    for number in range(results.runs)]
 
-    return table(("after an edit of one rule", "seconds"),
-                 (f"`drover simulate --rules COPY {SCENARIO}`", spread(results.take(f"{results.runs}-runs", measure), 2)))
+    return comparison.table("seconds", "`drover policy apply` of one rule, on three members",
+                            comparison.take(results, f"{results.runs}-runs", measure), 1)
+
+
+def memory(results, comparison):
+    """Measures new clusters of three members, which idle at the same time."""
+    def measure(number):
+        comparison.install()
+        with clusters(comparison.in_turn(number), 3) as running:
+            time.sleep(results.quiet_seconds)
+            return {name: cluster.private_megabytes() for name, cluster in running.items()}
+
+    rounds = [comparison.take(results, f"round-{number + 1}", lambda: measure(number)) for number in range(results.runs)]
+    return table(("private memory of an idle daemon, MB", *comparison.columns()),
+                 ("the largest of three members", *comparison.cells(rounds, 0, max)),
+                 ("their mean", *comparison.cells(rounds, 0, statistics.mean)))
+
+
+def time_first_build(release):
+    """Builds the last commit of a checkout. Its own build has already downloaded the libraries."""
+    with tempfile.TemporaryDirectory() as clone:
+        run("git", "clone", "--quiet", "--shared", release.checkout, clone)
+        return elapsed(run, "./drover", "--version", cwd=clone)
+
+
+def first_build(results, comparison):
+    return comparison.table("seconds", "the first `./drover --version` in a fresh clone", comparison.take_rounds(results, time_first_build), 0)
 
 
 def explore(cluster, results):

@@ -1,12 +1,14 @@
 """Keeps the measurements of one section of `release`, each with its commit and the load of the machine."""
 import json
 import os
+import statistics
 import subprocess
 import sys
 import time
 from pathlib import Path
 
 HOME = Path(__file__).resolve().parents[3]
+JAVA = f"{os.environ['JAVA_HOME']}/bin/java" if os.environ.get("JAVA_HOME") else "java"
 
 
 class MeasurementError(Exception):
@@ -21,12 +23,26 @@ def run(*command, codes=(0,), **options):
     return done.stdout
 
 
+def elapsed(action, *arguments, **options):
+    begin = time.monotonic()
+    action(*arguments, **options)
+    return time.monotonic() - begin
+
+
+def spread(values, digits):
+    return f"{min(values):.{digits}f} / **{statistics.median(values):.{digits}f}** / {max(values):.{digits}f}"
+
+
+def table(head, *rows):
+    return "\n".join(f"| {' | '.join(row)} |" for row in (head, ["---"] * len(head), *rows))
+
+
 COMMIT = run("git", "-C", HOME, "describe", "--always", "--dirty", "--abbrev=8", "--exclude=*").strip()
 
 
 class Results:
-    def __init__(self, folder, runs, keeps_labs):
-        self.folder, self.runs, self.keeps_labs = folder, runs, keeps_labs
+    def __init__(self, folder, runs, keeps_labs, quiet_seconds):
+        self.folder, self.runs, self.keeps_labs, self.quiet_seconds = folder, runs, keeps_labs, quiet_seconds
         self.used = []
         folder.mkdir(parents=True, exist_ok=True)
 

@@ -15,6 +15,8 @@ take_options() {
   [[ ${STACK_RECORDINGS:-on} =~ ^(on|off)$ ]] || reject "\`recordings=$STACK_RECORDINGS\`; expected \`on\` or \`off\`"
   [[ ${STACK_FENCING_DELAY-} =~ ^([1-9][0-9]?s)?$ ]] || reject "\`fencing_delay=$STACK_FENCING_DELAY\`; expected 1s to 99s"
   [[ ${STACK_FLAP_WATCH-} =~ ^([1-9][0-9]?)?$ ]] || reject "\`flap_watch=$STACK_FLAP_WATCH\`; expected 1 to 99 seconds"
+  [[ ${STACK_QUIET-} =~ ^[0-9]{0,3}$ ]] || reject "\`quiet=$STACK_QUIET\`; expected 0 to 999 seconds"
+  [[ ${STACK_REPLAY:-on} =~ ^(on|off)$ ]] || reject "\`replay=$STACK_REPLAY\`; expected \`on\` or \`off\`"
   [[ ${STACK_STEPS:-all} =~ ^(all|timed)$ ]] || reject "\`steps=$STACK_STEPS\`; expected \`all\` or \`timed\`"
   [ "$LAB_WORKLOAD" = plain ] || [ "$1" != keepalived ] || reject "the stack \`keepalived\` cannot run \`workload=full\`"
   case ${STACK_WITNESS:-no} in
