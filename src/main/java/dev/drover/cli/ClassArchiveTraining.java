@@ -59,6 +59,7 @@ public final class ClassArchiveTraining {
     run("events", "--site", site);
     run("node", "standby", "a", "--site", site);
     run("resource", "disable", "web", "-f", cluster);
+    LocalCommandTraining.run(Path.of(site));
     MessageCodec.decodeResponseData(
         MessageCodec.encode(
             new ChangePreview(false, List.of(), List.of()).toResponse("").result()));

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** A writer for a terminal that shows colours. {@link Highlighter} colours text for no other. */
 public final class ColorWriter extends TerminalWriter {
-  ColorWriter(OutputStream stream) {
+  public ColorWriter(OutputStream stream) {
     super(stream);
   }
 
@@ -32,6 +32,16 @@ public final class ColorWriter extends TerminalWriter {
             && !environment.getOrDefault("TERM", "dumb").equals("dumb")
         ? new ColorWriter(stream)
         : new TerminalWriter(stream);
+  }
+
+  /** Creates a writer for which text is formatted and coloured as for another one. */
+  public static PrintWriter like(PrintWriter model, OutputStream stream) {
+    if (model instanceof ColorWriter) {
+      return new ColorWriter(stream);
+    }
+    return model instanceof TerminalWriter
+        ? new TerminalWriter(stream)
+        : new PrintWriter(stream, true, StandardCharsets.UTF_8);
   }
 
   /** Checks one stream, which {@link System#console()} cannot do. */
