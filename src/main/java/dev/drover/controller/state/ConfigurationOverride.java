@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param role the only role to which a {@link Kind#LOCATION} applies; null for all roles. Members
  *     before protocol version 2 ignore it, so the leader stores none while there is such a member.
  * @param switchover true if the leader removes the override as soon as a switchover is over;
- *     otherwise null. Members before protocol version 5 ignore it, and wait for the end.
+ *     otherwise null. Members before protocol version 5 ignore it, so the leader stores none while
+ *     there is such a member.
  */
 public record ConfigurationOverride(
     Kind kind,
@@ -140,7 +141,7 @@ public record ConfigurationOverride(
   }
 
   /** Whether this override replaces another one. */
-  boolean replaces(ConfigurationOverride other) {
+  public boolean replaces(ConfigurationOverride other) {
     boolean isOtherMove = target.equals(other.target) && movesResource() && other.movesResource();
     return (hasSameSubject(other) || isOtherMove)
         && (value != null || endsAt == null || endsAt.equals(other.endsAt));
@@ -263,7 +264,7 @@ public record ConfigurationOverride(
       List<LocationConstraint> locations = new ArrayList<>(configuration.locations());
       overrides.stream()
           .filter(override -> override.kind() == ConfigurationOverride.Kind.LOCATION)
-          .map(Overrides::location)
+          .map(override -> location(override, file))
           .forEach(locations::add);
       return ConfigurationSettings.replaceSets(configuration, this::withOverrides)
           .withLocations(locations);
@@ -312,9 +313,15 @@ public record ConfigurationOverride(
       return sets;
     }
 
-    private static LocationConstraint location(ConfigurationOverride override) {
+    private static LocationConstraint location(ConfigurationOverride override, Configuration file) {
+      String id = "%s-%s-on-%s".formatted(ID, override.target(), override.name());
+      if (override.belongsToSwitchover()
+          && override.movesResource()
+          && override.role() == Role.PROMOTED) {
+        return SwitchoverPromotion.toConstraint(id, override, file);
+      }
       return new LocationConstraint(
-          "%s-%s-on-%s".formatted(ID, override.target(), override.name()),
+          id,
           override.target(),
           null,
           List.of(),

@@ -36,7 +36,7 @@ record LocationCommandHandler(
     VerificationHandler verification) {
 
   /** Members keep the role of an override since this version of the protocol. */
-  static final int VERSION_WITH_ROLE = 2;
+  private static final int VERSION_WITH_ROLE = 2;
 
   /** Carries out or simulates an operator's request. */
   void change(ChangeLocation command, LeaderCommandContext request) {

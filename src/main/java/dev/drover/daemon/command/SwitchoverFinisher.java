@@ -96,12 +96,17 @@ final class SwitchoverFinisher {
     }
   }
 
+  /** Whether this member has led without a break since it became that leader. */
+  boolean isLeading(ActiveLeader leader) {
+    return leadership.activeLeader() == leader;
+  }
+
   private void follow(
       ActiveLeader leader,
       SwitchoverId id,
       List<ConfigurationOverride> overrides,
       SwitchoverProgress progress) {
-    if (leadership.activeLeader() != leader) {
+    if (!isLeading(leader)) {
       pending.remove(id);
       return;
     }
@@ -117,7 +122,7 @@ final class SwitchoverFinisher {
           pending.remove(id);
           if (!response.succeeded()) {
             verdicts.remove(id);
-          } else if (leadership.activeLeader() == leader) {
+          } else if (isLeading(leader)) {
             String line = progress.text().lines().findFirst().orElseThrow();
             leader.addEvent(
                 progress.stage() == Stage.COMPLETED
@@ -137,7 +142,8 @@ final class SwitchoverFinisher {
     }
   }
 
-  private SwitchoverJudge createJudge(ActiveLeader leader) {
+  /** Returns a judge of the present state. */
+  SwitchoverJudge createJudge(ActiveLeader leader) {
     ClusterController controller = leader.clusterController();
     return new SwitchoverJudge(
         rules.plannerForReports(),

@@ -3,7 +3,6 @@ package dev.drover.daemon.command;
 import dev.drover.controller.protocol.JsonResponse;
 import dev.drover.controller.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.controller.protocol.OperatorRequest.ShowSwitchover;
-import dev.drover.controller.protocol.SwitchoverId;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
@@ -16,6 +15,7 @@ import dev.drover.daemon.switchover.SwitchoverPlanner.Rejected;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Verdict;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /** Begins switchovers, and reports their progress. On the event loop only. */
@@ -29,7 +29,14 @@ record SwitchoverHandler(
   private static final int SWITCHOVER_VERSION = 5;
 
   void begin(BeginSwitchover command, LeaderCommandContext request) {
-    stored.versions().requireSupported(context.site().memberNames());
+    List<String> older =
+        stored.versions().nodesBefore(SWITCHOVER_VERSION, context.site().memberNames());
+    if (!older.isEmpty()) {
+      request.reject(
+          "nothing was changed: %s runs an older release, which has no switchover, or has not reported its release yet%nhint: start or upgrade that member first, or use `drover resource move --wait` and `drover resource clear`"
+              .formatted(older.get(0)));
+      return;
+    }
     SwitchoverPlanner planner = createPlanner(request);
     List<ConfigurationOverride> before = locationOverrides();
     thread.compute(
@@ -56,8 +63,7 @@ record SwitchoverHandler(
         cluster,
         new OutagePredictor(cluster, now, () -> context.monotonicClock().instant().isAfter(end)),
         stored.captureEffective(),
-        SwitchoverId.findAll(stored.snapshot().overrides()),
-        membersBefore(SWITCHOVER_VERSION).isEmpty(),
+        stored.snapshot().overrides(),
         now);
   }
 
@@ -76,34 +82,41 @@ record SwitchoverHandler(
       Accepted accepted,
       List<ConfigurationOverride> before,
       LeaderCommandContext request) {
-    List<String> withoutRoles = membersBefore(LocationCommandHandler.VERSION_WITH_ROLE);
-    if (accepted.report().promotes() && !withoutRoles.isEmpty()) {
-      request.reject(
-          "nothing was changed: %s runs an older release, or has not reported its release yet%nhint: start or upgrade that member first"
-              .formatted(withoutRoles.get(0)));
-    } else if (command.isSimulation() || accepted.overrides().isEmpty()) {
+    if (command.isSimulation() || accepted.overrides().isEmpty()) {
       request.respond(JsonResponse.of(accepted.report()));
-    } else if (!before.equals(locationOverrides())) {
-      // The move would replace a ban that an operator has made during the simulation.
-      request.reject(
-          "nothing was changed: another command has moved or banned a resource meanwhile\nhint: run the command again");
-    } else {
-      stored.changeOverrides(
-          accepted.overrides(),
-          request.requestedBy(),
-          response ->
-              request.respond(
-                  response.succeeded() ? JsonResponse.of(accepted.report()) : response));
+      return;
     }
+    Optional<String> obstacle = findNewObstacle(accepted, before, request);
+    if (obstacle.isPresent()) {
+      request.reject("nothing was changed: " + obstacle.get());
+      return;
+    }
+    stored.changeOverrides(
+        accepted.overrides(),
+        request.requestedBy(),
+        response ->
+            request.respond(response.succeeded() ? JsonResponse.of(accepted.report()) : response));
+  }
+
+  /** Returns what has happened during the simulation that makes its result invalid. */
+  private Optional<String> findNewObstacle(
+      Accepted accepted, List<ConfigurationOverride> before, LeaderCommandContext request) {
+    if (!finisher.isLeading(request.leader())) {
+      return Optional.of("the leader has changed meanwhile\nhint: run the command again");
+    }
+    if (!before.equals(locationOverrides())) {
+      // The move would replace a ban that an operator has just made.
+      return Optional.of(
+          "another command has moved or banned a resource meanwhile\nhint: run the command again");
+    }
+    return finisher
+        .createJudge(request.leader())
+        .findObstacleToBegin(accepted.report().id(), accepted.overrides());
   }
 
   private List<ConfigurationOverride> locationOverrides() {
     return stored.snapshot().overrides().stream()
         .filter(each -> each.kind() == ConfigurationOverride.Kind.LOCATION)
         .toList();
-  }
-
-  private List<String> membersBefore(int version) {
-    return stored.versions().nodesBefore(version, context.site().memberNames());
   }
 }

@@ -1,18 +1,24 @@
 package dev.drover.daemon.switchover;
 
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.ShellCommand;
+import dev.drover.format.report.ChangeSummary;
 import dev.drover.format.report.StateReferenceCommands;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.plan.PlannedChange.ResourceChange;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.task.Task;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tells where one decision finds and places a service. A promotable clone is where it is promoted.
@@ -25,12 +31,24 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
 
   /** Finds the service that has this name, or contains a resource with it. */
   static Optional<SwitchedService> find(Decision decision, String name) {
+    return allIn(decision)
+        .filter(
+            service ->
+                service
+                    .resource
+                    .selfAndDescendants()
+                    .anyMatch(part -> part.baseName().equals(name)))
+        .findFirst();
+  }
+
+  /** Returns all services of the decision. */
+  Stream<SwitchedService> all() {
+    return allIn(decision);
+  }
+
+  private static Stream<SwitchedService> allIn(Decision decision) {
     return decision.assessment().resources().stream()
         .filter(outermost -> !outermost.removed())
-        .filter(
-            outermost ->
-                outermost.selfAndDescendants().anyMatch(part -> part.baseName().equals(name)))
-        .findFirst()
         .map(outermost -> new SwitchedService(decision, outermost));
   }
 
@@ -72,6 +90,23 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
         && resource.primitives().noneMatch(each -> each.failed() || isChanging(each));
   }
 
+  /** Whether another decision gives its instances the same nodes and roles. */
+  boolean isPlacedAlikeIn(Decision other) {
+    return nextInstances().equals(in(other).nextInstances());
+  }
+
+  /** Whether the decision wants a change of the service that it cannot carry out. */
+  boolean isBlocked() {
+    Set<String> ids = resource.primitives().map(ResourceAssessment::id).collect(Collectors.toSet());
+    return ChangeSummary.of(decision).stream()
+        .anyMatch(
+            change ->
+                change instanceof ResourceChange own
+                    && own.blocked()
+                    && ids.contains(own.resource())
+                    && (own.nextRole() == Role.PROMOTED || !isPromotable()));
+  }
+
   /** Whether a rule lets a part of the service wait for a time before it may use a node. */
   boolean isHeldBackFrom(String node) {
     return decision.executionPolicy().timedWaits().waits().stream()
@@ -86,17 +121,38 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
 
   /** Returns why the decision does not give the service to a node, with a hint if there is one. */
   Optional<String> explainObstacle(String node) {
-    return decision
-        .explanation()
-        .explainMove(name(), node, Score.INFINITY, isPromotable())
-        .map(StateReferenceCommands::describe);
+    return suitabilityOf(node)
+        .flatMap(each -> Stream.ofNullable(each.promotionObstacle()))
+        .findFirst()
+        .map(
+            cause ->
+                "`%s` is not promoted on `%s`: %s%nhint: see `drover why --full %s`"
+                    .formatted(name(), node, cause, ShellCommand.quote(name())))
+        .or(
+            () ->
+                decision
+                    .explanation()
+                    .explainMove(name(), node, Score.INFINITY, isPromotable())
+                    .map(StateReferenceCommands::describe));
+  }
+
+  /** Returns {@link #explainObstacle}, or else where to look for the cause. */
+  String describeObstacle(String node) {
+    return explainObstacle(node)
+        .orElse(
+            "%s is not fit for %s%nhint: see `drover why --full %s`"
+                .formatted(node, name(), ShellCommand.quote(name())));
   }
 
   /** Whether a node's promotion score is INFINITY, as by the stickiness of a dependent. */
   boolean hasInfinitePromotionScore(String node) {
+    return suitabilityOf(node).anyMatch(each -> Score.INFINITY.equals(each.promotionScore()));
+  }
+
+  private Stream<NodeSuitability> suitabilityOf(String node) {
     return decision.explanation().explainBriefly(name()).stream()
         .flatMap(explanation -> explanation.nodes().stream())
-        .anyMatch(each -> each.node().equals(node) && Score.INFINITY.equals(each.promotionScore()));
+        .filter(each -> each.node().equals(node));
   }
 
   /** Returns the override that gives a node a score for the service. */
@@ -104,6 +160,15 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
     return new ConfigurationOverride(
             ConfigurationOverride.Kind.LOCATION, name(), node, String.valueOf(score))
         .withRole(isPromotable() ? Role.PROMOTED : null);
+  }
+
+  /** Returns the bans that leave the service only one node. */
+  List<ConfigurationOverride> toBansExcept(String target) {
+    return decision.assessment().nodes().stream()
+        .map(NodeAssessment::name)
+        .filter(node -> !node.equals(target))
+        .map(node -> toOverride(node, Score.MINUS_INFINITY))
+        .toList();
   }
 
   /** Returns a clause such as {@code db-clone is promoted on node2}. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Tells from the state of the cluster how far a switchover has come.
@@ -43,8 +44,9 @@ public record SwitchoverJudge(
    */
   public SwitchoverProgress judge(
       SwitchoverId id, List<ConfigurationOverride> overrides, Duration scoresAwaited) {
-    ClusterState released =
-        stateWith(overrides.stream().map(ConfigurationOverride::exactRemoval).toList());
+    List<ConfigurationOverride> removals =
+        overrides.stream().map(ConfigurationOverride::exactRemoval).toList();
+    ClusterState released = stateWith(removals);
     SwitchedService free = SwitchedService.find(decide(released), id.resource()).orElse(null);
     if (free == null) {
       return failed(id, "it is no longer configured");
@@ -61,31 +63,35 @@ public record SwitchoverJudge(
     if (free.presentNodes().equals(target) && free.isAtRest() && !free.isHeldBackFrom(id.node())) {
       return completed(id);
     }
-    if (isBusy) {
+    SwitchedService held = free.in(decide(stateWith(List.of())));
+    if (held.isHeldBackFrom(id.node())) {
       return moving(id);
     }
-    SwitchedService held = free.in(decide(stateWith(List.of())));
-    if (held.isHeldBackFrom(id.node())
-        || ChangePreview.of(held.decision(), List.of()).hasActions()) {
+    List<String> displaced =
+        failures.stream().filter(name -> !placedNodes(held, name).contains(id.node())).toList();
+    // A dependent that cannot run on the target, such as an address, must not wait for scores.
+    Optional<String> stranded =
+        displaced.stream()
+            .filter(name -> placedNodes(held, name).isEmpty() && !placedNodes(free, name).isEmpty())
+            .findFirst();
+    if (stranded.isPresent()) {
+      return failed(id, describeFailure(stranded.get(), id));
+    }
+    Optional<String> failure =
+        displaced.stream().findFirst().map(name -> describeFailure(name, id));
+    Optional<String> obstacle = findObstacle(id.node(), free, held, removals);
+    if (obstacle.isPresent()) {
+      return failed(id, failure.orElse(obstacle.get()));
+    }
+    if (isUnderWay(free, held)) {
       return moving(id);
     }
     if (!held.presentNodes().equals(target)) {
       return failed(
-          id,
-          failures.stream()
-              .findFirst()
-              .map(primitive -> describeFailure(primitive, id))
-              .or(() -> held.explainObstacle(id.node()))
-              .orElse(held.describePresence()));
+          id, failure.or(() -> held.explainObstacle(id.node())).orElse(held.describePresence()));
     }
     if (free.nextNodes().equals(target)) {
       return completed(id);
-    }
-    // A dependent that cannot run on the target, such as an address, must not wait for scores.
-    Optional<String> stopped =
-        failures.stream().filter(name -> isStopped(held.decision(), name)).findFirst();
-    if (stopped.isPresent()) {
-      return failed(id, describeFailure(stopped.get(), id));
     }
     Duration settlingTime = new PromotionScores(released, free.primitiveNames()).settlingTime();
     if (free.isPromotable() && scoresAwaited.compareTo(settlingTime) < 0) {
@@ -94,6 +100,57 @@ public record SwitchoverJudge(
           held.describePresence() + ", and waits for the promotion score that keeps it there");
     }
     return failed(id, "it has arrived, but the scores " + free.describeDeparture());
+  }
+
+  /**
+   * Returns why a switchover that was planned from an earlier state must not begin any more.
+   *
+   * @param overrides those that it is about to store
+   */
+  public Optional<String> findObstacleToBegin(
+      SwitchoverId id, List<ConfigurationOverride> overrides) {
+    SwitchedService free =
+        SwitchedService.find(decide(stateWith(List.of())), id.resource()).orElse(null);
+    if (free == null) {
+      return Optional.of(id.resource() + " is no longer configured");
+    }
+    return findObstacle(id.node(), free, free.in(decide(stateWith(overrides))), List.of());
+  }
+
+  /**
+   * Returns why the target cannot take the service, whatever else the cluster is doing.
+   *
+   * @param free the service without the overrides of the switchover
+   * @param held the service with them
+   * @param removals the changes that remove them
+   */
+  private Optional<String> findObstacle(
+      String node,
+      SwitchedService free,
+      SwitchedService held,
+      List<ConfigurationOverride> removals) {
+    if (free.isPromotable() && !free.presentNodes().contains(node)) {
+      // The move would also promote an instance whose agent has withdrawn its score.
+      var changes = Stream.concat(removals.stream(), free.toBansExcept(node).stream()).toList();
+      SwitchedService afterFailover = free.in(decide(stateWith(changes)));
+      if (!afterFailover.nextNodes().contains(node)) {
+        return Optional.of(afterFailover.describeObstacle(node));
+      }
+    }
+    boolean canArrive =
+        held.nextNodes().equals(List.of(node))
+            && held.nextPrimitives().containsAll(free.nextPrimitives())
+            && (!held.isBlocked() || free.isBlocked());
+    return canArrive ? Optional.empty() : Optional.of(held.describeObstacle(node));
+  }
+
+  /** Whether the cluster still works on the service, or on another one that it displaces. */
+  private boolean isUnderWay(SwitchedService free, SwitchedService held) {
+    return (isBusy || ChangePreview.of(held.decision(), List.of()).hasActions())
+        && held.all()
+            .filter(
+                each -> each.name().equals(held.name()) || !each.isPlacedAlikeIn(free.decision()))
+            .anyMatch(each -> !each.isAtRest());
   }
 
   /** Judges a switchover whose overrides have expired, or that somebody else has ended. */
@@ -126,9 +183,14 @@ public record SwitchoverJudge(
         .toList();
   }
 
-  private static boolean isStopped(Decision decision, String primitive) {
+  /** Returns where the decision about a service runs a primitive, which may be part of another. */
+  private static List<String> placedNodes(SwitchedService service, String primitive) {
+    Decision decision = service.decision();
     return decision.assessment().primitivesNamed(primitive).stream()
-        .allMatch(instance -> instance.activeOn().isEmpty());
+        .flatMap(instance -> Stream.ofNullable(decision.placements().get(instance.id())))
+        .filter(placement -> placement.nextRole().isActive())
+        .flatMap(placement -> Stream.ofNullable(placement.node()))
+        .toList();
   }
 
   /** Returns the progress of a switchover that still moves its service. */

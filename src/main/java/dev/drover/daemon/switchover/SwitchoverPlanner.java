@@ -18,7 +18,6 @@ import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
-import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.StepReport.PartitionView;
 import java.time.Instant;
@@ -32,15 +31,13 @@ import org.jspecify.annotations.Nullable;
  * Simulates a switchover, and finds the overrides that carry it out.
  *
  * @param effective returns the configuration after changes of the overrides
- * @param running the switchovers in progress
- * @param mayBan whether every member would remove a ban as soon as the switchover fails
+ * @param stored the present overrides
  */
 public record SwitchoverPlanner(
     LiveCluster cluster,
     OutagePredictor predictor,
     Function<List<ConfigurationOverride>, Configuration> effective,
-    List<SwitchoverId> running,
-    boolean mayBan,
+    List<ConfigurationOverride> stored,
     Instant now) {
   private static final ChangePreview NO_ACTIONS = new ChangePreview(false, List.of(), List.of());
 
@@ -72,7 +69,9 @@ public record SwitchoverPlanner(
     SwitchedService service =
         SwitchedService.find(decideWith(List.of()), request.resource()).orElseThrow();
     Optional<SwitchoverId> earlier =
-        running.stream().filter(id -> id.resource().equals(service.name())).findFirst();
+        SwitchoverId.findAll(stored).stream()
+            .filter(id -> id.resource().equals(service.name()))
+            .findFirst();
     if (earlier.isPresent()) {
       return join(service, earlier.get(), node);
     }
@@ -132,15 +131,9 @@ public record SwitchoverPlanner(
   }
 
   private List<ConfigurationOverride> toBans(SwitchedService service, @Nullable String target) {
-    List<String> nodes =
-        target == null
-            ? service.presentNodes()
-            : allNodes(service).stream().filter(node -> !node.equals(target)).toList();
-    return nodes.stream().map(node -> service.toOverride(node, Score.MINUS_INFINITY)).toList();
-  }
-
-  private static List<String> allNodes(SwitchedService service) {
-    return service.decision().assessment().nodes().stream().map(NodeAssessment::name).toList();
+    return target == null
+        ? List.of(service.toOverride(service.presentNodes().get(0), Score.MINUS_INFINITY))
+        : service.toBansExcept(target);
   }
 
   private String explainMissingSuccessor(SwitchedService service, @Nullable String target) {
@@ -150,18 +143,10 @@ public record SwitchoverPlanner(
       return service
           .in(decideWith(toBans(service, target)))
           .explainObstacle(target)
-          .orElseGet(() -> explainObstacle(service.in(decideWith(move)), target));
+          .orElseGet(() -> service.in(decideWith(move)).describeObstacle(target));
     }
     return "no other node can take %s over%nhint: name a node to see why, or run `drover why %s`"
         .formatted(service.name(), ShellCommand.quote(service.name()));
-  }
-
-  private static String explainObstacle(SwitchedService service, String target) {
-    return service
-        .explainObstacle(target)
-        .orElse(
-            "%s is not fit for %s%nhint: see `drover why --full %s`"
-                .formatted(target, service.name(), ShellCommand.quote(service.name())));
   }
 
   private Verdict planMove(BeginSwitchover request, SwitchedService service, String target) {
@@ -176,12 +161,25 @@ public record SwitchoverPlanner(
       SwitchedService banned = service.in(decideWith(overrides));
       // A promoted role may also stay because its successor has not passed its checks.
       if ((service.isPromotable() && !service.hasInfinitePromotionScore(source))
-          || !mayBan
           || !banned.nextNodes().equals(List.of(target))
           || !placedPrimitives(banned).containsAll(placedPrimitives(first))) {
-        return new Rejected(explainObstacle(first, target));
+        return new Rejected(first.describeObstacle(target));
       }
       first = banned;
+    }
+    // An override that has been replaced would be lost if the switchover failed.
+    Optional<ConfigurationOverride> replaced =
+        stored.stream()
+            .filter(earlier -> !earlier.belongsToSwitchover())
+            .filter(earlier -> overrides.stream().anyMatch(each -> each.replaces(earlier)))
+            .findFirst();
+    if (replaced.isPresent()) {
+      return new Rejected(
+          "%s, and a switchover would undo that%nhint: run `drover resource clear %s %s` first, or use `drover resource move`"
+              .formatted(
+                  replaced.get().describe(),
+                  ShellCommand.quote(service.name()),
+                  ShellCommand.quote(replaced.get().name())));
     }
     Prediction prediction = predictor.simulateChange(effective.apply(overrides));
     List<String> warnings = prediction.outages().stream().map(SwitchoverPlanner::describe).toList();
@@ -221,7 +219,7 @@ public record SwitchoverPlanner(
     PartitionView last = prediction.result().finalView().orElseThrow();
     SwitchedService moved = service.in(last.decision());
     if (!moved.presentNodes().equals(List.of(target))) {
-      return Optional.of(explainObstacle(moved, target));
+      return Optional.of(moved.describeObstacle(target));
     }
     List<ConfigurationOverride> changes = new ArrayList<>(overrides);
     overrides.forEach(each -> changes.add(each.exactRemoval()));

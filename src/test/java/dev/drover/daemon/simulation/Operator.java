@@ -48,7 +48,7 @@ public final class Operator {
   }
 
   /** Sends a command from the machine of a member. There is no response if its daemon ends. */
-  void send(
+  public void send(
       String member,
       String command,
       Map<String, String> arguments,

@@ -2,38 +2,49 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.JsonResponse;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.controller.protocol.OperatorRequest.BeginSwitchover;
+import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
 import dev.drover.controller.protocol.OperatorRequest.ShowSwitchover;
 import dev.drover.controller.protocol.SwitchoverId;
 import dev.drover.controller.protocol.SwitchoverProgress;
 import dev.drover.controller.protocol.SwitchoverProgress.Stage;
 import dev.drover.controller.protocol.SwitchoverReport;
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.GivenFile;
+import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.raft.replica.RaftReplica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Switches services over in simulated clusters. No client takes part after the first request. */
 class SwitchoverTest {
   private static final String VALIDATOR_PAIR = "scenarios/validator-pair/cluster.yaml";
   private static final String LAGGING_BACKUP = "docs/policies/no-lagging-backup/cluster.yaml";
+  private static final String ROLE_COMMANDS = "scenarios/role-commands/cluster.yaml";
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private static final String WEB =
@@ -141,6 +152,123 @@ class SwitchoverTest {
     cluster.await("the leader answers", () -> progress(cluster, id).isPresent());
     assertThat(overrides(cluster)).doesNotContain("is moved", "is banned");
     return progress(cluster, id).orElseThrow();
+  }
+
+  /** Sends a request whose simulation takes so long that something else happens meanwhile. */
+  private static CommandResponse sendDuring(
+      ScriptedCluster cluster, String resource, String node, Runnable event) {
+    String leader = cluster.awaitLeader();
+    cluster.machine(leader).pause("outages", Duration.ofSeconds(3));
+    var request = new BeginSwitchover(resource, node, TIMEOUT, false, false).encode();
+    CompletableFuture<CommandResponse> response = new CompletableFuture<>();
+    cluster.simulation.operator.send(
+        leader, request.verb(), request.arguments().values(), response::complete);
+    cluster.runFor(Duration.ofMillis(500));
+    event.run();
+    assertThat(response).isNotDone();
+    cluster.await("the switchover is answered", response::isDone);
+    return response.join();
+  }
+
+  /** Sets the promotion score of {@code db} at once, or deletes it. */
+  private static void setScoreNow(ScriptedCluster cluster, String node, @Nullable String score) {
+    cluster.machine(node).services.fixedPromotionScore = score;
+    var request = new SetAttribute(node, "master-db", score, Duration.ZERO);
+    assertThat(send(cluster, request).succeeded()).isTrue();
+  }
+
+  /** Begins a start of {@code other} on {@code n3}, which outlasts the test. */
+  private static void beginUnrelatedWork(ScriptedCluster cluster, String configuration) {
+    cluster.machine("n3").services.callTimes.put("start other", Duration.ofMinutes(5));
+    cluster.apply(
+        configuration
+            .replace(
+                "\nresources:\n",
+                "\nresources:\n  - {primitive: other, agent: \"ocf:test:web\", operations: {start: {timeout: 9min}}}\n")
+            .replace(
+                "\nconstraints:\n",
+                "\nconstraints:\n  - {locate: other, on: n3, score: INFINITY}\n"));
+    cluster.awaitCall("start other n3");
+  }
+
+  private static boolean isActive(ScriptedCluster cluster, String service, String node) {
+    return service.equals("validator")
+        ? cluster.machine(node).services.state(service) == State.PROMOTED
+        : cluster.isRunning(service, node);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    VALIDATOR_PAIR + ", peerservice",
+    LAGGING_BACKUP + ", peerservice",
+    ROLE_COMMANDS + ", validator"
+  })
+  void shippedValidatorGoesThereAndBack(String file, String service) throws IOException {
+    try (ScriptedCluster cluster = startShipped(file)) {
+      for (String node : List.of("pcmk2", "pcmk1")) {
+        assertThat(awaitEnd(cluster, begin(cluster, service, node)).stage())
+            .isEqualTo(Stage.COMPLETED);
+        cluster.assertFenced();
+        assertThat(isActive(cluster, service, node)).as(cluster::log).isTrue();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    VALIDATOR_PAIR + ", peerservice, stop, true",
+    VALIDATOR_PAIR + ", peerservice, start, false",
+    LAGGING_BACKUP + ", peerservice, start, true",
+    LAGGING_BACKUP + ", peerservice, stop, false",
+    ROLE_COMMANDS + ", validator, demote, true",
+    ROLE_COMMANDS + ", validator, promote, false"
+  })
+  void shippedValidatorSurvivesThePowerLossOfTheLeader(
+      String file, String service, String task, boolean isLeaderTheSource) throws IOException {
+    try (ScriptedCluster cluster = startShipped(file)) {
+      String leader = cluster.awaitLeader();
+      String survivor = cluster.awaitFollower();
+      awaitEnd(cluster, begin(cluster, service, isLeaderTheSource ? leader : survivor));
+      cluster.runFor(Duration.ofSeconds(30));
+      String call = task + " " + service;
+      long calls = cluster.countCalls(call);
+      cluster.machine(leader).services.callTimes.put(call, Duration.ofSeconds(5));
+      cluster.machine(survivor).services.callTimes.put(call, Duration.ofSeconds(5));
+      SwitchoverId id = begin(cluster, service, null);
+      cluster.await(call, () -> cluster.countCalls(call) > calls);
+
+      cluster.cutPower(leader);
+
+      assertThat(awaitEnd(cluster, id).stage())
+          .isEqualTo(isLeaderTheSource ? Stage.COMPLETED : Stage.FAILED);
+      cluster.assertFenced(leader);
+      assertThat(isActive(cluster, service, survivor)).as(cluster::log).isTrue();
+    }
+  }
+
+  @Test
+  void signerWithRoleCommandsIsNotSwitchedToALaggingInstance() throws Exception {
+    String file =
+        Files.readString(Path.of(ROLE_COMMANDS))
+            .replace(
+                "      roles:",
+                """
+                      options: {x-max-lag: 30}
+                      checks:
+                        height: {http: "http://127.0.0.1:8545", value: /result, attribute: block-height, interval: 5s, advances-within: 30s}
+                      roles:\
+                """);
+    GivenFile withPolicy = GivenFile.at(LAGGING_BACKUP).withText(file);
+    try (ScriptedCluster cluster = start(Setup.of(1, withPolicy, Set.of()), file)) {
+      Runnable catchUp = cluster.begin(Kind.LAG, "pcmk2");
+      cluster.runFor(Duration.ofSeconds(30));
+      assertThat(reject(cluster, "validators", "pcmk2")).contains("lags");
+
+      catchUp.run();
+      cluster.runFor(Duration.ofSeconds(30));
+      assertThat(awaitEnd(cluster, begin(cluster, "validators", null)).stage())
+          .isEqualTo(Stage.COMPLETED);
+    }
   }
 
   @Test
@@ -440,6 +568,145 @@ class SwitchoverTest {
       assertThat(awaitEnd(cluster, begin(cluster, "db-clone", "n2")).text())
           .endsWith("address has failed on n2");
       cluster.awaitRunning("address", "n1");
+    }
+  }
+
+  @Test
+  void targetThatBecomesUnfitDuringTheSimulationIsRejected() {
+    try (ScriptedCluster cluster = startDatabase()) {
+      CommandResponse response =
+          sendDuring(cluster, "db-clone", "n2", () -> setScoreNow(cluster, "n2", "-1000"));
+
+      assertThat(response.text()).contains("nothing was changed", "is not promoted on `n2`");
+      cluster.runFor(Duration.ofSeconds(5));
+      assertThat(cluster.countCalls("demote")).isZero();
+    }
+  }
+
+  @Test
+  void standbyDuringTheSimulationStopsNothing() {
+    try (ScriptedCluster cluster = startWeb("INFINITY")) {
+      Runnable standby =
+          () -> cluster.succeed("amend", Operator.nodeAttribute("n2", "standby", "true"));
+
+      assertThat(sendDuring(cluster, "web", "n2", standby).text())
+          .contains("nothing was changed", "standby");
+      cluster.runFor(Duration.ofSeconds(5));
+      assertThat(cluster.countCalls("stop web")).isZero();
+    }
+  }
+
+  /** The promotion would begin before the leader judges the switchover again. */
+  @ParameterizedTest
+  @ValueSource(strings = {"-1000", "-INFINITY"})
+  void targetThatBecomesUnfitDuringTheDemotionIsNotPromoted(String score) {
+    try (ScriptedCluster cluster = startDatabase()) {
+      cluster.machine("n1").services.callTimes.put("demote db", Duration.ofSeconds(1));
+      cluster.machine(cluster.awaitLeader()).pause("switchovers", Duration.ofSeconds(5));
+      SwitchoverId id = begin(cluster, "db-clone", "n2");
+      cluster.awaitCall("demote db n1");
+
+      setScoreNow(cluster, "n2", score);
+
+      assertThat(awaitEnd(cluster, id).text()).contains("has failed", "is not promoted on `n2`");
+      cluster.assertFenced();
+      assertPromoted(cluster, "n1");
+      assertThat(cluster.countCalls("promote db n2")).isZero();
+    }
+  }
+
+  @Test
+  void targetThatLosesItsScoreDuringTheDemotionIsNotPromoted() {
+    try (ScriptedCluster cluster = startDatabase()) {
+      cluster.machine("n1").services.callTimes.put("demote db", Duration.ofSeconds(3));
+      SwitchoverId id = begin(cluster, "db-clone", "n2");
+      cluster.awaitCall("demote db n1");
+
+      setScoreNow(cluster, "n2", null);
+
+      assertThat(awaitEnd(cluster, id).stage()).isEqualTo(Stage.FAILED);
+      cluster.assertFenced();
+      assertThat(cluster.countCalls("promote db n2")).isZero();
+    }
+  }
+
+  @Test
+  void unrelatedWorkDoesNotKeepAHopelessSwitchover() {
+    try (ScriptedCluster cluster = startWeb("INFINITY")) {
+      cluster.machine("n1").services.callTimes.put("stop web", Duration.ofSeconds(10));
+      SwitchoverId id = begin(cluster, "web", "n2");
+      beginUnrelatedWork(cluster, WEB.replace("STICKINESS", "INFINITY"));
+
+      cluster.succeed("amend", Operator.nodeAttribute("n2", "standby", "true"));
+
+      assertThat(awaitEnd(cluster, id).text()).contains("has failed", "standby");
+      cluster.awaitRunningElsewhere("web", "n2");
+    }
+  }
+
+  @Test
+  void unrelatedWorkDoesNotKeepAnAddressDown() {
+    try (ScriptedCluster cluster = startDatabase()) {
+      beginUnrelatedWork(cluster, cluster.configuration());
+      cluster.begin(Kind.AGENT_FAILS, "n2", "start:address");
+
+      assertThat(awaitEnd(cluster, begin(cluster, "db-clone", "n2")).text())
+          .endsWith("address has failed on n2");
+      cluster.awaitRunning("address", "n1");
+    }
+  }
+
+  @Test
+  void unrelatedWorkDoesNotProlongTheWaitForScores() {
+    try (ScriptedCluster cluster = startDatabase()) {
+      beginUnrelatedWork(cluster, cluster.configuration());
+
+      assertThat(awaitEnd(cluster, begin(cluster, "db-clone", "n2")).text())
+          .endsWith("the scores move it back to n1");
+    }
+  }
+
+  /** The move, the score of the target, and the score of the source that a ban would replace. */
+  @ParameterizedTest
+  @CsvSource({"100, n1, INFINITY", "100, n3, 5", "100, n2, 5", "INFINITY, n1, -5"})
+  void earlierConstraintOfAnOperatorIsKept(String stickiness, String node, String score) {
+    try (ScriptedCluster cluster = startWeb(stickiness)) {
+      cluster.succeed("locate", Map.of("subject", "web", "name", node, "value", score));
+      cluster.runFor(Duration.ofSeconds(5));
+
+      assertThat(reject(cluster, "web", "n2"))
+          .contains("a switchover would undo that", "`drover resource clear web " + node + "`");
+    }
+  }
+
+  @Test
+  void banOfAThirdNodeOutlastsAFailedSwitchover() {
+    try (ScriptedCluster cluster = startWeb("INFINITY")) {
+      cluster.succeed("locate", Map.of("subject", "web", "name", "n3", "value", "-INFINITY"));
+      cluster.begin(Kind.AGENT_FAILS, "n2", "start:web");
+
+      SwitchoverId id = begin(cluster, "web", "n2");
+
+      cluster.await("it has ended", () -> progress(cluster, id).orElseThrow().hasEnded());
+      assertThat(overrides(cluster)).contains("is banned from n3").doesNotContain("switchover");
+      cluster.awaitRunning("web", "n1");
+    }
+  }
+
+  @Test
+  void memberOfTheFormerReleaseBlocksASwitchover() {
+    try (ScriptedCluster cluster = startWeb("100")) {
+      String older = cluster.awaitFollower();
+      ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
+      RaftReplica log = leader.replica();
+      ClusterMessage status =
+          new ClusterMessage.LogStatus(
+              older, log.epoch(), log.logIdentity().id().toString(), false, false, false, 4, true);
+      leader
+          .loop()
+          .execute(() -> leader.messageReceived(cluster.machine(older).identity, null, status));
+
+      assertThat(reject(cluster, "web", "n2")).contains(older + " runs an older release");
     }
   }
 
