@@ -8,6 +8,7 @@
   silent:
     - changed: {HistorySummary: {resource: web, node: n1, role: STOPPED}}
     - changed: {HistorySummary: {resource: web, node: n2, role: STOPPED}}
+    - with: {TakenOverWithoutFencing: n1}
     - with: {Unmanaged: web}
     - with: {InMaintenance: n1}
     - with: {InMaintenance: n2}

@@ -442,6 +442,7 @@ public final class ClusterMember
     }
     parts.voteHandover.check();
     parts.failover.check();
+    parts.takeoverAgreement.check();
     parts.splitWinner.check();
     if (parts.disk.isWritable()) {
       parts.splitLoser.check();
@@ -576,6 +577,7 @@ public final class ClusterMember
           .rulesChanged(parts.rules.planner(Decider.LEADER), context.clock().instant());
     }
     activeLeader.configured(parts.replicatedState.current().state().configuration());
+    parts.takeoverAgreement.check();
   }
 
   @Override

@@ -21,6 +21,7 @@ import dev.drover.daemon.leader.LeadershipTransfer;
 import dev.drover.daemon.leader.MemberAdmission;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.leader.SplitWinner;
+import dev.drover.daemon.leader.TakeoverAgreement;
 import dev.drover.daemon.membership.BlockedLogDetector;
 import dev.drover.daemon.membership.DiskMonitor;
 import dev.drover.daemon.membership.FailureDetector;
@@ -79,6 +80,7 @@ final class MemberParts {
   final LeadershipManager leadershipManager;
   final LeadershipTransfer leadershipTransfer;
   final LogStatusExchange logStatusExchange;
+  final TakeoverAgreement takeoverAgreement;
   final SplitWinner splitWinner;
   final SplitLoser splitLoser;
   final MemberAdmission memberAdmission;
@@ -215,6 +217,7 @@ final class MemberParts {
             () -> SplitWinner.changesAlone(replicatedState.current()),
             health::announceExit,
             member::replicationFailed);
+    takeoverAgreement = new TakeoverAgreement(context, replicatedState, leadershipManager, messaging.protocolVersions());
     splitWinner =
         new SplitWinner(
             context, replicatedState, membership, leadershipManager, logStatusExchange, nodeWorker);

@@ -70,6 +70,8 @@ public final class LostChanges {
   public static ClusterState discardPartner(
       ClusterState state, String partner, long loss, @Nullable Long splitIndex) {
     StatusDraft status = new StatusDraft(state);
+    // The partner may have been lost before it ended an earlier split, in which this member lost.
+    state.status().nodes().forEach(node -> status.node(node.name()).remove(NodeFlag.SPLIT_INDEX));
     status.removeNode(partner);
     NodeDraft draft = status.node(partner);
     draft.markOffline();
@@ -105,6 +107,16 @@ public final class LostChanges {
     return state.status().nodes().stream()
         .filter(node -> node.has(NodeFlag.SPLIT_INDEX))
         .findFirst();
+  }
+
+  /** Whether one member has taken over from the given one, and that split is not over. */
+  public static boolean isSplitMember(ClusterState state, String member) {
+    return state.status().findNode(member).filter(node -> node.has(NodeFlag.SPLIT_INDEX)).isPresent();
+  }
+
+  /** Whether a leader has recorded that each member of a pair may take over without fencing. */
+  public static boolean isTakeoverAgreed(ClusterState state) {
+    return state.status().nodes().stream().anyMatch(node -> node.has(NodeFlag.TAKEOVER_AGREED));
   }
 
   /** Whether the state cannot know what a node has started, until that node reports. */

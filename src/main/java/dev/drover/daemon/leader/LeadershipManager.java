@@ -180,7 +180,11 @@ public final class LeadershipManager implements PausableLeadership {
     if (isNewTakeover) {
       return LostChanges.discardPartner(state, partner(), loss, replicatedState.applied().index());
     }
-    return isJustAccepted && LostChanges.findSplitMember(state).isPresent()
+    boolean isPartnerSplit =
+        LostChanges.findSplitMember(state)
+            .filter(member -> !member.name().equals(context.node()))
+            .isPresent();
+    return isJustAccepted && isPartnerSplit
         ? LostChanges.discardPartner(state, partner(), loss, null)
         : state;
   }

@@ -39,6 +39,9 @@ public final class SplitWinner {
   /** The last status in which the other member had a log of its own; null before the first. */
   private ClusterMessage.@Nullable LogStatus losingLog;
 
+  /** The index at which the split began that the other fields describe; null if there is none. */
+  private @Nullable Long splitIndex;
+
   private boolean isLossReported;
   private boolean areAddressesAnnounced;
 
@@ -93,11 +96,20 @@ public final class SplitWinner {
       return;
     }
     NodeState other = LostChanges.findSplitMember(leader.state()).orElse(null);
-    if (other == null) {
+    Long index = other == null ? null : other.get(NodeFlag.SPLIT_INDEX);
+    if (index == null || !index.equals(splitIndex)) {
+      splitIndex = index;
       losingLog = null;
       isLossReported = false;
       areAddressesAnnounced = false;
+    }
+    if (other == null) {
       noteMemberLostWithoutVote(leader);
+    } else if (other.name().equals(context.node())) {
+      // This member has lost the split, and was elected before the winner had ended it.
+      if (isIdle(leader)) {
+        endSplit(leader, other.name());
+      }
     } else if (membership.reachableNodes().sendsHeartbeats(other.name())) {
       proceed(leader, other);
     } else {
@@ -139,7 +151,7 @@ public final class SplitWinner {
       isLossReported = true;
       leader.addEvent(describeLoss(name));
     }
-    if (leader.clusterController().isBusy() || !leader.isDeciding()) {
+    if (!isIdle(leader)) {
       return;
     }
     if (!areAddressesAnnounced) {
@@ -148,13 +160,22 @@ public final class SplitWinner {
     }
     RaftReplica replica = membership.log().replica();
     if (hasVote && replica != null && !replica.isChangingVoters()) {
-      leader
-          .clusterController()
-          .changeStatus(
-              status -> status.node(name).remove(NodeFlag.SPLIT_INDEX),
-              name + ": has its vote again, so the split is over",
-              context.clock().instant());
+      endSplit(leader, name);
     }
+  }
+
+  /** Whether the leader has stopped all extra copies that it can stop. */
+  private static boolean isIdle(ActiveLeader leader) {
+    return !leader.clusterController().isBusy() && leader.isDeciding();
+  }
+
+  private void endSplit(ActiveLeader leader, String loser) {
+    leader
+        .clusterController()
+        .changeStatus(
+            status -> status.node(loser).remove(NodeFlag.SPLIT_INDEX),
+            loser + ": has its vote again, so the split is over",
+            context.clock().instant());
   }
 
   private EventLine describeLoss(String other) {

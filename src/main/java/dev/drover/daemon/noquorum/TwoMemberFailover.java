@@ -16,7 +16,6 @@ import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
-import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterState;
 import dev.drover.raft.log.LogIdentity;
@@ -475,7 +474,7 @@ public final class TwoMemberFailover {
     PairState.Loss loss = waiting.loss();
     RaftReplica replica = Objects.requireNonNull(logSelection.replica());
     replicatedState.assumeEntriesOf(replica, context.logger());
-    if (!mayTakeOverWithoutFencing(replicatedState.current().state().configuration())) {
+    if (!mayTakeOverWithoutFencing(replicatedState.current().state())) {
       startFencing(loss);
     } else if (heartbeats.sendsHeartbeats(loss.member())) {
       // Its copies could not be stopped, although the members are not apart.
@@ -490,9 +489,10 @@ public final class TwoMemberFailover {
   }
 
   /** Returns whether a member would take over without fencing, once a reach address answers. */
-  public boolean mayTakeOverWithoutFencing(Configuration configuration) {
+  public boolean mayTakeOverWithoutFencing(ClusterState known) {
     SiteConfiguration site = context.site();
-    return SafeToRunTwice.permitsTakeover(configuration)
+    return SafeToRunTwice.permitsTakeover(known.configuration())
+        && LostChanges.isTakeoverAgreed(known)
         && !site.networkCheckAddresses().isEmpty()
         && site.members().size() == 2
         && site.workerNodes().isEmpty()
@@ -523,9 +523,7 @@ public final class TwoMemberFailover {
         && replica != null
         && replica.isOnlyVoter()
         && !replica.hasVote(node)
-        && LostChanges.findSplitMember(replicatedState.current().state())
-            .filter(member -> member.name().equals(node))
-            .isPresent();
+        && LostChanges.isSplitMember(replicatedState.current().state(), node);
   }
 
   /**
@@ -639,16 +637,24 @@ public final class TwoMemberFailover {
     if (state instanceof PairState.Fencing fencing) {
       fencing.fencing().end();
     }
-    // In such a pair, the other member may have taken over although this one has kept its power.
-    boolean mayLose =
-        isLossAccepted
-            || SafeToRunTwice.permitsTakeover(replicatedState.current().state().configuration());
+    boolean mayLose = isLossAccepted || mayPartnerHaveTakenOver(replica);
     Instant now = context.clock().instant();
     beginLogSwitch(
         loss,
         new LostMember(
             peer, action, reason, isConfirmed, replica.epoch(), recovery.prepareHandOver()),
         () -> replica.continueAlone(peer, mayLose, now));
+  }
+
+  /**
+   * Whether the other member may have taken over although this one has kept its power. The flag of
+   * the agreement may be in its log only, and the removal of a mark in this log only.
+   */
+  private boolean mayPartnerHaveTakenOver(RaftReplica replica) {
+    replicatedState.assumeEntriesOf(replica, context.logger());
+    ClusterState known = replicatedState.current().state();
+    return SafeToRunTwice.permitsTakeover(known.configuration())
+        || LostChanges.isTakeoverAgreed(known);
   }
 
   private void beginLogSwitch(

@@ -8,7 +8,7 @@ import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.noquorum.PowerFencingCheck;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
-import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.config.SafeToRunTwice;
 import java.util.List;
 import java.util.SortedMap;
@@ -60,11 +60,11 @@ public record LiveClusterReader(
   }
 
   private MemberVotes.Marks readMarks() {
-    Configuration configuration = replicatedState.current().state().configuration();
-    if (failover.mayTakeOverWithoutFencing(configuration)) {
+    ClusterState state = replicatedState.current().state();
+    if (failover.mayTakeOverWithoutFencing(state)) {
       return MemberVotes.Marks.REPLACE_FENCING;
     }
-    return SafeToRunTwice.isMeantToReplaceFencing(configuration)
+    return SafeToRunTwice.isMeantToReplaceFencing(state.configuration())
         ? MemberVotes.Marks.INSUFFICIENT
         : MemberVotes.Marks.UNUSED;
   }

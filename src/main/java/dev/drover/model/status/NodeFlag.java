@@ -116,6 +116,12 @@ public record NodeFlag<T>(
    */
   public static final NodeFlag<Long> SPLIT_INDEX = number("split-index", 18);
 
+  /**
+   * The flag of both members of a pair that may take over without fencing. The leader sets it once
+   * such a configuration is committed, and both members have reported a release that knows it.
+   */
+  public static final NodeFlag<Boolean> TAKEOVER_AGREED = mark("takeover-agreed");
+
   /** The flag of an exported node with the milliseconds since its boot, if they are known. */
   public static final NodeFlag<Long> UPTIME = number("uptime", 18);
 

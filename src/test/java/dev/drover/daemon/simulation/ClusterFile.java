@@ -160,6 +160,9 @@ public final class ClusterFile {
 
   /** Whether a service has the mark that it is safe to run twice. */
   boolean marks(String service) {
+    if (setup.file() != null) {
+      return setup.file().markedServices().contains(service);
+    }
     return setup.has(Feature.SAFE_TWICE)
         && !service.equals("signer")
         && (isWebMarked || !service.equals("web"));

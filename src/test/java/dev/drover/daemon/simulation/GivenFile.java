@@ -10,6 +10,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -51,6 +52,7 @@ public final class GivenFile {
 
   private final Map<String, Task> roleCommands = new HashMap<>();
   private final List<String> chainServices = new ArrayList<>();
+  private final List<String> markedServices = new ArrayList<>();
   private @Nullable Scheduler scheduler;
   private @Nullable String textWithExtraResource;
 
@@ -103,6 +105,9 @@ public final class GivenFile {
       clones.put(primitive.id(), top);
     }
     Map<String, String> options = SettingSet.combine(primitive.meta());
+    if (Boolean.parseBoolean(options.get(SafeToRunTwice.OPTION))) {
+      markedServices.add(primitive.id());
+    }
     if (options.containsKey(RoleCommand.QUERY.option())) {
       roleCommands.put(options.get(RoleCommand.PROMOTE.option()), Task.PROMOTE);
       roleCommands.put(options.get(RoleCommand.DEMOTE.option()), Task.DEMOTE);
@@ -167,6 +172,11 @@ public final class GivenFile {
   /** Returns the services that follow a chain, and report its height to their checks. */
   public List<String> chainServices() {
     return chainServices;
+  }
+
+  /** Returns the services that are marked as safe to run twice. */
+  public List<String> markedServices() {
+    return markedServices;
   }
 
   boolean isNodeCheck(String service) {

@@ -137,6 +137,9 @@ public final class SimulatedCluster implements AutoCloseable {
     } else {
       scheduler = setup.file().scheduler();
       chain.start(setup.file().chainServices());
+      if (!setup.file().markedServices().isEmpty()) {
+        time.every(FencingCheck.INTERVAL, doubleRuns::observe);
+      }
     }
     if (lacksSafetyRules()) {
       scheduler = UnsafePolicy.scheduler(RULES, UnsafePolicy.disabledStages(setup));

@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * Draws stories of a pair whose services are safe to run twice. Splits join the other faults.
  * Around them, an operator removes and restores the mark of {@code web}, which then stands for a
- * validator, or adds a service without a mark.
+ * validator, or adds a service without a mark. Some pairs have such a service throughout.
  */
 final class TwiceMix {
   private static final Set<Feature> KEPT_FEATURES =
@@ -26,6 +26,9 @@ final class TwiceMix {
 
   private static final List<String> EDITS =
       List.of("unmark", "unmark", "signer", "base", "base", "prefer=n1", "parameters=2", "rename");
+
+  /** When the validator is added to a pair that keeps it through all faults. */
+  private static final long VALIDATOR_MILLIS = 30_000;
 
   private final Setup setup;
   private final Dice dice;
@@ -44,7 +47,12 @@ final class TwiceMix {
   List<Step> steps() {
     List<Step> steps = new ArrayList<>();
     BurstGenerator bursts = new BurstGenerator(setup, dice);
-    boolean changesMarks = dice.chance(0.6);
+    boolean hasValidator = dice.chance(0.15);
+    boolean changesMarks = !hasValidator && dice.chance(0.7);
+    if (hasValidator) {
+      String edit = dice.pick(List.of("unmark", "signer"));
+      steps.add(StepGenerator.exact(VALIDATOR_MILLIS, Kind.CONFIGURE_FOR_GOOD, "n1", edit, 0));
+    }
     for (long start : StepGenerator.BURST_STARTS) {
       if (dice.chance(0.7)) {
         steps.addAll(bursts.draw(start));

@@ -3,6 +3,10 @@ package dev.drover.daemon.simulation.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.daemon.ClusterMember;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.ClusterFile;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Operator;
@@ -45,6 +49,11 @@ class TakeoverWithoutFencingTest {
 
   private static CommandResponse mark(
       ScriptedCluster cluster, String member, String resource, String value) {
+    return setOption(cluster, member, resource, SafeToRunTwice.OPTION, value);
+  }
+
+  private static CommandResponse setOption(
+      ScriptedCluster cluster, String member, String resource, String name, String value) {
     return cluster.sendTo(
         member,
         "amend",
@@ -54,7 +63,7 @@ class TakeoverWithoutFencingTest {
             "subject",
             resource,
             "name",
-            SafeToRunTwice.OPTION,
+            name,
             "value",
             value));
   }
@@ -64,6 +73,17 @@ class TakeoverWithoutFencingTest {
     cluster.awaitRunning("web", "n2");
     cluster.runFor(Duration.ofSeconds(10));
     return heal;
+  }
+
+  /** Lets n2 lose a split, and regain its vote while a slow stop keeps n1 from ending the split. */
+  private static void splitUntilTheLoserVotes(ScriptedCluster cluster) {
+    split(cluster).run();
+    cluster.awaitLog("drops its log");
+    cluster.machine("n1").services.callTimes.put("stop proxy", Duration.ofSeconds(19));
+    setOption(cluster, "n1", "proxy", "target-role", "Stopped");
+    cluster.awaitLog("n2 is a member");
+    cluster.runFor(Duration.ofSeconds(1));
+    assertThat(cluster.isLogged("the split is over")).as(cluster::log).isFalse();
   }
 
   private static void assertWaits(ScriptedCluster cluster) {
@@ -167,6 +187,113 @@ class TakeoverWithoutFencingTest {
       cluster.runFor(Duration.ofSeconds(20));
       assertThat(cluster.status()).contains("signer");
       assertThat(cluster.countCalls("stop web n2")).as(cluster::log).isZero();
+    }
+  }
+
+  @Test
+  void loserOfASplitWinsTheNextOneThatBeginsRightAfterItVotes() {
+    try (ScriptedCluster cluster = markedPair()) {
+      splitUntilTheLoserVotes(cluster);
+      Runnable reconnect = cluster.begin(Kind.ISOLATE, "n1");
+      cluster.awaitRunning("web", "n2");
+      cluster.runFor(Duration.ofSeconds(20));
+      long stops = cluster.countCalls("stop web n2");
+
+      reconnect.run();
+
+      cluster.awaitLog("n1: has its vote again");
+      assertThat(cluster.countCalls("stop web n2")).as(cluster::log).isEqualTo(stops);
+      assertThat(cluster.countCalls("stop web n1")).as(cluster::log).isOne();
+    }
+  }
+
+  @Test
+  void loserOfASplitEndsItIfItIsElectedRightAfterItVotes() {
+    try (ScriptedCluster cluster = markedPair()) {
+      splitUntilTheLoserVotes(cluster);
+      cluster.restart("n1");
+      assertThat(cluster.awaitLeader()).as(cluster::log).isEqualTo("n2");
+
+      cluster.awaitLog("n2: has its vote again");
+      assertThat(apply(cluster, "n2", file(cluster, "signer")).succeeded()).isTrue();
+      cluster.awaitCall("start signer");
+    }
+  }
+
+  @Test
+  void eachOfTwoSplitsInARowHasItsEvent() {
+    try (ScriptedCluster cluster = markedPair()) {
+      splitUntilTheLoserVotes(cluster);
+      Runnable restore = cluster.cutPower("n2");
+      cluster.runFor(Duration.ofSeconds(10));
+      restore.run();
+
+      cluster.awaitLog("n2: has its vote again");
+      assertThat(cluster.events().split("n2: back after a takeover", -1)).hasSize(3);
+    }
+  }
+
+  @Test
+  void markThatOnlyTheLeaderHasPermitsNoTakeover() {
+    try (ScriptedCluster cluster = pair("unmark")) {
+      String leader = cluster.awaitLeader();
+      cluster.begin(Kind.SEPARATE, "n1", "n2");
+      mark(cluster, leader, "web", "true");
+
+      assertWaits(cluster);
+      assertThat(cluster.isLogged("continues alone")).as(cluster::log).isFalse();
+    }
+  }
+
+  @Test
+  void confirmationWinsOnAMemberThatAloneHasTheRemovalOfAMark() {
+    try (ScriptedCluster cluster = markedPair()) {
+      String leader = cluster.awaitLeader();
+      String follower = cluster.awaitFollower();
+      Runnable heal = cluster.begin(Kind.SEPARATE, "n1", "n2");
+      mark(cluster, leader, "web", "false");
+      cluster.awaitLog(follower + " continues alone");
+      Runnable restore = cluster.cutPower(follower);
+      heal.run();
+      cluster.runFor(Duration.ofSeconds(5));
+      assertThat(cluster.isLogged(leader + " continues alone")).as(cluster::log).isFalse();
+      cluster.succeed("fence-confirm", Map.of("node", follower));
+      cluster.succeed("amend", Operator.nodeAttribute(leader, "rack", "7"));
+
+      restore.run();
+      cluster.awaitLog(" is a member");
+
+      assertThat(cluster.events()).contains("rack").doesNotContain("no change is lost");
+    }
+  }
+
+  @Test
+  void restartedDaemonTakesOverFromAMemberThatItHasNeverHeard() {
+    try (ScriptedCluster cluster = markedPair()) {
+      cluster.machine("n2").killDaemon();
+      cluster.cutPower("n1");
+      cluster.awaitRunning("web", "n2");
+    }
+  }
+
+  @Test
+  void restartedDaemonDoesNotTakeOverFromAnOlderRelease() {
+    try (ScriptedCluster cluster = markedPair()) {
+      SimulatedMachine leader = cluster.machine(cluster.awaitLeader());
+      SimulatedMachine older = cluster.machine(cluster.awaitFollower());
+      ClusterMessage report =
+          new ClusterMessage.NodeReportMessage(
+              older.member().orElseThrow().nodeWorker().createReport(),
+              NodeProtocolVersions.TAKEOVER_VERSION - 1);
+      ClusterMember member = leader.member().orElseThrow();
+      member.loop().execute(() -> member.messageReceived(older.identity, null, report));
+      cluster.runFor(Duration.ofSeconds(2));
+
+      leader.killDaemon();
+      cluster.cutPower(older.name);
+
+      cluster.runFor(Duration.ofSeconds(90));
+      assertThat(cluster.isLogged("continues alone")).as(cluster::log).isFalse();
     }
   }
 

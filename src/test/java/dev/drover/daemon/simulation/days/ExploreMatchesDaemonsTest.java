@@ -58,6 +58,7 @@ class ExploreMatchesDaemonsTest {
           "validator-pair witness: (the network cuts off pcmk1|q loses power)",
           "role-commands three-members: pcmk1 enters standby",
           "postgresql pair: (the network splits|monitor of db hangs on node2)",
+          "haproxy pair: (node1 loses power|the network).*",
           "no-lagging-backup pair: (check height of peerservice stalls on.*|block-height.*)");
 
   private static final Pattern SELECTED =

@@ -31,9 +31,6 @@ class OrdinaryDaysTest {
   /** Scenarios interrupt the transitions of this file. It is no example for operators. */
   private static final String FIXTURE = "scenarios/interruptions/cluster.yaml";
 
-  /** A day never lets a service run twice. TakeoverWithoutFencingTest runs this file instead. */
-  private static final String WITHOUT_FENCING = "scenarios/haproxy/cluster.yaml";
-
   @ParameterizedTest
   @EnumSource
   void serviceNeverRunsTwiceIsLeftAloneAndRecovers(ShippedCluster cluster) {
@@ -109,7 +106,7 @@ class OrdinaryDaysTest {
             .isNotEmpty()
             .allMatch(
                 file ->
-                    listed.contains(file) || file.equals(FIXTURE) || file.equals(WITHOUT_FENCING));
+                    listed.contains(file) || file.equals(FIXTURE));
       }
     }
   }

@@ -25,7 +25,10 @@ enum ShippedCluster {
   FAILOVER_RESERVE("docs/policies/failover-reserve/cluster.yaml", Service.unit("api", "db")),
   QUARANTINE("docs/policies/quarantine/cluster.yaml", Service.unit("api", null)),
   RELIEVE_BUSY_NODE("docs/policies/relieve-busy-node/cluster.yaml", Service.unit("api", "indexer")),
-  POSTGRESQL_PAIR("scenarios/postgresql-pair/cluster.yaml", Service.DATABASE);
+  POSTGRESQL_PAIR("scenarios/postgresql-pair/cluster.yaml", Service.DATABASE),
+  HAPROXY(
+      "scenarios/haproxy/cluster.yaml",
+      new Service(List.of("haproxy", "address"), "address", "haproxy"));
 
   /**
    * The service of a cluster.

@@ -72,7 +72,7 @@ final class TrueState {
   void observe() {
     for (SimulatedMachine machine : nodes) {
       Past past = pasts.get(machine);
-      if (runsService(machine)) {
+      if (runsService(machine) && !isExtraCopy(machine)) {
         lastHost = machine;
         hostSeenMillis = now();
         cluster.setHost(machine.name);
@@ -107,6 +107,13 @@ final class TrueState {
       }
       minoritySeenMillis = now();
     }
+  }
+
+  /** If a service is safe to run twice, clients stay with its host until that loses its network. */
+  private boolean isExtraCopy(SimulatedMachine machine) {
+    return machine != lastHost
+        && runsService(lastHost)
+        && (hasNetwork(lastHost) || !hasNetwork(machine));
   }
 
   private void observeVote(SimulatedMachine machine, Past past) {

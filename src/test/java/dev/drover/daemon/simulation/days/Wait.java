@@ -43,6 +43,7 @@ enum Wait {
     return switch (this) {
       case FENCING_FAILS ->
           state.steps.lasts(Kind.DEVICE_FAILS)
+              && state.file.markedServices().isEmpty()
               && state.isAnotherLost(machine)
               && !mayRestartInPlace(state, machine);
       case NO_MAJORITY -> !state.isPair() && !state.hasMajority();

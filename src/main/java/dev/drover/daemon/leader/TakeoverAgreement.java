@@ -1,0 +1,57 @@
+package dev.drover.daemon.leader;
+
+import static dev.drover.daemon.messaging.NodeProtocolVersions.TAKEOVER_VERSION;
+
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeState;
+import java.util.List;
+
+/**
+ * Keeps {@link NodeFlag#TAKEOVER_AGREED} current on the leader. A member without a leader cannot
+ * tell which of its entries the other member has, and after a restart not even its release. On the
+ * event loop only.
+ */
+public record TakeoverAgreement(
+    NodeContext context,
+    ReplicatedState replicatedState,
+    LeadershipManager leadershipManager,
+    NodeProtocolVersions versions) {
+
+  /** Sets or removes the flag. Called once a second, and after each change of the configuration. */
+  public void check() {
+    ActiveLeader leader = leadershipManager.activeLeader();
+    if (leader == null) {
+      return;
+    }
+    List<String> members = context.site().memberNames();
+    if (members.stream().anyMatch(name -> versions.hasReportedOlder(name, TAKEOVER_VERSION))
+        || members.size() != 2
+        || !SafeToRunTwice.permitsTakeover(replicatedState.appliedConfiguration())) {
+      setAgreed(leader, false);
+    } else if (versions.nodesBefore(TAKEOVER_VERSION, members).isEmpty()) {
+      setAgreed(leader, true);
+    }
+  }
+
+  private void setAgreed(ActiveLeader leader, boolean isAgreed) {
+    List<NodeState> outdated =
+        leader.state().status().nodes().stream()
+            .filter(node -> node.has(NodeFlag.TAKEOVER_AGREED) != isAgreed)
+            .toList();
+    if (outdated.isEmpty()) {
+      return;
+    }
+    Boolean value = isAgreed ? Boolean.TRUE : null;
+    leader
+        .clusterController()
+        .changeStatusWithoutPlanning(
+            status ->
+                outdated.forEach(
+                    node -> status.node(node.name()).set(NodeFlag.TAKEOVER_AGREED, value)),
+            context.clock().instant());
+  }
+}
