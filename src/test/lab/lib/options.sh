@@ -14,6 +14,7 @@ take_options() {
   [ "$fencing" != marked ] || [ "$LAB_WORKLOAD" = plain ] || reject "\`fencing=marked\` cannot run \`workload=full\`"
   [[ ${STACK_RECORDINGS:-on} =~ ^(on|off)$ ]] || reject "\`recordings=$STACK_RECORDINGS\`; expected \`on\` or \`off\`"
   [[ ${STACK_FENCING_DELAY-} =~ ^([1-9][0-9]?s)?$ ]] || reject "\`fencing_delay=$STACK_FENCING_DELAY\`; expected 1s to 99s"
+  [[ ${STACK_REST-} =~ ^([1-9][0-9]{0,2})?$ ]] || reject "\`rest=$STACK_REST\`; expected 1 to 999 seconds"
   [[ ${STACK_FLAP_WATCH-} =~ ^([1-9][0-9]?)?$ ]] || reject "\`flap_watch=$STACK_FLAP_WATCH\`; expected 1 to 99 seconds"
   [[ ${STACK_STEPS:-all} =~ ^(all|timed)$ ]] || reject "\`steps=$STACK_STEPS\`; expected \`all\` or \`timed\`"
   [ "$LAB_WORKLOAD" = plain ] || [ "$1" != keepalived ] || reject "the stack \`keepalived\` cannot run \`workload=full\`"

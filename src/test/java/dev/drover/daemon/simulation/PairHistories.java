@@ -58,6 +58,16 @@ final class PairHistories {
         .toList();
   }
 
+  /** Whether a member leads as the only voter of a log that a takeover without fencing has begun. */
+  static boolean leadsAfterTakeover(SimulatedMachine machine) {
+    return machine
+        .member()
+        .filter(member -> member.activeLeader() != null)
+        .map(ClusterMember::replica)
+        .filter(replica -> replica.isOnlyVoter() && followsTakeoverWithoutFencing(replica.epoch()))
+        .isPresent();
+  }
+
   /** Whether a member leads a log other than the one that is followed. */
   boolean leadsOtherLog(SimulatedMachine machine) {
     return followedEpoch > 0

@@ -133,7 +133,12 @@ final class RecoveryCheck {
       if (machine.process().isEnding && !list.isIn(NodeList.Phase.LEAVING, machine.name)) {
         return Optional.of("the daemon of " + machine.name + " does not end");
       }
-      if (machine.site.role() != PeerRole.WORKER && !cluster.raft.hasLatestLog(machine.name)) {
+      // The other member may have a later takeover, of which this one cannot know while it is alone.
+      boolean isAloneAfterTakeover =
+          group.size() == 1 && PairHistories.leadsAfterTakeover(machine);
+      if (machine.site.role() != PeerRole.WORKER
+          && !cluster.raft.hasLatestLog(machine.name)
+          && !isAloneAfterTakeover) {
         return Optional.of(machine.name + " has no vote");
       }
     }

@@ -214,7 +214,7 @@ class TakeoverWithoutFencingTest {
       cluster.restart("n1");
       assertThat(cluster.awaitLeader()).as(cluster::log).isEqualTo("n2");
 
-      cluster.awaitLog("n2: has its vote again");
+      cluster.await("the split ends", () -> cluster.events().contains("n2: has its vote again"));
       assertThat(apply(cluster, "n2", file(cluster, "signer")).succeeded()).isTrue();
       cluster.awaitCall("start signer");
     }
