@@ -217,7 +217,9 @@ final class MemberParts {
             () -> SplitWinner.changesAlone(replicatedState.current()),
             health::announceExit,
             member::replicationFailed);
-    takeoverAgreement = new TakeoverAgreement(context, replicatedState, leadershipManager, messaging.protocolVersions());
+    takeoverAgreement =
+        new TakeoverAgreement(
+            context, replicatedState, leadershipManager, messaging.protocolVersions());
     splitWinner =
         new SplitWinner(
             context, replicatedState, membership, leadershipManager, logStatusExchange, nodeWorker);

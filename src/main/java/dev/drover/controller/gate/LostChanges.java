@@ -111,7 +111,11 @@ public final class LostChanges {
 
   /** Whether one member has taken over from the given one, and that split is not over. */
   public static boolean isSplitMember(ClusterState state, String member) {
-    return state.status().findNode(member).filter(node -> node.has(NodeFlag.SPLIT_INDEX)).isPresent();
+    return state
+        .status()
+        .findNode(member)
+        .filter(node -> node.has(NodeFlag.SPLIT_INDEX))
+        .isPresent();
   }
 
   /** Whether a leader has recorded that each member of a pair may take over without fencing. */

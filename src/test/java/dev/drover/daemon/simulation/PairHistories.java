@@ -58,7 +58,9 @@ final class PairHistories {
         .toList();
   }
 
-  /** Whether a member leads as the only voter of a log that a takeover without fencing has begun. */
+  /**
+   * Whether a member leads as the only voter of a log that a takeover without fencing has begun.
+   */
   static boolean leadsAfterTakeover(SimulatedMachine machine) {
     return machine
         .member()

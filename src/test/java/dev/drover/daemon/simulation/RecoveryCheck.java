@@ -133,9 +133,9 @@ final class RecoveryCheck {
       if (machine.process().isEnding && !list.isIn(NodeList.Phase.LEAVING, machine.name)) {
         return Optional.of("the daemon of " + machine.name + " does not end");
       }
-      // The other member may have a later takeover, of which this one cannot know while it is alone.
-      boolean isAloneAfterTakeover =
-          group.size() == 1 && PairHistories.leadsAfterTakeover(machine);
+      // The other member may have a later takeover, of which this one cannot know while it is
+      // alone.
+      boolean isAloneAfterTakeover = group.size() == 1 && PairHistories.leadsAfterTakeover(machine);
       if (machine.site.role() != PeerRole.WORKER
           && !cluster.raft.hasLatestLog(machine.name)
           && !isAloneAfterTakeover) {

@@ -2,17 +2,17 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
-import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.ClusterFile;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
+import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.model.config.SafeToRunTwice;
 import java.time.Duration;
@@ -57,15 +57,7 @@ class TakeoverWithoutFencingTest {
     return cluster.sendTo(
         member,
         "amend",
-        Map.of(
-            "kind",
-            "RESOURCE_OPTION",
-            "subject",
-            resource,
-            "name",
-            name,
-            "value",
-            value));
+        Map.of("kind", "RESOURCE_OPTION", "subject", resource, "name", name, "value", value));
   }
 
   private static Runnable split(ScriptedCluster cluster) {

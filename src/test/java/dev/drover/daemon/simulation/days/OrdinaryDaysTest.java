@@ -104,9 +104,7 @@ class OrdinaryDaysTest {
       try (Stream<Path> files = Files.walk(Path.of(folder))) {
         assertThat(files.filter(file -> file.endsWith("cluster.yaml")).map(Path::toString))
             .isNotEmpty()
-            .allMatch(
-                file ->
-                    listed.contains(file) || file.equals(FIXTURE));
+            .allMatch(file -> listed.contains(file) || file.equals(FIXTURE));
       }
     }
   }
