@@ -140,6 +140,11 @@ public record Setup(
     return members == 2 && !has(Feature.WITNESS);
   }
 
+  /** Whether both members of a pair may take over without fencing. */
+  boolean mayHaveTwoHistories() {
+    return file == null ? has(Feature.SAFE_TWICE) : isPair() && !file.markedServices().isEmpty();
+  }
+
   public List<String> memberNames() {
     return file == null ? numbered("n", members).toList() : file.nodeNames();
   }

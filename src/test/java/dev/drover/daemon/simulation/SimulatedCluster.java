@@ -292,7 +292,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
     @Override
     public void committed(long epoch, byte[] content) {
-      if (setup.has(Setup.Feature.SAFE_TWICE)) {
+      if (setup.mayHaveTwoHistories()) {
         pairHistories.committed(epoch, content);
       } else {
         changes.committed(content);

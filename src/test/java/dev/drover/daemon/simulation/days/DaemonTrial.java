@@ -9,6 +9,9 @@ import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.SimulatedRequests;
 import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SettingSet;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.exploration.Fault;
 import dev.drover.simulator.scenario.ConfigurationChange;
@@ -128,9 +131,22 @@ final class DaemonTrial implements AutoCloseable {
           nodes.forEach(node -> primitives.forEach(each -> states.add(node.services.state(each))));
           if (!states.equals(lastStates.put(service, states))) {
             disturbed.add(service);
-            lastChangeMillis = cluster.time.millis();
+            if (primitives.stream().noneMatch(this::restartsWithoutPause)) {
+              lastChangeMillis = cluster.time.millis();
+            }
           }
         });
+  }
+
+  /** A check that fails everywhere restarts its service for ever, once in each startup time. */
+  private boolean restartsWithoutPause(String primitive) {
+    if (!nodes.stream()
+        .allMatch(node -> node.services.requests.refusingServices.contains(primitive))) {
+      return false;
+    }
+    ResourceConfig resource = file.configuration().findResource(primitive).orElseThrow();
+    return CheckConfig.in(SettingSet.combine(resource.meta())).stream()
+        .anyMatch(check -> check.startup().toMillis() < QUIET_MILLIS);
   }
 
   private Set<String> servingNodes(List<String> primitives) {
