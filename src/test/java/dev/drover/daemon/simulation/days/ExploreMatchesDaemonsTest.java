@@ -70,6 +70,7 @@ class ExploreMatchesDaemonsTest {
         .flatMap(
             cluster ->
                 Stream.of(Topology.values())
+                    .filter(topology -> topology.suits(cluster.file()))
                     .filter(topology -> maySelect(prefix(cluster, topology)))
                     .map(topology -> Arguments.of(cluster, topology)));
   }

@@ -31,6 +31,11 @@ enum Topology {
     this.witnesses = witnesses;
   }
 
+  /** Marks replace fencing only on two members. With three, a double run is a violation. */
+  boolean suits(GivenFile shipped) {
+    return members == 2 || shipped.markedServices().isEmpty();
+  }
+
   Setup setup(GivenFile shipped) throws InputException {
     return Setup.of(
         1,
