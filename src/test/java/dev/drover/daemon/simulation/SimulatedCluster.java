@@ -137,6 +137,9 @@ public final class SimulatedCluster implements AutoCloseable {
     } else {
       scheduler = setup.file().scheduler();
       chain.start(setup.file().chainServices());
+      if (!setup.file().markedServices().isEmpty()) {
+        time.every(FencingCheck.INTERVAL, doubleRuns::observe);
+      }
     }
     if (lacksSafetyRules()) {
       scheduler = UnsafePolicy.scheduler(RULES, UnsafePolicy.disabledStages(setup));
@@ -289,7 +292,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
     @Override
     public void committed(long epoch, byte[] content) {
-      if (setup.has(Setup.Feature.SAFE_TWICE)) {
+      if (setup.mayHaveTwoHistories()) {
         pairHistories.committed(epoch, content);
       } else {
         changes.committed(content);

@@ -43,6 +43,7 @@ enum Wait {
     return switch (this) {
       case FENCING_FAILS ->
           state.steps.lasts(Kind.DEVICE_FAILS)
+              && state.file.markedServices().isEmpty()
               && state.isAnotherLost(machine)
               && !mayRestartInPlace(state, machine);
       case NO_MAJORITY -> !state.isPair() && !state.hasMajority();
@@ -59,7 +60,7 @@ enum Wait {
       case NO_CAPACITY -> isFull(state, machine);
       case SLOW_START ->
           state.slowStarter() != null
-              && (!state.file.isCloned(main) || !machine.services.runs(main));
+              && (state.file.maxPromoted(main) == 0 || !machine.services.runs(main));
       case PROMOTION_SCORES -> state.slowStarter() != null && state.file.setsPromotionScore(main);
       case CHECK_STARTUP ->
           state
