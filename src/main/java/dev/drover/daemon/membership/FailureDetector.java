@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FailureDetector {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration MIN_RETRY_INTERVAL = Duration.ofMillis(50);
   private static final int MAX_HOSTS = 4;
 
   private final Supplier<SiteConfiguration> site;
@@ -270,23 +271,32 @@ public final class FailureDetector {
               .formatted(peer.name(), daemon.description, left.toSeconds()));
     }
     UnreachableDaemonState latest = daemon;
+    Duration interval =
+        daemon == UnreachableDaemonState.UNREACHABLE ? intervalWithin(left) : RETRY_INTERVAL;
     loop.schedule(
-        RETRY_INTERVAL,
+        interval,
         () -> {
           if (absences.getOrDefault(peer, 0) == absence) {
             probes.remove(peer);
-            awaitReturn(peer, absence, waited.plus(RETRY_INTERVAL), latest);
+            awaitReturn(peer, absence, waited.plus(interval), latest);
           }
         });
+  }
+
+  /** Returns the time until the next probe, so that the last one ends just after the timeout. */
+  private Duration intervalWithin(Duration left) {
+    Duration untilLastProbe = Collections.max(List.of(Duration.ZERO, left.minus(probeTimeout())));
+    return Collections.min(List.of(RETRY_INTERVAL, untilLastProbe.plus(MIN_RETRY_INTERVAL)));
+  }
+
+  private Duration probeTimeout() {
+    return heartbeatTimeout.multipliedBy(2).dividedBy(5);
   }
 
   /** Returns the probe that started since the last heartbeat, or starts one. */
   private CompletableFuture<Result> probe(PeerIdentity peer) {
     return probes.computeIfAbsent(
-        peer,
-        ignored ->
-            hostProbe.probeAll(
-                probeAddresses(peer.name()), heartbeatTimeout.multipliedBy(2).dividedBy(5)));
+        peer, ignored -> hostProbe.probeAll(probeAddresses(peer.name()), probeTimeout()));
   }
 
   /** Returns the addresses at which a member listens, or from which a worker node connected. */

@@ -51,6 +51,23 @@ class NodeTimeoutTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"3000", "3300", "3600", "3900"})
+  void nodeIsLostWhenTheTimeoutEnds(int millis) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      setTimeout(cluster, millis + "ms");
+      String lost = cluster.awaitFollower();
+      cluster.runFor(Duration.ofSeconds(10));
+      Duration begun = cluster.now();
+      cluster.cutPower(lost);
+      cluster.awaitLog(lost + ": fencing requested");
+      // The timeout counts from the last heartbeat.
+      assertThat(cluster.now().minus(begun).toMillis())
+          .as(cluster::log)
+          .isBetween(millis - 300L, millis + 500L);
+    }
+  }
+
   @Test
   void statusAdvisesALongerTimeoutUntilItIsSet() {
     try (ScriptedCluster cluster = ScriptedCluster.started(3, Feature.NODE_TIMEOUT)) {
