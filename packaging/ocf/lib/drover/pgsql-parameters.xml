@@ -15,8 +15,24 @@
 </parameter>
 <parameter name="rejoin_stall_timeout" unique="0" required="0">
   <longdesc lang="en">
-    The seconds after which a recovery or rejoin that does not advance has failed. It also limits the demotion of a running primary.
+    The seconds after which a recovery or rejoin that does not advance has failed. It also applies to the shutdown in a demotion.
   </longdesc>
   <shortdesc lang="en">Limit for work that does not advance</shortdesc>
   <content type="integer" default="120"/>
+</parameter>
+<parameter name="rejoin_own_directories" unique="0" required="0">
+  <longdesc lang="en">
+    The directories in the data directory that have this node's settings, keys or logs, besides log, pg_log and conf.d. A repair
+    keeps them. Separate the names by spaces.
+  </longdesc>
+  <shortdesc lang="en">Directories that a repair keeps</shortdesc>
+  <content type="string"/>
+</parameter>
+<parameter name="rejoin_data_directories" unique="0" required="0">
+  <longdesc lang="en">
+    The directories in the data directory that have data of extensions. A repair overwrites them with the primary's. Separate the
+    names by spaces.
+  </longdesc>
+  <shortdesc lang="en">Directories that a repair overwrites</shortdesc>
+  <content type="string"/>
 </parameter>

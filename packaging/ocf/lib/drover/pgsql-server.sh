@@ -12,6 +12,8 @@ start_opts=${OCF_RESKEY_start_opts-}
 source=${OCF_RESKEY_rejoin_source-}
 max_divergence=${OCF_RESKEY_rejoin_max_divergence:-33554432}
 stall_timeout=${OCF_RESKEY_rejoin_stall_timeout:-120}
+own_directories="log pg_log conf.d ${OCF_RESKEY_rejoin_own_directories-}"
+data_directories=${OCF_RESKEY_rejoin_data_directories-}
 
 # Contains a directory for each repair, with all that it has set aside.
 repairs=$datadir.rejoin
@@ -27,8 +29,19 @@ STUCK=69       # impossible, if the reason stays the same
 TRY_LATER=75
 
 log() { printf '%s\n' "$*" >&2; }
+is_listed() { [[ -n $1 && " $2 " = *" $1 "* ]]; }
 is_marked() { [[ -L $marker ]]; }
-has_data() { [[ -e $datadir/PG_VERSION && -d $datadir/pg_wal ]]; }
+
+# Fails, and sets `missing` to the reason, if a part of the data is absent. A recovery or rewind would fill its mount point.
+has_data() {
+  local link
+  missing="$datadir has no data or no pg_wal; mount it, or copy the primary with pg_basebackup"
+  [[ -e $datadir/PG_VERSION && -d $datadir/pg_wal ]] || return
+  for link in "$datadir"/pg_tblspc/*; do
+    missing="the tablespace $link is missing; mount it, or copy the primary with pg_basebackup"
+    [[ ! -L $link ]] || compgen -G "$link/PG_$(<"$datadir/PG_VERSION")_*" >/dev/null || return
+  done
+}
 
 # Reads the control file into the array `control`. Fails if it is missing or damaged.
 declare -A control
@@ -96,12 +109,12 @@ is_streaming() {
 # start_standby [OPTIONS]: starts the server as a standby. Returns when it is ready, has exited, or has replayed for a while.
 start_standby() {
   as_owner touch "$datadir/standby.signal" &&
-    as_owner "$bindir/pg_ctl" start -s -D "$pgdata" -t $((stall_timeout < 10 ? stall_timeout : 10)) -o "$start_opts ${1-}" >&2 ||
+    PGSQL_REJOIN_WORKER='' as_owner "$bindir/pg_ctl" start -s -D "$pgdata" -t $((stall_timeout < 10 ? stall_timeout : 10)) -o "$start_opts ${1-}" >&2 ||
     find_postmaster
 }
 
 # Shuts the server down cleanly, however long that takes.
 shut_down() {
   ! find_postmaster || kill -INT "$postmaster"
-  while find_postmaster; do sleep 0.1; done
+  while find_postmaster; do sleep 0.02; done
 }

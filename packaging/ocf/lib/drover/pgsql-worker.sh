@@ -18,7 +18,7 @@ is_rejoining() { is_held && [[ $(<"$run/phase") = rejoining ]]; }
 
 release() {
   ! is_held || "$tools/attrd_updater" -n "$resource-rejoin" -D
-  rm -f "$run"/{phase,attempts,repaired,stuck,reported}
+  rm -f "$run"/{phase,attempts,repaired,stuck,reported,unopposed}
 }
 
 # Only the monitor of a primary that sees this standby raises the score again, even after a reboot.
@@ -27,24 +27,30 @@ hold_for_repair() {
   set_score -1000
 }
 
+# Sets `worker` to the worker's process group, or fails. Its id may have been reused, so a member must have the worker's variable.
 find_worker() {
-  { read -r worker <"$run/worker" && grep -qxz work "/proc/$worker/cmdline"; } 2>/dev/null
+  local id
+  { read -r worker <"$run/worker"; } 2>/dev/null || return
+  for id in $(pgrep -g "$worker"); do
+    grep -qsxzF "PGSQL_REJOIN_WORKER=$run" "/proc/$id/environ" && return
+  done
+  return 1
 }
 
+# Returns when a stop can find the worker.
 start_worker() {
   find_worker && return
   mkdir -p "$run"
-  setsid "$self" work </dev/null >>"$run/log" 2>&1 &
+  PGSQL_REJOIN_WORKER=$run setsid "$self" work </dev/null >>"$run/log" 2>&1 &
   echo $! >"$run/worker"
+  while kill -0 $! 2>/dev/null && ! find_worker; do sleep 0.01; done
 }
 
 # The server has a session of its own, and keeps running.
 end_worker() {
-  local id
-  { read -r id <"$run/worker"; } 2>/dev/null || return 0
-  if find_worker || [[ ! -e /proc/$id ]]; then
-    kill -KILL -- "-$id" 2>/dev/null
-    while pgrep -g "$id" -r D,R,S,T >/dev/null; do sleep 0.05; done
+  if find_worker; then
+    kill -KILL -- "-$worker" 2>/dev/null
+    while pgrep -g "$worker" -r D,R,S,T >/dev/null; do sleep 0.05; done
   fi
   rm -f "$run/worker"
 }

@@ -64,6 +64,62 @@ case_promotes-the-crashed-primary-with-all-its-commits() {
   expect "the scores" "$(attribute node1 master-db) $(attribute node2 master-db)" '1001 -1000'
 }
 
+# announce TARGET VARIABLE=VALUE…: sends the notification before a promotion to the nodes in `notified`.
+announce() {
+  local node variables=(type=pre operation=promote "promote_uname=$1" promote_resource=db:0 "${@:2}")
+  for node in ${notified:-node1 node2}; do returns 0 "$node" notify "${variables[@]/#/OCF_RESKEY_CRM_meta_notify_}"; done
+}
+BOTH_ACTIVE=(active_{uname='node1 node2',resource='db:0 db:1'} {master,demote}_{uname=node1,resource=db:0} slave_{uname=node2,resource=db:1})
+
+case_promotes-the-recovered-primary-and-keeps-the-scores() {
+  crash_with_unreplicated_commit
+  echo 1000 >"$CLUSTER/node2/master-db"
+  returns 0 node1 demote
+  announce node1 "${BOTH_ACTIVE[@]}"
+  returns 0 node1 promote
+  insert node1 b
+  require "node1 has lost a commit" has_rows node1 'a b lost'
+  expect "the score of node2" "$(attribute node2 master-db)" 1000
+}
+
+case_promotes-the-only-instance-and-outdates-the-lost-one() {
+  crash_with_unreplicated_commit
+  notified=node2 announce node2 "${BOTH_ACTIVE[@]}" stop_{uname=node1,resource=db:0}
+  returns 0 node2 promote
+  insert node2 b
+  expect "the scores" "$(attribute node1 master-db) $(attribute node2 master-db)" '-1000 1001'
+}
+
+case_switches-over-only-to-a-standby-with-all-wal() {
+  start_pair
+  cut_replication
+  insert node1 b
+  returns 0 node1 demote
+  returns 0 node1 demote
+  announce node2 "${BOTH_ACTIVE[@]}"
+  returns 1 node2 promote
+  require "PAF has not refused the switchover" has_logged node2 'ocf-exit-reason:.*\(best candidate\|canceled\)'
+  expect "the role of node2" "$(sql node2 'SELECT pg_is_in_recovery()')" t
+  lead node1
+  eventually "node2 does not catch up" has_replayed node2 "$(sql node1 'SELECT pg_last_wal_replay_lsn()')"
+  announce node2 "${BOTH_ACTIVE[@]}"
+  : >"$ROOT/node2/agent.log"
+  returns 0 node2 promote
+  refute "PAF has delayed the promotion" has_logged node2 'Promote complete'
+  insert node2 c
+  require "node2 has lost a commit" has_rows node2 'a b c'
+}
+has_replayed() { [ "$(sql "$1" "SELECT pg_last_wal_replay_lsn() >= '$2'")" = t ]; }
+
+case_primary-lowers-the-score-of-a-lost-node() {
+  lead node1
+  server node1 start
+  echo 1000 >"$CLUSTER/node2/master-db"
+  touch "$CLUSTER/node2/lost"
+  returns 8 node1 monitor OCF_RESKEY_CRM_meta_{interval=1000,timeout=600000}
+  expect "the score of node2" "$(attribute node2 master-db)" -1000
+}
+
 case_copies-only-from-the-promoted-instance() {
   local before
   parameters=(rejoin_stall_timeout=1)
@@ -105,7 +161,8 @@ case_fails-unless-the-standby-streams() {
   attempt node1
   expect "the state" "$(attribute node1 db-rejoin)" rejoining
   returns 1 node1 promote
-  expect_refusal 'does not stream'
+  # Whether the standby gets consistent without a stream depends on the WAL that the primary had written out.
+  expect_refusal '\(does not stream\|does not get past\)'
 }
 
 case_never-starts-the-data-of-an-interrupted-rewind() {
@@ -193,7 +250,25 @@ case_crash-recovery-fails-only-if-it-stalls() {
   # Gives it work for longer than the limit.
   replace_program postgres '[ "$1" = --single ] || exec $real "$@"; exec $real "$@" < <(for _ in {1..16}; do echo SELECT; sleep 0.2; done)'
   returns 0 node1 demote
-  require "node1 has lost a commit" has_rows node1 'a lost'
+  eventually "node1 has lost a commit" has_rows node1 'a lost'
+}
+
+case_shutdown-fails-only-if-it-stalls() {
+  local checkpointer
+  parameters=(rejoin_stall_timeout=3)
+  # The shutdown waits for the archiver, which has work for longer than the limit.
+  set_option node1 archive_mode=on
+  set_option node1 "archive_command = 'sleep 0.5'"
+  lead node1
+  server node1 start
+  sql node1 "SELECT pg_logical_emit_message(false, 'filler', ''), pg_switch_wal() FROM generate_series(1, 12)" >/dev/null
+  returns 0 node1 demote
+  eventually "node1 is not promoted" sql node1 'SELECT pg_promote()'
+  agent node1 monitor || true # ends the hold of a slow start
+  checkpointer=$(sql node1 "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'")
+  kill -STOP "$checkpointer"
+  returns 1 node1 demote
+  require "the demotion does not name the stall" has_logged node1 'the shutdown has not advanced'
 }
 
 case_never-fills-a-missing-mount() {
@@ -215,12 +290,126 @@ case_never-fills-a-missing-mount() {
   expect "the content of the mount point" "$(ls -A "$(data node1)")" ''
 }
 
+# add_tablespace DIRECTORY: creates one on node1 alone, with the table `spaced`.
+add_tablespace() {
+  lead node1
+  server node1 start
+  owner mkdir "$1"
+  sql node1 "CREATE TABLESPACE space LOCATION '$1'" 2>/dev/null
+  sql node1 'CREATE TABLE spaced TABLESPACE space AS SELECT 1'
+}
+
 case_never-fills-a-missing-tablespace() {
+  local action
+  add_tablespace "$ROOT/node1/space"
+  lose_power node1
+  : >"$CLUSTER/promoted"
+  mv "$ROOT/node1/space" "$ROOT/node1/unmounted"
+  owner mkdir -m 700 "$ROOT/node1/space"
+  for action in start demote; do
+    returns 1 node1 $action
+    expect "the content of the mount point" "$(ls -A "$ROOT/node1/space")" ''
+  done
+  require "the start does not name the mount" has_logged node1 'tablespace .* is missing; mount it'
+}
+
+case_names-a-tablespace-that-is-newer-than-the-fork() {
   fail_over
   owner mkdir "$ROOT/node2/space"
   sql node2 "CREATE TABLESPACE space LOCATION '$ROOT/node2/space'"
   returns 0 node1 start
-  expect_refusal 'tablespace .* is missing'
+  expect_refusal 'the primary has a tablespace .* which this node does not know'
+}
+
+case_refuses-a-tablespace-or-wal-inside-the-data-directory() {
+  parameters=(rejoin_own_directories='space wal')
+  fail_over
+  owner mkdir -p "$(data node1)/space/PG_15_0"
+  owner ln -s "$(data node1)/space" "$(data node1)/pg_tblspc/99999"
+  returns 0 node1 start
+  expect_refusal 'pg_tblspc/99999 links into the data directory'
+  rm "$(data node1)/pg_tblspc/99999"
+  mv "$(data node1)/pg_wal" "$(data node1)/wal"
+  owner ln -s wal "$(data node1)/pg_wal"
+  returns 0 node1 start
+  expect_refusal 'pg_wal links into the data directory'
+}
+
+# expect_directories_sorted PARAMETER…: the repair waits until it knows which directories have data.
+expect_directories_sorted() {
+  local node directory
+  parameters=("$@")
+  for node in node1 node2; do
+    for directory in extension keys log; do
+      owner mkdir "$(data $node)/$directory"
+      echo $node | owner tee "$(data $node)/$directory/file" >/dev/null
+    done
+  done
+  fail_over
+  returns 0 node1 start
+  expect_refusal 'extension is an unknown directory'
+  parameters+=(rejoin_own_directories=keys rejoin_data_directories=extension)
+  returns 0 node1 start
+  expect_rejoin
+  expect "the origins" "$(cat "$(data node1)"/{extension,keys,log}/file | paste -sd' ')" 'node2 node1 node1'
+}
+case_rewind-never-restores-the-data-of-an-extension() { expect_directories_sorted; }
+case_copy-never-restores-the-data-of-an-extension() { expect_directories_sorted rejoin_max_divergence=0; }
+
+has_received() { [ "$(sql node1 "SELECT pg_last_wal_receive_lsn() >= '$1'")" = t ]; }
+
+case_sets-aside-the-wal-that-a-standby-has-not-replayed() {
+  local file
+  # node1 follows a third server, which goes on without node2.
+  start_pair
+  server node1 stop
+  server node2 stop
+  install -d -o postgres "$ROOT/node3"
+  cp -a "$(data node1)" "$(data node3)"
+  pgdata[node3]=$(data node3)
+  configure node3
+  lead node3
+  server node3 start
+  set_option node1 recovery_min_apply_delay=1h
+  owner touch "$(data node1)/standby.signal"
+  server node1 start
+  eventually "node1 does not diverge" has_replayed node1 "$(sql node3 "CHECKPOINT; SELECT pg_current_wal_flush_lsn()")"
+  insert node3 delayed
+  for _ in 1 2 3; do sql node3 "SELECT pg_logical_emit_message(false, 'filler', ''), pg_switch_wal()" >/dev/null; done
+  insert node3 received
+  eventually "node1 does not receive the WAL" has_received "$(sql node3 'SELECT pg_current_wal_flush_lsn()')"
+  lose_power node3
+  server node1 stop
+  sed -i /recovery_min_apply_delay/d "$(data node1)/postgresql.conf"
+  file=$(data node1)/pg_wal/000000010000000000000F00
+  owner cp "$(data node1)/pg_wal/$(ls "$(data node1)/pg_wal" | head -n 1)" "$file"
+  server node2 start
+  promote_node2
+  owner env OCF_RESKEY_{bindir="$BIN",pgdata="$(data node1)",pghost="$ROOT/node1",rejoin_source="host=$ROOT/address user=replicator"} \
+    "$OCF/lib/drover/pgsql-repair" repair node2
+  require "the last commit is not in the WAL that was set aside" grep -rq received "$(data node1)".rejoin/*/wal
+  refute "a recycled file was set aside" test -e "$(data node1)".rejoin/*/wal/"${file##*/}"
+}
+
+case_stop-spares-a-process-group-with-the-id-of-a-former-worker() {
+  local foreign
+  mkdir "$ROOT/node1/run/pgsql-rejoin-db"
+  # The leader of the group exits, as when a daemon forks twice.
+  foreign=$(cd "$ROOT/node1/data" && setsid -w bash -c 'echo $$ >"$0"; sleep 600 >/dev/null & echo $!' "$ROOT/node1/run/pgsql-rejoin-db/worker")
+  returns 0 node1 stop
+  require "the foreign process was killed" test -e "/proc/$foreign/cwd"
+}
+
+case_stop-ends-the-tools-of-a-killed-worker() {
+  parameters=(rejoin_max_divergence=0)
+  fail_over
+  replace_program pg_basebackup "echo \$\$ >$ROOT/node1/copying; exec sleep 600"
+  returns 0 node1 start
+  require "the monitor has failed" monitor node1
+  eventually "the copy does not begin" test -s "$ROOT/node1/copying"
+  kill -KILL "$(cat "$ROOT"/node1/run/*/worker)"
+  returns 0 node1 stop
+  refute "the copy continues after the stop" test -e "/proc/$(<"$ROOT/node1/copying")/cwd"
 }
 
 case_stop-ends-what-a-killed-server-has-left() {

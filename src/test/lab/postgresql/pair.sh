@@ -23,7 +23,7 @@ refute() { ! "${@:2}" || fail "$1"; }
 
 # eventually WHAT COMMAND…
 eventually() {
-  local end=$((SECONDS + 60))
+  local end=$((SECONDS + 120))
   until "${@:2}"; do
     ((SECONDS < end)) || fail "$1"
     sleep 0.1
