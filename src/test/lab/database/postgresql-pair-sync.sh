@@ -3,5 +3,5 @@
 . "$LAB/database/postgresql-pair.sh"
 set_up+=('Make replication synchronous')
 # No write succeeds between `off` and `return`, so one step has both.
-steps=(start switchover kill off-and-return off-standby reboot reboot-standby off-in-rewind cold-start)
+steps=(start switchover kill off-and-return off-standby reboot reboot-standby off-in-rewind cold-start stalled-standby)
 lossless=${steps[*]}

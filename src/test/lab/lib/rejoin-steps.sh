@@ -1,4 +1,4 @@
-# The steps of a PostgreSQL pair whose nodes rejoin by themselves. Sourced by lib/database-steps. No step gives the cluster a
+# The steps of a PostgreSQL pair whose nodes rejoin by themselves. Sourced by lib/database-steps. No step helps the cluster by a
 # command. A node that is fenced stays off until its step turns it on.
 # shellcheck shell=bash
 REPAIRS=/var/lib/postgresql/15/main.rejoin
@@ -6,7 +6,7 @@ REPAIRS=/var/lib/postgresql/15/main.rejoin
 standby() { node_names | grep -vx "$primary"; }
 is_writable() { [ "$(awk -v node="$1" '$3 == node { role = $4 } END { print role }' "$LAB_RUN/roles")" = writable ]; }
 was_fenced() { [[ " $(fenced_since "$since") " = *" $1 "* ]]; }
-status_has() { stack show >"$LAB_RUN/status" && cat "$LAB_RUN/status" >>"$LAB_RUN/statuses" && grep -q "$1" "$LAB_RUN/status"; }
+status_has() { sleep 1 && stack show >"$LAB_RUN/status" && cat "$LAB_RUN/status" >>"$LAB_RUN/statuses" && grep -q "$1" "$LAB_RUN/status"; }
 await_status() { try "status does not show \`$1\`" within 60 status_has "$1"; }
 
 turn_on() {
@@ -56,7 +56,13 @@ step_cold-start() {
   step_cold-restart && try "$before had the newest data, and was not promoted" test "$primary" = "$before"
 }
 
-# The standby stops streaming, and then the primary loses power. The database has to wait for the primary.
+is_switchover_refused() {
+  local demotions
+  demotions=$(grep -c ' db demote ' "$LAB_RUN/shared/calls")
+  ! stack switchover db-clone "$1" && [ "$(grep -c ' db demote ' "$LAB_RUN/shared/calls")" = "$demotions" ] && is_writable "$primary"
+}
+
+# The standby stops streaming, so that no switchover is possible. Then the primary loses power, and the database has to wait for it.
 step_stalled-standby() {
   local node
   node=$(standby)
@@ -64,6 +70,7 @@ step_stalled-standby() {
     add rule ip stall out ip daddr '"$VIP"' tcp dport 5432 drop'
   await_status 'db-streaming.*fail' || return
   await_status 'cannot fail over' || true
+  try "the switchover to $node was not refused" is_switchover_refused "$node" || return
   power off "$primary" && try "$primary was not fenced" within 60 was_fenced "$primary" || return
   sleep 10
   ! is_writable "$node" || problems+=("$node had stopped streaming, and was promoted")
