@@ -63,7 +63,7 @@ replace_program() {
 restore_program() { ln -sf "$BIN/$1" "$ROOT/bin/$1"; }
 
 configure() {
-  printf '%s\n' "listen_addresses = ''" "unix_socket_directories = '$ROOT/$1'" fsync=off shared_buffers=1MB \
+  printf '%s\n' "listen_addresses = ''" "unix_socket_directories = '$ROOT/$1'" fsync=off shared_buffers=1MB dynamic_shared_memory_type=mmap \
     wal_log_hints=on wal_keep_size=64MB min_wal_size=2MB wal_retrieve_retry_interval=50ms logging_collector=on \
     "log_directory = '$ROOT/$1'" "log_filename = 'server.log'" \
     "primary_conninfo = 'host=$ROOT/address user=replicator application_name=$1'" | owner tee "$(data "$1")/postgresql.conf" >/dev/null
