@@ -1,6 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import java.util.concurrent.Executor;
@@ -16,11 +17,13 @@ final class QueryThread {
   private static final int MAX_WAITING = 100;
 
   private final NodeEventLoop loop;
+  private final DaemonLogger logger;
   private final Executor thread;
   private final Semaphore capacity = new Semaphore(MAX_WAITING + 1);
 
   QueryThread(String name, NodeContext context) {
     this.loop = context.loop();
+    this.logger = context.logger();
     this.thread = context.machine().newThread(name);
   }
 
@@ -55,15 +58,27 @@ final class QueryThread {
   }
 
   /** Runs a query, and returns what passes its outcome on. */
-  private static <T> Runnable run(
+  private <T> Runnable run(
       Supplier<T> query, Consumer<T> then, Consumer<CommandResponse> onFailure) {
     try {
       T result = query.get();
-      return () -> then.accept(result);
+      return () -> passOn(result, then, onFailure);
     } catch (IllegalArgumentException invalid) {
       return () -> onFailure.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
     } catch (RuntimeException | StackOverflowError failed) {
       return () -> onFailure.accept(CommandResponse.unavailable("the query failed: " + failed));
+    }
+  }
+
+  /** A command that fails here, and is repeated, must not end one daemon after the other. */
+  private <T> void passOn(T result, Consumer<T> then, Consumer<CommandResponse> onFailure) {
+    try {
+      then.accept(result);
+    } catch (IllegalArgumentException invalid) {
+      onFailure.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
+    } catch (RuntimeException failed) {
+      logger.logInternalError(failed);
+      onFailure.accept(CommandResponse.unavailable("the command failed: " + failed));
     }
   }
 }

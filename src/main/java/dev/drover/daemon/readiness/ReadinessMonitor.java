@@ -7,6 +7,7 @@ import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterReadiness.Limitation;
+import dev.drover.model.status.ServiceReadiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +28,13 @@ import org.jspecify.annotations.Nullable;
 public final class ReadinessMonitor {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-  /** How long the cluster must be idle and unchanged. A new voter can take over after this time. */
+  /** Applies while an answer is due, so that a simulation begins soon and gives way soon. */
+  private static final Duration SHORT_POLL_INTERVAL = Duration.ofMillis(100);
+
+  /** How long the cluster must be idle and unchanged before a simulation begins. */
+  private static final Duration START_DELAY = Duration.ofMillis(200);
+
+  /** The same before its result counts. A new voter can take over after this time. */
   private static final Duration QUIET_TIME = Duration.ofSeconds(1);
 
   private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
@@ -97,7 +104,18 @@ public final class ReadinessMonitor {
 
   public void start() {
     thread = context.machine().newThread("readiness");
-    context.loop().repeat(POLL_INTERVAL, this::poll);
+    context.loop().schedule(POLL_INTERVAL, this::pollRepeatedly);
+  }
+
+  private void pollRepeatedly() {
+    try {
+      poll();
+    } finally {
+      boolean isAnswerDue = observed != null && (isOutdated || cancellation != null);
+      context
+          .loop()
+          .schedule(isAnswerDue ? SHORT_POLL_INTERVAL : POLL_INTERVAL, this::pollRepeatedly);
+    }
   }
 
   public LiveClusterReader reader() {
@@ -132,11 +150,15 @@ public final class ReadinessMonitor {
       return null;
     }
     ClusterController controller = leader.clusterController();
+    boolean isIdle = !controller.isBusy() && controller.executionPolicy().isPresent();
+    if (!isIdle && earlier != null && earlier.leader == leader) {
+      // No simulation begins now, so the event loop is spared the comparison.
+      outdate();
+      return earlier;
+    }
     Basis present =
         new Basis(leader, reader.read(leader), reader.rulesVersion(), controller.token());
-    if (controller.isBusy()
-        || controller.executionPolicy().isEmpty()
-        || present.differsFrom(earlier)) {
+    if (!isIdle || present.differsFrom(earlier)) {
       outdate();
     }
     observed = present;
@@ -161,7 +183,7 @@ public final class ReadinessMonitor {
     if (present == null
         || cancellation != null
         || Objects.requireNonNull(thread).isShutdown()
-        || now.isBefore(quietSince.plus(QUIET_TIME))
+        || now.isBefore(quietSince.plus(START_DELAY))
         || reader.awaitsDeviceCheck()) {
       return;
     }
@@ -178,8 +200,13 @@ public final class ReadinessMonitor {
     Instant time = context.clock().instant();
     run(
         mustEnd -> {
-          TakeoverPlans plans = findPlans(basis.cluster, time, mustEnd);
-          return new Result(ReadinessPredictor.predict(basis.cluster, time, mustEnd), plans);
+          ClusterReadiness readiness =
+              ReadinessPredictor.predict(
+                  basis.cluster,
+                  time,
+                  mustEnd,
+                  risk -> context.loop().execute(() -> addEarlyRisk(risk, time)));
+          return new Result(readiness, findPlans(basis.cluster, time, mustEnd));
         },
         failure -> {
           context.logger().warn("readiness: the simulation has failed: " + failure);
@@ -193,6 +220,14 @@ public final class ReadinessMonitor {
           expiry = now().plus(MAX_AGE).plus(duration.multipliedBy(ROUTINE_PAUSE_FACTOR));
           events.changesTo(found.readiness).forEach(basis.leader::addEvent);
         });
+  }
+
+  /** Adds what the running simulation has found, so that no alert waits for the other faults. */
+  private void addEarlyRisk(ServiceReadiness risk, Instant time) {
+    observe();
+    if (isOutdated && cancellation != null && !cancellation.get()) {
+      result = new Result(result.readiness.withRisk(risk, time), null);
+    }
   }
 
   private void comparePlans(Basis basis) {
@@ -238,12 +273,21 @@ public final class ReadinessMonitor {
             CompletableFuture.supplyAsync(() -> task.apply(mustEnd), Objects.requireNonNull(thread))
                 .exceptionally(onFailure),
             found -> {
-              observe();
-              cancellation = null;
-              if (!isCancelled.get()) {
-                onResult.accept(found, Duration.between(start, now()));
-              }
+              Duration duration = Duration.between(start, now());
+              finishOnceQuiet(isCancelled, () -> onResult.accept(found, duration));
             });
+  }
+
+  private void finishOnceQuiet(AtomicBoolean isCancelled, Runnable useResult) {
+    observe();
+    if (!isCancelled.get() && now().isBefore(quietSince.plus(QUIET_TIME))) {
+      context.loop().schedule(SHORT_POLL_INTERVAL, () -> finishOnceQuiet(isCancelled, useResult));
+      return;
+    }
+    cancellation = null;
+    if (!isCancelled.get()) {
+      useResult.run();
+    }
   }
 
   private Instant now() {

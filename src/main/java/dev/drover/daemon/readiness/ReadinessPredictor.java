@@ -31,6 +31,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -64,12 +65,18 @@ public final class ReadinessPredictor {
       worst.merge(prediction.trigger(), prediction, BinaryOperator.maxBy(BY_HARM));
       openSimulations--;
     }
+
+    ServiceReadiness readiness() {
+      return new ServiceReadiness(
+          config.id(), true, needsFailover, openSimulations == 0, List.copyOf(worst.values()));
+    }
   }
 
   private record Failure(Service service, String primitive, String node) {}
 
   private final LiveCluster cluster;
   private final Runnable checkLimit;
+  private final Consumer<ServiceReadiness> onEarlyRisk;
   private final FaultRehearsal rehearsal;
   private final RehearsalResult present;
   private final Decision decision;
@@ -79,9 +86,14 @@ public final class ReadinessPredictor {
   private final IntendedPlacement intended;
   private final Map<String, Service> running = new LinkedHashMap<>();
 
-  private ReadinessPredictor(LiveCluster cluster, Instant now, Runnable checkLimit) {
+  private ReadinessPredictor(
+      LiveCluster cluster,
+      Instant now,
+      Runnable checkLimit,
+      Consumer<ServiceReadiness> onEarlyRisk) {
     this.cluster = cluster;
     this.checkLimit = checkLimit;
+    this.onEarlyRisk = onEarlyRisk;
     rehearsal = cluster.createRehearsal(now);
     present = rehearsal.run(List.of(), List.of());
     decision = cluster.planner().plan(cluster.state(), now).decision();
@@ -95,13 +107,19 @@ public final class ReadinessPredictor {
    * Predicts the effects of all faults.
    *
    * @param mustEnd is asked before each decision; once it is true, the result stays incomplete
+   * @param onEarlyRisk receives each service that a power loss would leave down, before the other
+   *     faults are simulated
    */
   public static ClusterReadiness predict(
-      LiveCluster cluster, Instant now, BooleanSupplier mustEnd) {
+      LiveCluster cluster,
+      Instant now,
+      BooleanSupplier mustEnd,
+      Consumer<ServiceReadiness> onEarlyRisk) {
     Runnable checkLimit = LiveCluster.endingIf(mustEnd);
     try {
       List<ServiceReadiness> services =
-          new ReadinessPredictor(cluster.withCheck(checkLimit), now, checkLimit).predictAll();
+          new ReadinessPredictor(cluster.withCheck(checkLimit), now, checkLimit, onEarlyRisk)
+              .predictAll();
       boolean isComplete = services.stream().allMatch(ServiceReadiness::isComplete);
       return new ClusterReadiness(services, now, isComplete ? null : Limitation.INCOMPLETE);
     } catch (CancellationException beforeFirstFault) {
@@ -123,13 +141,7 @@ public final class ReadinessPredictor {
     for (ResourceConfig config : rehearsal.services()) {
       Service service = running.get(config.id());
       if (service != null) {
-        services.add(
-            new ServiceReadiness(
-                config.id(),
-                true,
-                service.needsFailover,
-                service.openSimulations == 0,
-                List.copyOf(service.worst.values())));
+        services.add(service.readiness());
       } else if (down.contains(config.id())) {
         services.add(new ServiceReadiness(config.id(), false, true, true, List.of()));
       }
@@ -153,18 +165,28 @@ public final class ReadinessPredictor {
     List<List<Failure>> failures = planFailures();
     Set<String> hosts = new TreeSet<>();
     running.values().forEach(service -> hosts.addAll(service.hosts));
+    hosts.removeIf(host -> !present.isAnswering(host));
     try {
       for (String host : hosts) {
-        if (present.isAnswering(host)) {
-          loseNode(Trigger.POWER_LOSS, host, new NodeEvent.LosesPower(host));
-          // The others cannot tell a machine without a network from one without a daemon.
-          loseNode(Trigger.NETWORK_LOSS, host, new NodeEvent.DaemonFails(host));
-        }
+        loseNode(Trigger.POWER_LOSS, host, new NodeEvent.LosesPower(host));
+        reportRisksOn(host);
+      }
+      for (String host : hosts) {
+        // The others cannot tell a machine without a network from one without a daemon.
+        loseNode(Trigger.NETWORK_LOSS, host, new NodeEvent.DaemonFails(host));
       }
       failures.forEach(this::failTogether);
     } catch (CancellationException limitReached) {
       // The services with open simulations are reported as incomplete.
     }
+  }
+
+  private void reportRisksOn(String host) {
+    running.values().stream()
+        .filter(service -> service.hosts.contains(host))
+        .map(Service::readiness)
+        .filter(ServiceReadiness::isAtRisk)
+        .forEach(onEarlyRisk);
   }
 
   /** Returns the failures of each simulation. It has at most one failure of each service. */

@@ -49,6 +49,7 @@ public record HealthColourScores(Score red, Score yellow, Score green) {
   private boolean isNumberUpTo(String report, Score limit) {
     return isHealthValue(report)
         && !report.strip().equalsIgnoreCase("yellow")
+        && !report.strip().equalsIgnoreCase("green")
         && score(report).compareTo(limit) <= 0;
   }
 }

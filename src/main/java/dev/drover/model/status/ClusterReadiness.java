@@ -1,7 +1,9 @@
 package dev.drover.model.status;
 
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,15 @@ public record ClusterReadiness(
 
   public ClusterReadiness outdated() {
     return new ClusterReadiness(services, computedAt, Limitation.OUTDATED);
+  }
+
+  /** Returns an outdated answer that has a service at risk. What is known of its risk stays. */
+  public ClusterReadiness withRisk(ServiceReadiness risk, Instant time) {
+    Map<String, ServiceReadiness> byName = new LinkedHashMap<>();
+    services.forEach(service -> byName.put(service.service(), service));
+    byName.merge(risk.service(), risk, (known, found) -> known.isAtRisk() ? known : found);
+    return new ClusterReadiness(
+        List.copyOf(byName.values()), computedAt == null ? time : computedAt, Limitation.OUTDATED);
   }
 
   /** A known obstacle counts until a later simulation has found it gone. */

@@ -170,6 +170,18 @@ class ReadinessTest {
   }
 
   @Test
+  void obstacleAppearsBeforeTheAnswerIsCurrent() {
+    try (ScriptedCluster cluster =
+        start(2, text -> text.replace("100}", "100, migration-threshold: 1}"))) {
+      cluster.begin(Kind.KILL_INSTANCE, "n1", "web");
+      cluster.awaitStatus("web cannot fail over.");
+      assertThat(status(cluster))
+          .contains("web cannot fail over. This answer may be outdated", "if n2 loses power:");
+      awaitStatus(cluster, "web cannot fail over.\n", "if n2 loses power or its network");
+    }
+  }
+
+  @Test
   void deadFencingDeviceIsReportedUntilCleanup() {
     try (ScriptedCluster cluster = start(3, text -> text)) {
       Runnable repair = cluster.breakFencing();
