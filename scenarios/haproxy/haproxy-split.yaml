@@ -19,10 +19,16 @@ steps:
   - step: the same with the address on the other member
     when:
       - standby: node1
+    then:
+      - {runs: address, on: node2}
   - when:
       - unstandby: node1
+    then:
+      - {runs: address, on: node2}
   - when:
       - network: {splits: [[node1], [node2]]}
+    then:
+      - {runs: address, on: [node1, node2]}
   - when:
       - network: heals
     then:
@@ -31,6 +37,8 @@ steps:
   - step: one service without the mark keeps the whole pair from taking over
     when:
       - resource-options: {resource: haproxy, values: {x-drover-safe-to-run-twice: false}}
+    then:
+      - {runs: address, on: node2}
   - when:
       - loses-power: node2
       - time-passes: 5min

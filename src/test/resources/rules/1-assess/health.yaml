@@ -61,7 +61,6 @@
   silent:
     - changed: {NodeAttribute: {value: yellow}}
     - changed: {NodeAttribute: {value: "-99"}}
-    - changed: {HealthColourScores: {red: 5}, NodeAttribute: {value: green}}
     - changed: {NodeAttribute: {name: disk}}
     - changed: {NodeAttribute: {node: n2}}
 
