@@ -23,11 +23,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
@@ -163,7 +163,8 @@ public final class ReadinessPredictor {
 
   private void simulateFaults() {
     List<List<Failure>> failures = planFailures();
-    Set<String> hosts = new TreeSet<>();
+    // Operators list their main service first, so its obstacles should be found first.
+    Set<String> hosts = new LinkedHashSet<>();
     running.values().forEach(service -> hosts.addAll(service.hosts));
     hosts.removeIf(host -> !present.isAnswering(host));
     try {
