@@ -206,7 +206,12 @@ public final class ReadinessMonitor {
                   time,
                   mustEnd,
                   risk -> context.loop().execute(() -> addEarlyRisk(risk, time)));
-          return new Result(readiness, findPlans(basis.cluster, time, mustEnd));
+          TakeoverPlans plans = findPlans(basis.cluster, time, mustEnd);
+          // Without plans, nothing would show that a measured value has outdated the answer.
+          return plans == null
+              ? new Result(
+                  new ClusterReadiness(readiness.services(), time, Limitation.INCOMPLETE), null)
+              : new Result(readiness, plans);
         },
         failure -> {
           context.logger().warn("readiness: the simulation has failed: " + failure);
