@@ -33,16 +33,22 @@ final class QueryThread {
    * @param respond receives the answer, or what went wrong, on the event loop
    */
   void answer(Supplier<CommandResponse> query, Consumer<CommandResponse> respond) {
-    compute(query, respond, respond);
+    submit(query, respond, respond);
   }
 
   /**
    * Computes something that a command needs before it can continue.
    *
-   * @param then receives the result, on the event loop
+   * @param then receives the result, on the event loop; it must not change the leader's state,
+   *     because the leader continues if it fails
    * @param onFailure receives what went wrong, on the event loop
    */
   <T> void compute(Supplier<T> query, Consumer<T> then, Consumer<CommandResponse> onFailure) {
+    submit(query, result -> passOn(result, then, onFailure), onFailure);
+  }
+
+  private <T> void submit(
+      Supplier<T> query, Consumer<T> then, Consumer<CommandResponse> onFailure) {
     if (!capacity.tryAcquire()) {
       onFailure.accept(CommandResponse.unavailable(MAX_WAITING + " queries are already pending"));
       return;
@@ -58,11 +64,11 @@ final class QueryThread {
   }
 
   /** Runs a query, and returns what passes its outcome on. */
-  private <T> Runnable run(
+  private static <T> Runnable run(
       Supplier<T> query, Consumer<T> then, Consumer<CommandResponse> onFailure) {
     try {
       T result = query.get();
-      return () -> passOn(result, then, onFailure);
+      return () -> then.accept(result);
     } catch (IllegalArgumentException invalid) {
       return () -> onFailure.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
     } catch (RuntimeException | StackOverflowError failed) {

@@ -111,7 +111,8 @@ public final class ReadinessMonitor {
     try {
       poll();
     } finally {
-      boolean isAnswerDue = observed != null && (isOutdated || cancellation != null);
+      boolean mayPredictSoon = isOutdated && now().plus(POLL_INTERVAL).isAfter(nextPrediction);
+      boolean isAnswerDue = observed != null && (mayPredictSoon || cancellation != null);
       context
           .loop()
           .schedule(isAnswerDue ? SHORT_POLL_INTERVAL : POLL_INTERVAL, this::pollRepeatedly);
@@ -199,14 +200,14 @@ public final class ReadinessMonitor {
   private void predict(Basis basis) {
     Instant time = context.clock().instant();
     run(
-        mustEnd -> {
+        isCancelled -> {
           ClusterReadiness readiness =
               ReadinessPredictor.predict(
                   basis.cluster,
                   time,
-                  mustEnd,
+                  withTimeLimit(isCancelled),
                   risk -> context.loop().execute(() -> addEarlyRisk(risk, time)));
-          TakeoverPlans plans = findPlans(basis.cluster, time, mustEnd);
+          TakeoverPlans plans = findPlans(basis.cluster, time, isCancelled);
           // Without plans, nothing would show that a measured value has outdated the answer.
           return plans == null
               ? new Result(
@@ -239,7 +240,7 @@ public final class ReadinessMonitor {
     Instant time = context.clock().instant();
     TakeoverPlans known = result.plans;
     run(
-        mustEnd -> known != null && !known.equals(findPlans(basis.cluster, time, mustEnd)),
+        isCancelled -> known != null && !known.equals(findPlans(basis.cluster, time, isCancelled)),
         failure -> true,
         (hasChanged, duration) -> {
           isOutdated = hasChanged;
@@ -249,8 +250,9 @@ public final class ReadinessMonitor {
   }
 
   /** Returns null if the time is up. */
-  private static @Nullable TakeoverPlans findPlans(
-      LiveCluster cluster, Instant time, BooleanSupplier mustEnd) {
+  private @Nullable TakeoverPlans findPlans(
+      LiveCluster cluster, Instant time, BooleanSupplier isCancelled) {
+    BooleanSupplier mustEnd = withTimeLimit(isCancelled);
     try {
       return TakeoverPlans.of(cluster.withCheck(LiveCluster.endingIf(mustEnd)), time);
     } catch (CancellationException ended) {
@@ -258,10 +260,16 @@ public final class ReadinessMonitor {
     }
   }
 
+  /** Returns the condition on which a computation that begins now must end. */
+  private BooleanSupplier withTimeLimit(BooleanSupplier isCancelled) {
+    Instant end = now().plus(TIME_LIMIT);
+    return () -> isCancelled.getAsBoolean() || now().isAfter(end);
+  }
+
   /**
    * Runs a task on the other thread, and drops its result if the cluster changes meanwhile.
    *
-   * @param task gets the condition on which it must end
+   * @param task gets the condition that tells whether it was cancelled
    * @param onResult receives the result and the duration, on the event loop
    */
   private <T> void run(
@@ -271,11 +279,11 @@ public final class ReadinessMonitor {
     AtomicBoolean isCancelled = new AtomicBoolean();
     cancellation = isCancelled;
     Instant start = now();
-    BooleanSupplier mustEnd = () -> isCancelled.get() || now().isAfter(start.plus(TIME_LIMIT));
     context
         .loop()
         .whenComplete(
-            CompletableFuture.supplyAsync(() -> task.apply(mustEnd), Objects.requireNonNull(thread))
+            CompletableFuture.supplyAsync(
+                    () -> task.apply(isCancelled::get), Objects.requireNonNull(thread))
                 .exceptionally(onFailure),
             found -> {
               Duration duration = Duration.between(start, now());
