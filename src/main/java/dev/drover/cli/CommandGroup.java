@@ -30,7 +30,8 @@ record CommandGroup(String title, String names) {
           new CommandGroup("Inspect", "list config failcount"),
           new CommandGroup("Configure", "create update delete meta op utilization defaults"),
           new CommandGroup("Groups and clones", "group ungroup clone promotable master unclone"),
-          new CommandGroup("Control", "enable disable restart move ban clear manage unmanage"),
+          new CommandGroup(
+              "Control", "enable disable restart switchover move ban clear manage unmanage"),
           new CommandGroup("Recover", "check cleanup refresh skip-wait unguard debug"),
           new CommandGroup("Find agents", "agents describe standards providers"));
   static final Map<String, List<CommandGroup>> BY_COMMAND =
