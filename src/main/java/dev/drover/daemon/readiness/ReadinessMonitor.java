@@ -3,6 +3,7 @@ package dev.drover.daemon.readiness;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.model.status.ClusterReadiness;
@@ -292,15 +293,16 @@ public final class ReadinessMonitor {
   }
 
   private void finishOnceQuiet(AtomicBoolean isCancelled, Runnable useResult) {
-    observe();
-    if (!isCancelled.get() && now().isBefore(quietSince.plus(QUIET_TIME))) {
-      context.loop().schedule(SHORT_POLL_INTERVAL, () -> finishOnceQuiet(isCancelled, useResult));
-      return;
-    }
-    cancellation = null;
-    if (!isCancelled.get()) {
-      useResult.run();
-    }
+    NodeEventLoop loop = context.loop();
+    loop.whenComplete(
+        loop.waitUntil(() -> isCancelled.get() || !now().isBefore(quietSince.plus(QUIET_TIME))),
+        ignored -> {
+          observe();
+          cancellation = null;
+          if (!isCancelled.get()) {
+            useResult.run();
+          }
+        });
   }
 
   private Instant now() {
