@@ -29,6 +29,8 @@ resources:
       primitive: db
       # PostgreSQL Automatic Failover (PAF), and the rejoin.
       agent: ocf:drover:pgsql-rejoin
+      # However often the primary crashes, it is promoted again, because it may have commits that the standby lacks.
+      options: {migration-threshold: INFINITY}
       parameters:
         bindir: /usr/lib/postgresql/15/bin
         pgdata: /etc/postgresql/15/main

@@ -16,10 +16,8 @@ hold() {
 is_held() { [[ -e $run/phase ]]; }
 is_rejoining() { is_held && [[ $(<"$run/phase") = rejoining ]]; }
 
-release() {
-  ! is_held || "$tools/attrd_updater" -n "$resource-rejoin" -D
-  rm -f "$run"/{phase,attempts,repaired,stuck,reported,unopposed}
-}
+remove_hold_attribute() { ! is_held || "$tools/attrd_updater" -n "$resource-rejoin" -D; }
+forget_hold() { rm -f "$run"/{phase,attempts,repaired,stuck,reported,unopposed}; }
 
 # Only the monitor of a primary that sees this standby raises the score again, even after a reboot.
 hold_for_repair() {

@@ -111,6 +111,44 @@ case_switches-over-only-to-a-standby-with-all-wal() {
 }
 has_replayed() { [ "$(sql "$1" "SELECT pg_last_wal_replay_lsn() >= '$2'")" = t ]; }
 
+case_compares-again-after-a-refused-promotion() {
+  start_pair
+  cut_replication
+  insert node1 b
+  returns 0 node1 demote
+  announce node2 "${BOTH_ACTIVE[@]}"
+  returns 1 node2 promote
+  returns 0 node2 demote
+  announce node2 active_{uname='node1 node2',resource='db:0 db:1'} {master,demote}_{uname=node2,resource=db:1} slave_{uname=node1,resource=db:0}
+  returns 1 node2 promote
+  expect "the role of node2" "$(sql node2 'SELECT pg_is_in_recovery()')" t
+}
+
+case_waits-for-the-slow-start-of-a-former-primary() {
+  crash_with_unreplicated_commit
+  # The server is not ready when pg_ctl gives up waiting.
+  replace_program pg_ctl '[[ $1 = start ]] || exec $real "$@"
+    $real "$@" && sed -i "8s/ready   /starting/" '"$(data node1)"'/postmaster.pid
+    (sleep 2 && sed -i "8s/starting/ready   /" '"$(data node1)"'/postmaster.pid) >/dev/null 2>&1 &
+    exit 1'
+  returns 0 node1 demote
+  expect "the attribute that bans the promotion" "$(attribute node1 db-rejoin)" ''
+}
+
+case_copies-if-both-were-promoted-to-the-same-timeline() {
+  start_pair
+  returns 0 node1 demote
+  eventually "node2 does not catch up" has_replayed node2 "$(sql node1 'SELECT pg_last_wal_replay_lsn()')"
+  cut_replication
+  sql node1 'SELECT pg_promote()' >/dev/null
+  insert node1 lost
+  lose_power node1
+  promote_node2
+  returns 0 node1 start
+  expect_rejoin
+  require "the old directory was not kept" test -e "$(set_aside data)"
+}
+
 case_primary-lowers-the-score-of-a-lost-node() {
   lead node1
   server node1 start
