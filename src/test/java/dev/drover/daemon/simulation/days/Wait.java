@@ -60,7 +60,7 @@ enum Wait {
       case NO_CAPACITY -> isFull(state, machine);
       case SLOW_START ->
           state.slowStarter() != null
-              && (state.file.maxPromoted(main) == 0 || !machine.services.runs(main));
+              && (!state.file.isCloned(main) || !machine.services.runs(main));
       case PROMOTION_SCORES -> state.slowStarter() != null && state.file.setsPromotionScore(main);
       case CHECK_STARTUP ->
           state
