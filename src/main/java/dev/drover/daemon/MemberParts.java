@@ -214,7 +214,7 @@ final class MemberParts {
             () -> leadershipManager.leader() != null,
             nodeWorker::isShutdownRequested,
             failover::isSwitchingOff,
-            () -> SplitWinner.changesAlone(replicatedState.current()),
+            () -> SplitWinner.changesAlone(replicatedState.current(), context.node()),
             health::announceExit,
             member::replicationFailed);
     takeoverAgreement =
@@ -223,7 +223,7 @@ final class MemberParts {
     splitWinner =
         new SplitWinner(
             context, replicatedState, membership, leadershipManager, logStatusExchange, nodeWorker);
-    splitLoser = new SplitLoser(context, log, failover, logStatusExchange, nodeWorker);
+    splitLoser = new SplitLoser(context, log, failover, logStatusExchange, nodeWorker, health);
     memberAdmission =
         new MemberAdmission(
             context,

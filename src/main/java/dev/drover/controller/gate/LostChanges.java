@@ -63,22 +63,33 @@ public final class LostChanges {
 
   /**
    * Returns the state with which a member of a pair begins that lacks no committed entry. Only the
-   * record of the other member is outdated, which counts as down.
+   * record of the other member is outdated.
    *
+   * @param isDown whether the other member counts as down; otherwise the leader awaits its report
    * @param splitIndex the last index that both logs have; null if the other member is off
    */
   public static ClusterState discardPartner(
-      ClusterState state, String partner, long loss, @Nullable Long splitIndex) {
+      ClusterState state, String partner, boolean isDown, long loss, @Nullable Long splitIndex) {
     StatusDraft status = new StatusDraft(state);
     // The partner may have been lost before it ended an earlier split, in which this member lost.
     state.status().nodes().forEach(node -> status.node(node.name()).remove(NodeFlag.SPLIT_INDEX));
     status.removeNode(partner);
     NodeDraft draft = status.node(partner);
-    draft.markOffline();
+    if (isDown) {
+      draft.markOffline();
+    }
     draft.requestProbes();
     draft.set(NodeFlag.LOSSES, loss);
     draft.set(NodeFlag.SPLIT_INDEX, splitIndex);
     state.status().nodes().forEach(node -> status.node(node.name()).set(NodeFlag.LOSSES, loss));
+    return status.toState();
+  }
+
+  /** Returns the state without what it says about a node for which another leader has decided. */
+  public static ClusterState discardNode(ClusterState state, String node) {
+    StatusDraft status = new StatusDraft(state);
+    status.removeNode(node);
+    status.node(node).requestProbes();
     return status.toState();
   }
 

@@ -156,7 +156,11 @@ public final class ClusterObserver {
     dependencies.membership().nodeTimeout().advice().ifPresent(otherProblems::add);
     otherProblems.addAll(
         HealthProblems.find(context.site(), dependencies.health(), activeLeader != null));
-    if (activeLeader != null) {
+    if (activeLeader == null) {
+      otherProblems.addAll(
+          HealthProblems.findUnfencedPartner(
+              context.site(), dependencies.health(), state.configuration()));
+    } else {
       activeLeader.nodesWithoutReport().stream()
           .filter(node -> dependencies.health().problemOf(node) == null)
           .map(HealthProblems::ofMissingReport)

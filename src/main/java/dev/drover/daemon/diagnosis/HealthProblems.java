@@ -3,6 +3,8 @@ package dev.drover.daemon.diagnosis;
 import dev.drover.controller.protocol.DiskProblem;
 import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.format.ShellCommand;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.ArrayList;
@@ -37,6 +39,24 @@ public final class HealthProblems {
     }
     health.restartingNodes().forEach(node -> problems.add(ofRestarts(node)));
     return problems;
+  }
+
+  /** Returns the problem of a pair without fencing, one of whose daemons keeps restarting. */
+  public static List<ClusterProblem> findUnfencedPartner(
+      SiteConfiguration site, HealthExchange health, Configuration configuration) {
+    if (site.members().size() != 2 || !SafeToRunTwice.isFencingDisabled(configuration)) {
+      return List.of();
+    }
+    return site.memberNames().stream()
+        .filter(health::isFaulty)
+        .map(
+            member ->
+                ClusterProblem.error(
+                    ClusterProblem.CLUSTER,
+                    "%s counts as lost, and cannot be fenced: no service is started, moved or recovered until its daemon works, or you have turned it off and confirmed that."
+                        .formatted(member),
+                    LeadershipProblems.confirmCommand(member)))
+        .toList();
   }
 
   private static ClusterProblem ofDisk(String member, DiskProblem problem) {

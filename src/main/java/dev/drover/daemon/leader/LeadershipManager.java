@@ -151,7 +151,13 @@ public final class LeadershipManager implements PausableLeadership {
             && replica.isOnlyVoter()
             && context.site().members().size() == 2
             && !LostChanges.isRecorded(inherited, loss);
-    ClusterState known = withPartnerDiscarded(inherited, loss, isNewTakeover, isJustAccepted);
+    boolean hasOvertaken = isNewTakeover && !LostChanges.isRecorded(inherited, loss - 1);
+    ClusterState known =
+        withPartnerDiscarded(
+            hasOvertaken ? LostChanges.discardNode(inherited, context.node()) : inherited,
+            loss,
+            isNewTakeover,
+            isJustAccepted);
     ActiveLeader next =
         leaderFactory.create(
             replica,
@@ -162,7 +168,7 @@ public final class LeadershipManager implements PausableLeadership {
     activeLeader = next;
 
     if (isNewTakeover) {
-      recordTakeover(next, lostMember);
+      recordTakeover(next, lostMember, hasOvertaken);
     } else if (lostMember != null) {
       recordLoss(next, lostMember);
     }
@@ -178,14 +184,17 @@ public final class LeadershipManager implements PausableLeadership {
   private ClusterState withPartnerDiscarded(
       ClusterState state, long loss, boolean isNewTakeover, boolean isJustAccepted) {
     if (isNewTakeover) {
-      return LostChanges.discardPartner(state, partner(), loss, replicatedState.applied().index());
+      // The other member may be back already, as after a switch of the log on a disk that hung.
+      boolean isDown = !failover.isHeard(partner());
+      return LostChanges.discardPartner(
+          state, partner(), isDown, loss, replicatedState.applied().index());
     }
     boolean isPartnerSplit =
         LostChanges.findSplitMember(state)
             .filter(member -> !member.name().equals(context.node()))
             .isPresent();
     return isJustAccepted && isPartnerSplit
-        ? LostChanges.discardPartner(state, partner(), loss, null)
+        ? LostChanges.discardPartner(state, partner(), true, loss, null)
         : state;
   }
 
@@ -202,14 +211,14 @@ public final class LeadershipManager implements PausableLeadership {
    * @param lostMember null if an earlier process has switched the log
    */
   private void recordTakeover(
-      ActiveLeader next, TwoMemberFailover.@Nullable LostMember lostMember) {
+      ActiveLeader next, TwoMemberFailover.@Nullable LostMember lostMember, boolean hasOvertaken) {
     if (lostMember != null) {
       lostMember.replayLocalActions().accept(next.clusterController());
     }
     next.addEvent(
         EventLine.problem(
-            "%s: lost and not fenced; %s continues alone, because every service is safe to run twice"
-                .formatted(partner(), context.node())));
+            "%s: %s and not fenced; %s continues alone, because every service is safe to run twice"
+                .formatted(partner(), hasOvertaken ? "failed" : "lost", context.node())));
   }
 
   /** The request was accepted when the other member could still have continued. */

@@ -60,10 +60,10 @@ public final class SplitWinner {
     this.nodeWorker = nodeWorker;
   }
 
-  /** Describes the changes since a takeover without fencing; null if there was none. */
-  public static @Nullable List<String> changesAlone(ReplicatedState.View view) {
+  /** Describes the changes since a member has taken over without fencing; null if it has not. */
+  public static @Nullable List<String> changesAlone(ReplicatedState.View view, String member) {
     NodeState other = LostChanges.findSplitMember(view.state()).orElse(null);
-    if (other == null) {
+    if (other == null || other.name().equals(member)) {
       return null;
     }
     List<String> changes =
@@ -181,18 +181,25 @@ public final class SplitWinner {
   private EventLine describeLoss(String other) {
     String back = "%s: back after a takeover without fencing; ".formatted(other);
     RaftReplica replica = Objects.requireNonNull(membership.log().replica());
+    EventLine unknown =
+        EventLine.problem(back + "if it has continued alone, its changes since then are lost");
     if (losingLog == null) {
-      return EventLine.problem(back + "if it has continued alone, its changes since then are lost");
+      return unknown;
     }
-    if (!LogIdentity.followsOtherTakeover(losingLog.epoch(), replica.epoch())
-        || LogIdentity.latestLoss(losingLog.epoch()) < LogIdentity.latestLoss(replica.epoch())) {
+    long lossesSince =
+        LogIdentity.latestLoss(replica.epoch()) - LogIdentity.latestLoss(losingLog.epoch());
+    // A takeover from the log of both members adds one loss, and overtaking adds more.
+    if (!LogIdentity.followsOtherTakeover(losingLog.epoch(), replica.epoch()) || lossesSince == 1) {
       return EventLine.info(back + "it has not continued alone, so no change is lost");
+    }
+    List<String> changes = losingLog.changesAlone();
+    if (changes == null && lossesSince > 1) {
+      return unknown;
     }
     String kept =
         back
             + "it has continued alone too, and the history of %s is kept; lost are its events and failures since then"
                 .formatted(context.node());
-    List<String> changes = losingLog.changesAlone();
     if (changes == null) {
       return EventLine.problem(kept + ", and all changes that operators have made there");
     }

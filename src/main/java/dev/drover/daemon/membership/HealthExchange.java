@@ -285,7 +285,7 @@ public final class HealthExchange implements AutoCloseable {
   }
 
   /** Returns whether a member counts as lost, even while its daemon sends heartbeats. */
-  boolean isFaulty(String member) {
+  public boolean isFaulty(String member) {
     return context.site().member(member).map(context.site()::identityOf).stream()
         .anyMatch(faultyNodes::isFaulty);
   }

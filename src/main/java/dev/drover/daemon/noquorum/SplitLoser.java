@@ -1,9 +1,11 @@
 package dev.drover.daemon.noquorum;
 
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.DiskProblem;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.raft.log.LogIdentity;
@@ -16,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ends a split on the member whose log loses against a takeover without fencing. It must restart in
  * order to receive the other log. Before that it works for the other member, which so stops the
- * extra copies sooner. On the event loop only.
+ * extra copies sooner. If the other member fails meanwhile, this one keeps its log and takes over.
+ * On the event loop only.
  */
 public final class SplitLoser {
   /** The other member has nothing more to do here if no operation has run for this long. */
@@ -32,9 +35,13 @@ public final class SplitLoser {
   private final TwoMemberFailover failover;
   private final LogStatusExchange logStatusExchange;
   private final NodeWorker nodeWorker;
+  private final HealthExchange health;
 
   /** The status of the log that wins; null unless this member has yielded to it. */
   private ClusterMessage.@Nullable LogStatus winningLog;
+
+  /** Whether the other member has reported since that it no longer has that log. */
+  private boolean isWinningLogGone;
 
   private Instant yieldedAt = Instant.MIN;
   private Instant restartAt = Instant.MIN;
@@ -45,17 +52,23 @@ public final class SplitLoser {
       OpenLog log,
       TwoMemberFailover failover,
       LogStatusExchange logStatusExchange,
-      NodeWorker nodeWorker) {
+      NodeWorker nodeWorker,
+      HealthExchange health) {
     this.context = context;
     this.log = log;
     this.failover = failover;
     this.logStatusExchange = logStatusExchange;
     this.nodeWorker = nodeWorker;
+    this.health = health;
   }
 
   /** Returns whether this member must not act on the status of the other member's log yet. */
   public boolean postponesRestart(String other, ClusterMessage.LogStatus status) {
     RaftReplica replica = log.replica();
+    if (replica != null && failover.isSuperseded() && status.epoch() <= replica.epoch()) {
+      isWinningLogGone = true;
+      return true;
+    }
     if (replica == null
         || !LogIdentity.followsOtherTakeover(status.epoch(), replica.epoch())
         || status.epoch() <= replica.epoch()) {
@@ -70,6 +83,7 @@ public final class SplitLoser {
       return false;
     }
     winningLog = status;
+    isWinningLogGone = false;
     if (isFirst) {
       context
           .logger()
@@ -90,6 +104,22 @@ public final class SplitLoser {
     if (winner == null || !failover.isSuperseded()) {
       return;
     }
+    String other = winner.node();
+    DiskProblem problem = health.problemOf(other);
+    if (isWinningLogGone) {
+      if (!failover.overtake(other, winner.epoch(), other + " has lost its log")) {
+        failover.endYielding(other);
+      }
+    } else if (failover.isLost(other)) {
+      failover.overtake(other, winner.epoch(), other + " was lost before the split had ended");
+    } else if (problem != null && problem.hasLasted() && health.mayBlameOthers()) {
+      failover.overtake(other, winner.epoch(), problem.describe(other));
+    } else if (problem == null && failover.isHeard(other)) {
+      restartWhenIdle(winner);
+    }
+  }
+
+  private void restartWhenIdle(ClusterMessage.LogStatus winner) {
     Instant now = context.monotonicClock().instant();
     NodeReport report = nodeWorker.createReport();
     if (!report.runningOperations().isEmpty() || !Objects.equals(report.lastSerial(), lastSerial)) {

@@ -515,6 +515,56 @@ public final class TwoMemberFailover {
   }
 
   /**
+   * Takes over from a member that has taken over without fencing, or may have begun to, and has
+   * failed since. Otherwise neither member could lead.
+   *
+   * @param peerEpoch the latest known epoch of that member
+   * @param failure what is wrong with that member, as a clause
+   * @return false if this member may not take over; true if it does so once its network answers
+   */
+  boolean overtake(String peer, long peerEpoch, String failure) {
+    RaftReplica replica = logSelection.replica();
+    if (replica == null || !mayOvertake(replica)) {
+      return false;
+    }
+    PairState before = state;
+    checkNetwork(
+        isReachable -> {
+          if (!isReachable || state != before || !mayOvertake(replica)) {
+            return;
+          }
+          String reason = "%s takes over without fencing: %s".formatted(context.node(), failure);
+          context.logger().warn(reason);
+          leadership.stopDeciding();
+          beginLogSwitch(
+              new PairState.Loss(peer, PairState.Cause.UNREACHABLE),
+              new LostMember(peer, "off", reason, false, replica.epoch(), next -> {}),
+              () -> replica.overtake(peer, peerEpoch));
+        });
+    return true;
+  }
+
+  private boolean mayOvertake(RaftReplica replica) {
+    if (nodeWorker.isShutdownRequested()
+        || !(state instanceof PairState.Together || isSuperseded())
+        || !(replica.isOnlyVoter() || replica.continueAloneProblem().isEmpty())) {
+      return false;
+    }
+    replicatedState.assumeEntriesOf(replica, context.logger());
+    return mayTakeOverWithoutFencing(replicatedState.current().state());
+  }
+
+  /** Returns whether a node has been given up, and is not back. */
+  boolean isLost(String node) {
+    return decidedNodes.contains(node) && !reachableNodes.contains(node);
+  }
+
+  /** Returns whether heartbeats of a node arrive. */
+  public boolean isHeard(String node) {
+    return heartbeats.sendsHeartbeats(node);
+  }
+
+  /**
    * Returns whether this member leads alone after it has taken over from a node without fencing.
    */
   public boolean hasTakenOverFrom(String node) {
@@ -540,6 +590,13 @@ public final class TwoMemberFailover {
       leadership.stopDeciding();
     }
     return isSuperseded();
+  }
+
+  /** Decides again after {@link #yieldToPartner}, because the log that has won is gone. */
+  void endYielding(String peer) {
+    if (isSuperseded()) {
+      endFailover(peer);
+    }
   }
 
   /** Returns whether this member has yielded, and has not continued alone since. */

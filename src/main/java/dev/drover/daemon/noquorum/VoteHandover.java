@@ -30,6 +30,9 @@ public final class VoteHandover {
   /** The member with the higher priority asks so much earlier: only a voter wins a later split. */
   private static final int HEAD_START_SECONDS = 5;
 
+  /** A member that has not granted so many requests may have failed while it was taking over. */
+  private static final int MAX_UNANSWERED_REQUESTS = 10;
+
   private static final Duration RESTART_DELAY = Duration.ofSeconds(8);
 
   /** The time after contact is back in which the leader asks for a report, and receives it. */
@@ -48,6 +51,7 @@ public final class VoteHandover {
   private @Nullable VoteMessage request;
 
   private String requestReason = "";
+  private int unansweredRequests;
   private int secondsWithoutLeader;
   private int secondsInContact;
   private Instant earliestRestart = Instant.MIN;
@@ -98,10 +102,17 @@ public final class VoteHandover {
     }
     if (request == null) {
       request = new VoteMessage(Step.REQUEST, logId, context.machine().random().nextLong());
+      unansweredRequests = 0;
       context.logger().warn("%s is asked to give up its vote: %s".formatted(partner, reason));
     }
     requestReason = reason;
     sender.send(partner, request);
+    if (++unansweredRequests > MAX_UNANSWERED_REQUESTS
+        && replica != null
+        && leadership.leader() == null
+        && health.problemOf(partner) != null) {
+      failover.overtake(partner, replica.epoch(), reason);
+    }
   }
 
   /** Puts the effect of a promise on the disk, where earlier releases find it too. */

@@ -66,9 +66,25 @@ public record LogIdentity(long epoch, UUID id) {
    */
   public LogIdentity afterTakeoverWithoutFencing(
       String survivor, String other, boolean runsServices) {
+    return afterTakeover(latestLoss(epoch) + 1, survivor, other, runsServices);
+  }
+
+  /**
+   * Returns the identity after a takeover from a member that has taken over before, or may have
+   * begun to, and has failed. It wins against that member's log. One loss is left out, so that both
+   * members can tell that this log is no copy of that one.
+   *
+   * @param otherEpoch the latest known epoch of the other member
+   */
+  public LogIdentity afterOvertaking(String survivor, String other, long otherEpoch) {
+    long otherLoss = Math.max(latestLoss(epoch) + 1, latestLoss(otherEpoch));
+    return afterTakeover(otherLoss + 2, survivor, other, false);
+  }
+
+  private LogIdentity afterTakeover(
+      long loss, String survivor, String other, boolean runsServices) {
     long rank = (runsServices ? 2 : 0) + (survivor.compareTo(other) < 0 ? 1 : 0);
-    return successor(
-        (latestLoss(epoch) + 1) * LOSSY_EPOCH_STEP + TAKEOVER_OFFSET + rank * RANK_STEP, survivor);
+    return successor(loss * LOSSY_EPOCH_STEP + TAKEOVER_OFFSET + rank * RANK_STEP, survivor);
   }
 
   /** Whether the latest loss that has led to an epoch was a takeover without fencing. */

@@ -512,6 +512,17 @@ public final class RaftReplica implements AutoCloseable {
         other, false, log -> log.afterTakeoverWithoutFencing(self, other, runsServices));
   }
 
+  /**
+   * Does the same with a log that wins against that of the other member, which has taken over
+   * without fencing, or may have begun to. This member may be the only voter already.
+   *
+   * @param otherEpoch the latest known epoch of the other member
+   */
+  public LogIdentity overtake(String other, long otherEpoch) throws IOException {
+    String self = replicaDependencies.self().name();
+    return continueAlone(other, isOnlyVoter(), log -> log.afterOvertaking(self, other, otherEpoch));
+  }
+
   private synchronized LogIdentity continueAlone(
       String fenced, boolean isLossAccepted, UnaryOperator<LogIdentity> successor)
       throws IOException {

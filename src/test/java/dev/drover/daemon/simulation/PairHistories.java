@@ -4,11 +4,14 @@ import static dev.drover.raft.log.LogIdentity.followsTakeoverWithoutFencing;
 import static dev.drover.raft.log.LogIdentity.latestLoss;
 
 import dev.drover.daemon.ClusterMember;
-import dev.drover.raft.replica.RaftReplica;
+import dev.drover.raft.log.LogIdentity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the {@link ChangeCheck} one history, although both members of a pair without fencing may
@@ -18,44 +21,57 @@ final class PairHistories {
   private final SimulatedCluster cluster;
 
   /** The entries of each log, which begin with those that it has copied. */
-  private final Map<Long, List<byte[]>> logs = new HashMap<>();
+  private final Map<LogIdentity, List<byte[]>> logs = new HashMap<>();
 
-  private long followedEpoch;
+  /** The log from which each other log was copied. */
+  private final Map<LogIdentity, LogIdentity> originals = new HashMap<>();
+
+  private @Nullable LogIdentity followed;
 
   PairHistories(SimulatedCluster cluster) {
     this.cluster = cluster;
   }
 
-  void committed(long epoch, byte[] entry) {
-    List<byte[]> log = logs.computeIfAbsent(epoch, first -> new ArrayList<>());
-    log.add(entry);
+  void logCopied(LogIdentity original, LogIdentity copy) {
+    originals.put(copy, original);
+  }
+
+  void committed(LogIdentity log, byte[] entry) {
+    List<byte[]> entries = logs.computeIfAbsent(log, first -> new ArrayList<>());
+    entries.add(entry);
     cluster.changes.noteCommands(entry);
-    if (epoch == followedEpoch) {
+    if (log.equals(followed)) {
       cluster.changes.committed(entry);
-    } else if (epoch > followedEpoch
-        || (followsTakeoverWithoutFencing(epoch) && !epochs().contains(followedEpoch))) {
-      // A takeover itself loses nothing. Only what one member has done after its own can be lost.
-      if (followsTakeoverWithoutFencing(followedEpoch)
-          && (latestLoss(epoch) <= latestLoss(followedEpoch)
-              || !followsTakeoverWithoutFencing(epoch)
-              || hasRival(followedEpoch))) {
+    } else if (followed == null || log.epoch() > followed.epoch() || !isOpen(followed)) {
+      if (followed != null && lacksTakeover(log, followed)) {
         cluster.changes.lossAccepted();
       }
-      followedEpoch = epoch;
-      log.forEach(cluster.changes::committed);
+      followed = log;
+      entries.forEach(cluster.changes::committed);
     }
   }
 
-  private boolean hasRival(long epoch) {
-    return logs.keySet().stream()
-        .anyMatch(other -> other != epoch && latestLoss(other) == latestLoss(epoch));
+  /** A takeover itself loses nothing. Only what one member has done after its own can be lost. */
+  private boolean lacksTakeover(LogIdentity next, LogIdentity previous) {
+    List<LogIdentity> kept = withOriginals(next).toList();
+    return withOriginals(previous).anyMatch(log -> beganByTakeover(log) && !kept.contains(log));
   }
 
-  private List<Long> epochs() {
+  private Stream<LogIdentity> withOriginals(LogIdentity log) {
+    return Stream.iterate(log, Objects::nonNull, originals::get);
+  }
+
+  private boolean beganByTakeover(LogIdentity log) {
+    LogIdentity original = originals.get(log);
+    return original != null
+        && followsTakeoverWithoutFencing(log.epoch())
+        && latestLoss(original.epoch()) < latestLoss(log.epoch());
+  }
+
+  private boolean isOpen(LogIdentity log) {
     return cluster.machines().stream()
         .flatMap(machine -> machine.member().map(ClusterMember::replica).stream())
-        .map(RaftReplica::epoch)
-        .toList();
+        .anyMatch(replica -> replica.logIdentity().equals(log));
   }
 
   /**
@@ -72,12 +88,12 @@ final class PairHistories {
 
   /** Whether a member leads a log other than the one that is followed. */
   boolean leadsOtherLog(SimulatedMachine machine) {
-    return followedEpoch > 0
+    return followed != null
         && machine
             .member()
             .filter(member -> member.activeLeader() != null)
             .map(ClusterMember::replica)
-            .filter(replica -> replica.epoch() != followedEpoch)
+            .filter(replica -> !replica.logIdentity().equals(followed))
             .isPresent();
   }
 }

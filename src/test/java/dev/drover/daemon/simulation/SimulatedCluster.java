@@ -6,6 +6,7 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.model.ModelRaft;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.virtual.VirtualTime;
@@ -291,9 +292,14 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     @Override
-    public void committed(long epoch, byte[] content) {
+    public void logCopied(LogIdentity original, LogIdentity copy) {
+      pairHistories.logCopied(original, copy);
+    }
+
+    @Override
+    public void committed(LogIdentity log, byte[] content) {
       if (setup.mayHaveTwoHistories()) {
-        pairHistories.committed(epoch, content);
+        pairHistories.committed(log, content);
       } else {
         changes.committed(content);
       }

@@ -450,6 +450,7 @@ final class ModelNode implements RaftNode, GroupView {
   @Override
   public void continueAsCopy(LogOrigin origin) throws IOException {
     becomeFollower();
+    raft.machines.logCopied(log.identity, origin.logIdentity());
     log = copier.copy(origin);
     hasMajorityContact = false;
     thread.after(

@@ -63,7 +63,10 @@ public final class ModelRaft {
     }
 
     /** Reports an entry for the state machine when it is committed for the first time. */
-    default void committed(long epoch, byte[] content) {}
+    default void committed(LogIdentity log, byte[] content) {}
+
+    /** Reports that a member continues alone with a copy of a log. */
+    default void logCopied(LogIdentity original, LogIdentity copy) {}
 
     default void electionStarted(String candidate) {}
 
@@ -192,7 +195,7 @@ public final class ModelRaft {
     for (int next = commitIndexes.getOrDefault(log.identity.id(), 0) + 1; next <= index; next++) {
       byte[] content = log.get(next).content();
       if (content != null) {
-        machines.committed(log.identity.epoch(), content);
+        machines.committed(log.identity, content);
       }
     }
     commitIndexes.merge(log.identity.id(), index, Math::max);

@@ -213,6 +213,64 @@ class TakeoverWithoutFencingTest {
   }
 
   @Test
+  void loserOfASplitTakesOverIfTheWinnerIsLostBeforeTheSplitEnds() {
+    try (ScriptedCluster cluster = markedPair()) {
+      split(cluster).run();
+      cluster.awaitCall("stop web n2");
+      cluster.runFor(Duration.ofSeconds(1));
+      Runnable restore = cluster.cutPower("n1");
+
+      cluster.awaitLog("n1 was lost before the split had ended");
+      cluster.awaitRunning("web", "n2");
+
+      restore.run();
+      cluster.awaitLog("n1: has its vote again");
+      assertThat(cluster.events()).doesNotContain("no change is lost");
+    }
+  }
+
+  @Test
+  void loserOfASplitTakesOverIfTheDiskOfTheWinnerIsFull() {
+    try (ScriptedCluster cluster = markedPair()) {
+      Runnable heal = split(cluster);
+      cluster.sendTo("n1", "amend", Operator.nodeAttribute("n1", "rack", "7"));
+      Runnable repair = cluster.begin(Kind.FILL_DISK, "n1");
+      cluster.runFor(Duration.ofSeconds(20));
+
+      heal.run();
+      cluster.awaitLog("n2 takes over without fencing: n1 cannot write");
+      cluster.awaitCall("stop web n1");
+      cluster.succeed("amend", Operator.nodeAttribute("n2", "room", "8"));
+
+      repair.run();
+      cluster.awaitLog("n1: has its vote again");
+      assertThat(cluster.events())
+          .containsPattern("the history of n2 is kept; lost are .* these changes: .*rack")
+          .contains("room");
+    }
+  }
+
+  @Test
+  void memberTakesOverIfTheDiskOfTheOtherOneFailsInItsTakeover() {
+    try (ScriptedCluster cluster = markedPair()) {
+      Runnable reconnect = cluster.begin(Kind.ISOLATE, "n1");
+      cluster.begin(Kind.HANG_DISK, "n2");
+      cluster.awaitLog("n1 is lost and not fenced");
+      cluster.runFor(Duration.ofSeconds(5));
+
+      reconnect.run();
+
+      cluster.awaitLog("n1 takes over without fencing: n2 cannot write");
+      cluster.runFor(Duration.ofSeconds(20));
+      assertThat(cluster.sendTo("n1", "amend", Operator.nodeAttribute("n1", "a", "1")).succeeded())
+          .isTrue();
+      assertThat(cluster.countCalls("stop web n1") + cluster.countCalls("start web n2"))
+          .as(cluster::log)
+          .isZero();
+    }
+  }
+
+  @Test
   void eachOfTwoSplitsInARowHasItsEvent() {
     try (ScriptedCluster cluster = markedPair()) {
       splitUntilTheLoserVotes(cluster);
