@@ -1,6 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import java.util.concurrent.Executor;
@@ -16,11 +17,13 @@ final class QueryThread {
   private static final int MAX_WAITING = 100;
 
   private final NodeEventLoop loop;
+  private final DaemonLogger logger;
   private final Executor thread;
   private final Semaphore capacity = new Semaphore(MAX_WAITING + 1);
 
   QueryThread(String name, NodeContext context) {
     this.loop = context.loop();
+    this.logger = context.logger();
     this.thread = context.machine().newThread(name);
   }
 
@@ -30,16 +33,22 @@ final class QueryThread {
    * @param respond receives the answer, or what went wrong, on the event loop
    */
   void answer(Supplier<CommandResponse> query, Consumer<CommandResponse> respond) {
-    compute(query, respond, respond);
+    submit(query, respond, respond);
   }
 
   /**
    * Computes something that a command needs before it can continue.
    *
-   * @param then receives the result, on the event loop
+   * @param then receives the result, on the event loop; it must not change the leader's state,
+   *     because the leader continues if it fails
    * @param onFailure receives what went wrong, on the event loop
    */
   <T> void compute(Supplier<T> query, Consumer<T> then, Consumer<CommandResponse> onFailure) {
+    submit(query, result -> passOn(result, then, onFailure), onFailure);
+  }
+
+  private <T> void submit(
+      Supplier<T> query, Consumer<T> then, Consumer<CommandResponse> onFailure) {
     if (!capacity.tryAcquire()) {
       onFailure.accept(CommandResponse.unavailable(MAX_WAITING + " queries are already pending"));
       return;
@@ -64,6 +73,18 @@ final class QueryThread {
       return () -> onFailure.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
     } catch (RuntimeException | StackOverflowError failed) {
       return () -> onFailure.accept(CommandResponse.unavailable("the query failed: " + failed));
+    }
+  }
+
+  /** A command that fails here, and is repeated, must not end one daemon after the other. */
+  private <T> void passOn(T result, Consumer<T> then, Consumer<CommandResponse> onFailure) {
+    try {
+      then.accept(result);
+    } catch (IllegalArgumentException invalid) {
+      onFailure.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
+    } catch (RuntimeException failed) {
+      logger.logInternalError(failed);
+      onFailure.accept(CommandResponse.unavailable("the command failed: " + failed));
     }
   }
 }

@@ -39,6 +39,9 @@ public final class SplitWinner {
   /** The last status in which the other member had a log of its own; null before the first. */
   private ClusterMessage.@Nullable LogStatus losingLog;
 
+  /** The index at which the split began that the other fields describe; null if there is none. */
+  private @Nullable Long splitIndex;
+
   private boolean isLossReported;
   private boolean areAddressesAnnounced;
 
@@ -57,10 +60,10 @@ public final class SplitWinner {
     this.nodeWorker = nodeWorker;
   }
 
-  /** Describes the changes since a takeover without fencing; null if there was none. */
-  public static @Nullable List<String> changesAlone(ReplicatedState.View view) {
+  /** Describes the changes since a member has taken over without fencing; null if it has not. */
+  public static @Nullable List<String> changesAlone(ReplicatedState.View view, String member) {
     NodeState other = LostChanges.findSplitMember(view.state()).orElse(null);
-    if (other == null) {
+    if (other == null || other.name().equals(member)) {
       return null;
     }
     List<String> changes =
@@ -93,11 +96,20 @@ public final class SplitWinner {
       return;
     }
     NodeState other = LostChanges.findSplitMember(leader.state()).orElse(null);
-    if (other == null) {
+    Long index = other == null ? null : other.get(NodeFlag.SPLIT_INDEX);
+    if (index == null || !index.equals(splitIndex)) {
+      splitIndex = index;
       losingLog = null;
       isLossReported = false;
       areAddressesAnnounced = false;
+    }
+    if (other == null) {
       noteMemberLostWithoutVote(leader);
+    } else if (other.name().equals(context.node())) {
+      // This member has lost the split, and was elected before the winner had ended it.
+      if (isIdle(leader)) {
+        endSplit(leader, other.name());
+      }
     } else if (membership.reachableNodes().sendsHeartbeats(other.name())) {
       proceed(leader, other);
     } else {
@@ -139,7 +151,7 @@ public final class SplitWinner {
       isLossReported = true;
       leader.addEvent(describeLoss(name));
     }
-    if (leader.clusterController().isBusy() || !leader.isDeciding()) {
+    if (!isIdle(leader)) {
       return;
     }
     if (!areAddressesAnnounced) {
@@ -148,30 +160,46 @@ public final class SplitWinner {
     }
     RaftReplica replica = membership.log().replica();
     if (hasVote && replica != null && !replica.isChangingVoters()) {
-      leader
-          .clusterController()
-          .changeStatus(
-              status -> status.node(name).remove(NodeFlag.SPLIT_INDEX),
-              name + ": has its vote again, so the split is over",
-              context.clock().instant());
+      endSplit(leader, name);
     }
+  }
+
+  /** Whether the leader has stopped all extra copies that it can stop. */
+  private static boolean isIdle(ActiveLeader leader) {
+    return !leader.clusterController().isBusy() && leader.isDeciding();
+  }
+
+  private void endSplit(ActiveLeader leader, String loser) {
+    leader
+        .clusterController()
+        .changeStatus(
+            status -> status.node(loser).remove(NodeFlag.SPLIT_INDEX),
+            loser + ": has its vote again, so the split is over",
+            context.clock().instant());
   }
 
   private EventLine describeLoss(String other) {
     String back = "%s: back after a takeover without fencing; ".formatted(other);
     RaftReplica replica = Objects.requireNonNull(membership.log().replica());
+    EventLine unknown =
+        EventLine.problem(back + "if it has continued alone, its changes since then are lost");
     if (losingLog == null) {
-      return EventLine.problem(back + "if it has continued alone, its changes since then are lost");
+      return unknown;
     }
-    if (!LogIdentity.followsOtherTakeover(losingLog.epoch(), replica.epoch())
-        || LogIdentity.latestLoss(losingLog.epoch()) < LogIdentity.latestLoss(replica.epoch())) {
+    long lossesSince =
+        LogIdentity.latestLoss(replica.epoch()) - LogIdentity.latestLoss(losingLog.epoch());
+    // A takeover from the log of both members adds one loss, and overtaking adds more.
+    if (!LogIdentity.followsOtherTakeover(losingLog.epoch(), replica.epoch()) || lossesSince == 1) {
       return EventLine.info(back + "it has not continued alone, so no change is lost");
+    }
+    List<String> changes = losingLog.changesAlone();
+    if (changes == null && lossesSince > 1) {
+      return unknown;
     }
     String kept =
         back
             + "it has continued alone too, and the history of %s is kept; lost are its events and failures since then"
                 .formatted(context.node());
-    List<String> changes = losingLog.changesAlone();
     if (changes == null) {
       return EventLine.problem(kept + ", and all changes that operators have made there");
     }

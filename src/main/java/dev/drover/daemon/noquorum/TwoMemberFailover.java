@@ -16,7 +16,6 @@ import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
-import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterState;
 import dev.drover.raft.log.LogIdentity;
@@ -475,7 +474,7 @@ public final class TwoMemberFailover {
     PairState.Loss loss = waiting.loss();
     RaftReplica replica = Objects.requireNonNull(logSelection.replica());
     replicatedState.assumeEntriesOf(replica, context.logger());
-    if (!mayTakeOverWithoutFencing(replicatedState.current().state().configuration())) {
+    if (!mayTakeOverWithoutFencing(replicatedState.current().state())) {
       startFencing(loss);
     } else if (heartbeats.sendsHeartbeats(loss.member())) {
       // Its copies could not be stopped, although the members are not apart.
@@ -490,9 +489,10 @@ public final class TwoMemberFailover {
   }
 
   /** Returns whether a member would take over without fencing, once a reach address answers. */
-  public boolean mayTakeOverWithoutFencing(Configuration configuration) {
+  public boolean mayTakeOverWithoutFencing(ClusterState known) {
     SiteConfiguration site = context.site();
-    return SafeToRunTwice.permitsTakeover(configuration)
+    return SafeToRunTwice.permitsTakeover(known.configuration())
+        && LostChanges.isTakeoverAgreed(known)
         && !site.networkCheckAddresses().isEmpty()
         && site.members().size() == 2
         && site.workerNodes().isEmpty()
@@ -515,6 +515,56 @@ public final class TwoMemberFailover {
   }
 
   /**
+   * Takes over from a member that has taken over without fencing, or may have begun to, and has
+   * failed since. Otherwise neither member could lead.
+   *
+   * @param peerEpoch the latest known epoch of that member
+   * @param failure what is wrong with that member, as a clause
+   * @return false if this member may not take over; true if it does so once its network answers
+   */
+  boolean overtake(String peer, long peerEpoch, String failure) {
+    RaftReplica replica = logSelection.replica();
+    if (replica == null || !mayOvertake(replica)) {
+      return false;
+    }
+    PairState before = state;
+    checkNetwork(
+        isReachable -> {
+          if (!isReachable || state != before || !mayOvertake(replica)) {
+            return;
+          }
+          String reason = "%s takes over without fencing: %s".formatted(context.node(), failure);
+          context.logger().warn(reason);
+          leadership.stopDeciding();
+          beginLogSwitch(
+              new PairState.Loss(peer, PairState.Cause.UNREACHABLE),
+              new LostMember(peer, "off", reason, false, replica.epoch(), next -> {}),
+              () -> replica.overtake(peer, peerEpoch));
+        });
+    return true;
+  }
+
+  private boolean mayOvertake(RaftReplica replica) {
+    if (nodeWorker.isShutdownRequested()
+        || !(state instanceof PairState.Together || isSuperseded())
+        || !(replica.isOnlyVoter() || replica.continueAloneProblem().isEmpty())) {
+      return false;
+    }
+    replicatedState.assumeEntriesOf(replica, context.logger());
+    return mayTakeOverWithoutFencing(replicatedState.current().state());
+  }
+
+  /** Returns whether a node has been given up, and is not back. */
+  boolean isLost(String node) {
+    return decidedNodes.contains(node) && !reachableNodes.contains(node);
+  }
+
+  /** Returns whether heartbeats of a node arrive. */
+  public boolean isHeard(String node) {
+    return heartbeats.sendsHeartbeats(node);
+  }
+
+  /**
    * Returns whether this member leads alone after it has taken over from a node without fencing.
    */
   public boolean hasTakenOverFrom(String node) {
@@ -523,9 +573,7 @@ public final class TwoMemberFailover {
         && replica != null
         && replica.isOnlyVoter()
         && !replica.hasVote(node)
-        && LostChanges.findSplitMember(replicatedState.current().state())
-            .filter(member -> member.name().equals(node))
-            .isPresent();
+        && LostChanges.isSplitMember(replicatedState.current().state(), node);
   }
 
   /**
@@ -542,6 +590,13 @@ public final class TwoMemberFailover {
       leadership.stopDeciding();
     }
     return isSuperseded();
+  }
+
+  /** Decides again after {@link #yieldToPartner}, because the log that has won is gone. */
+  void endYielding(String peer) {
+    if (isSuperseded()) {
+      endFailover(peer);
+    }
   }
 
   /** Returns whether this member has yielded, and has not continued alone since. */
@@ -639,16 +694,24 @@ public final class TwoMemberFailover {
     if (state instanceof PairState.Fencing fencing) {
       fencing.fencing().end();
     }
-    // In such a pair, the other member may have taken over although this one has kept its power.
-    boolean mayLose =
-        isLossAccepted
-            || SafeToRunTwice.permitsTakeover(replicatedState.current().state().configuration());
+    boolean mayLose = isLossAccepted || mayPartnerHaveTakenOver(replica);
     Instant now = context.clock().instant();
     beginLogSwitch(
         loss,
         new LostMember(
             peer, action, reason, isConfirmed, replica.epoch(), recovery.prepareHandOver()),
         () -> replica.continueAlone(peer, mayLose, now));
+  }
+
+  /**
+   * Whether the other member may have taken over although this one has kept its power. The flag of
+   * the agreement may be in its log only, and the removal of a mark in this log only.
+   */
+  private boolean mayPartnerHaveTakenOver(RaftReplica replica) {
+    replicatedState.assumeEntriesOf(replica, context.logger());
+    ClusterState known = replicatedState.current().state();
+    return SafeToRunTwice.permitsTakeover(known.configuration())
+        || LostChanges.isTakeoverAgreed(known);
   }
 
   private void beginLogSwitch(

@@ -3,10 +3,12 @@ package dev.drover.daemon.readiness;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterReadiness.Limitation;
+import dev.drover.model.status.ServiceReadiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +29,13 @@ import org.jspecify.annotations.Nullable;
 public final class ReadinessMonitor {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-  /** How long the cluster must be idle and unchanged. A new voter can take over after this time. */
+  /** Applies while an answer is due, so that a simulation begins soon and gives way soon. */
+  private static final Duration SHORT_POLL_INTERVAL = Duration.ofMillis(100);
+
+  /** How long the cluster must be idle and unchanged before a simulation begins. */
+  private static final Duration START_DELAY = Duration.ofMillis(200);
+
+  /** The same before its result counts. A new voter can take over after this time. */
   private static final Duration QUIET_TIME = Duration.ofSeconds(1);
 
   private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
@@ -97,7 +105,19 @@ public final class ReadinessMonitor {
 
   public void start() {
     thread = context.machine().newThread("readiness");
-    context.loop().repeat(POLL_INTERVAL, this::poll);
+    context.loop().schedule(POLL_INTERVAL, this::pollRepeatedly);
+  }
+
+  private void pollRepeatedly() {
+    try {
+      poll();
+    } finally {
+      boolean mayPredictSoon = isOutdated && now().plus(POLL_INTERVAL).isAfter(nextPrediction);
+      boolean isAnswerDue = observed != null && (mayPredictSoon || cancellation != null);
+      context
+          .loop()
+          .schedule(isAnswerDue ? SHORT_POLL_INTERVAL : POLL_INTERVAL, this::pollRepeatedly);
+    }
   }
 
   public LiveClusterReader reader() {
@@ -132,11 +152,15 @@ public final class ReadinessMonitor {
       return null;
     }
     ClusterController controller = leader.clusterController();
+    boolean isIdle = !controller.isBusy() && controller.executionPolicy().isPresent();
+    if (!isIdle && earlier != null && earlier.leader == leader) {
+      // No simulation begins now, so the event loop is spared the comparison.
+      outdate();
+      return earlier;
+    }
     Basis present =
         new Basis(leader, reader.read(leader), reader.rulesVersion(), controller.token());
-    if (controller.isBusy()
-        || controller.executionPolicy().isEmpty()
-        || present.differsFrom(earlier)) {
+    if (!isIdle || present.differsFrom(earlier)) {
       outdate();
     }
     observed = present;
@@ -161,7 +185,7 @@ public final class ReadinessMonitor {
     if (present == null
         || cancellation != null
         || Objects.requireNonNull(thread).isShutdown()
-        || now.isBefore(quietSince.plus(QUIET_TIME))
+        || now.isBefore(quietSince.plus(START_DELAY))
         || reader.awaitsDeviceCheck()) {
       return;
     }
@@ -177,9 +201,19 @@ public final class ReadinessMonitor {
   private void predict(Basis basis) {
     Instant time = context.clock().instant();
     run(
-        mustEnd -> {
-          TakeoverPlans plans = findPlans(basis.cluster, time, mustEnd);
-          return new Result(ReadinessPredictor.predict(basis.cluster, time, mustEnd), plans);
+        isCancelled -> {
+          ClusterReadiness readiness =
+              ReadinessPredictor.predict(
+                  basis.cluster,
+                  time,
+                  withTimeLimit(isCancelled),
+                  risk -> context.loop().execute(() -> addEarlyRisk(risk, time)));
+          TakeoverPlans plans = findPlans(basis.cluster, time, isCancelled);
+          // Without plans, nothing would show that a measured value has outdated the answer.
+          return plans == null
+              ? new Result(
+                  new ClusterReadiness(readiness.services(), time, Limitation.INCOMPLETE), null)
+              : new Result(readiness, plans);
         },
         failure -> {
           context.logger().warn("readiness: the simulation has failed: " + failure);
@@ -195,11 +229,19 @@ public final class ReadinessMonitor {
         });
   }
 
+  /** Adds what the running simulation has found, so that no alert waits for the other faults. */
+  private void addEarlyRisk(ServiceReadiness risk, Instant time) {
+    observe();
+    if (isOutdated && cancellation != null && !cancellation.get()) {
+      result = new Result(result.readiness.withRisk(risk, time), null);
+    }
+  }
+
   private void comparePlans(Basis basis) {
     Instant time = context.clock().instant();
     TakeoverPlans known = result.plans;
     run(
-        mustEnd -> known != null && !known.equals(findPlans(basis.cluster, time, mustEnd)),
+        isCancelled -> known != null && !known.equals(findPlans(basis.cluster, time, isCancelled)),
         failure -> true,
         (hasChanged, duration) -> {
           isOutdated = hasChanged;
@@ -209,8 +251,9 @@ public final class ReadinessMonitor {
   }
 
   /** Returns null if the time is up. */
-  private static @Nullable TakeoverPlans findPlans(
-      LiveCluster cluster, Instant time, BooleanSupplier mustEnd) {
+  private @Nullable TakeoverPlans findPlans(
+      LiveCluster cluster, Instant time, BooleanSupplier isCancelled) {
+    BooleanSupplier mustEnd = withTimeLimit(isCancelled);
     try {
       return TakeoverPlans.of(cluster.withCheck(LiveCluster.endingIf(mustEnd)), time);
     } catch (CancellationException ended) {
@@ -218,10 +261,16 @@ public final class ReadinessMonitor {
     }
   }
 
+  /** Returns the condition on which a computation that begins now must end. */
+  private BooleanSupplier withTimeLimit(BooleanSupplier isCancelled) {
+    Instant end = now().plus(TIME_LIMIT);
+    return () -> isCancelled.getAsBoolean() || now().isAfter(end);
+  }
+
   /**
    * Runs a task on the other thread, and drops its result if the cluster changes meanwhile.
    *
-   * @param task gets the condition on which it must end
+   * @param task gets the condition that tells whether it was cancelled
    * @param onResult receives the result and the duration, on the event loop
    */
   private <T> void run(
@@ -231,19 +280,29 @@ public final class ReadinessMonitor {
     AtomicBoolean isCancelled = new AtomicBoolean();
     cancellation = isCancelled;
     Instant start = now();
-    BooleanSupplier mustEnd = () -> isCancelled.get() || now().isAfter(start.plus(TIME_LIMIT));
     context
         .loop()
         .whenComplete(
-            CompletableFuture.supplyAsync(() -> task.apply(mustEnd), Objects.requireNonNull(thread))
+            CompletableFuture.supplyAsync(
+                    () -> task.apply(isCancelled::get), Objects.requireNonNull(thread))
                 .exceptionally(onFailure),
             found -> {
-              observe();
-              cancellation = null;
-              if (!isCancelled.get()) {
-                onResult.accept(found, Duration.between(start, now()));
-              }
+              Duration duration = Duration.between(start, now());
+              finishOnceQuiet(isCancelled, () -> onResult.accept(found, duration));
             });
+  }
+
+  private void finishOnceQuiet(AtomicBoolean isCancelled, Runnable useResult) {
+    NodeEventLoop loop = context.loop();
+    loop.whenComplete(
+        loop.waitUntil(() -> isCancelled.get() || !now().isBefore(quietSince.plus(QUIET_TIME))),
+        ignored -> {
+          observe();
+          cancellation = null;
+          if (!isCancelled.get()) {
+            useResult.run();
+          }
+        });
   }
 
   private Instant now() {

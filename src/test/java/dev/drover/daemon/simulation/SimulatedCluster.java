@@ -7,6 +7,7 @@ import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.model.ModelRaft;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.virtual.VirtualTime;
@@ -145,6 +146,9 @@ public final class SimulatedCluster implements AutoCloseable {
     } else {
       scheduler = setup.file().scheduler();
       chain.start(setup.file().chainServices());
+      if (!setup.file().markedServices().isEmpty()) {
+        time.every(FencingCheck.INTERVAL, doubleRuns::observe);
+      }
     }
     if (lacksSafetyRules()) {
       scheduler = UnsafePolicy.scheduler(RULES, UnsafePolicy.disabledStages(setup));
@@ -296,9 +300,14 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     @Override
-    public void committed(long epoch, byte[] content) {
-      if (setup.has(Setup.Feature.SAFE_TWICE)) {
-        pairHistories.committed(epoch, content);
+    public void logCopied(LogIdentity original, LogIdentity copy) {
+      pairHistories.logCopied(original, copy);
+    }
+
+    @Override
+    public void committed(LogIdentity log, byte[] content) {
+      if (setup.mayHaveTwoHistories()) {
+        pairHistories.committed(log, content);
       } else {
         changes.committed(content);
       }
