@@ -258,10 +258,15 @@ public final class StartupLogSelection implements OpenLog {
       if (otherNames().isEmpty()) {
         throw e;
       }
+      long epoch = latestLeaderToken().epoch();
       Path damagedLog = store.folder().archiveDamagedLog();
       daemonLogger.warn(
           "%s%nThe log is moved to `%s`: this member joins again without a log as soon as another member leads"
               .formatted(e.getMessage(), damagedLog));
+      if (LogIdentity.followsTakeoverWithoutFencing(epoch)) {
+        // This process would reject a leader of a lower epoch.
+        throw new IOException("the other member may lead a log that would have lost the split", e);
+      }
       openChosenLog();
     } catch (BindException e) {
       unopenedLog = UnopenedLog.withoutAddress(String.valueOf(e.getMessage()));

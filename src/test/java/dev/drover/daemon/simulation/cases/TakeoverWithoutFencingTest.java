@@ -271,6 +271,23 @@ class TakeoverWithoutFencingTest {
   }
 
   @Test
+  void winnerOfASplitObeysTheLoserIfItsOwnLogIsDamaged() {
+    try (ScriptedCluster cluster = markedPair()) {
+      Runnable heal = split(cluster);
+      cluster.begin(Kind.DAMAGE_SNAPSHOT, "n1");
+      cluster.runFor(Duration.ofSeconds(1));
+
+      heal.run();
+
+      cluster.awaitLog("The log is moved");
+      cluster.awaitLog("n1: has its vote again");
+      cluster.await(
+          "one copy is left",
+          () -> cluster.isRunning("web", "n1") != cluster.isRunning("web", "n2"));
+    }
+  }
+
+  @Test
   void eachOfTwoSplitsInARowHasItsEvent() {
     try (ScriptedCluster cluster = markedPair()) {
       splitUntilTheLoserVotes(cluster);
