@@ -102,7 +102,7 @@ dump() {
 
 create_archive() {
   rm -f "$archive" "$daemon_archive"
-  { [ "${DROVER_TRAINING:-}" = full ] && train EditTraining "$archive"; } || dump || :
+  dump || :
   rm -f "$archive.list" "$archive.part"
   identity "$jar" "$java" >"$archived"
 }

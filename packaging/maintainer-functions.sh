@@ -26,11 +26,23 @@ create_user() {
   fi
 }
 
-# without the archives, Drover starts more slowly
+# create_class_archive short|full: without the archives, Drover starts more slowly
 create_class_archive() {
   mkdir -p /var/cache/drover
   rm -rf /var/cache/drover/drover.java /var/cache/drover/training.*
-  env -u JAVA_HOME -u DROVER_JAVA_OPTIONS DROVER_TRAINING=full drover --version >/dev/null 2>&1 || :
+  env -u JAVA_HOME -u DROVER_JAVA_OPTIONS DROVER_TRAINING="$1" drover --version >/dev/null 2>&1 || :
+}
+
+# train_and_start PROGRAM: a running daemon has lost its files, so its restart does not wait for the full training
+train_and_start() {
+  if is_systemd_running && systemctl --quiet is-active drover.service; then
+    create_class_archive short
+    start_service "$1"
+    create_class_archive full
+  else
+    create_class_archive full
+    start_service "$1"
+  fi
 }
 
 # start_service PROGRAM: starts the daemon after an installation, with `systemctl` or a program like it. An upgrade restarts

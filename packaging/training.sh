@@ -16,7 +16,7 @@ omit_lambdas_of_signed_jars() {
 confined_java() {
   omit_lambdas_of_signed_jars
   env -i PATH=/usr/bin:/bin LC_ALL=C.UTF-8 XDG_CACHE_HOME="$work/cache" XDG_STATE_HOME="$work/state" \
-    timeout --kill-after=10 "$training_timeout" nice "$real_java" \
+    timeout --foreground --kill-after=10 "$training_timeout" nice "$real_java" \
     -XX:-UsePerfData -XX:ErrorFile="$work/crash.log" -XX:-CreateCoredumpOnCrash \
     "$no_cgroups" -Xmx512m -Duser.home="$work" -Djava.io.tmpdir="$work" "$@" </dev/null
 }
@@ -33,12 +33,14 @@ train() {
   return "$trained"
 }
 
+# Other commands do not wait for this. Until it ends, they use the short archive, or none
 train_fully() {
-  if ! is_archived || [ ! -e "$daemon_archive" ]; then
-    lock
-    create_archive
-    unlock
-    # other commands need not wait for this one
-    train DaemonTraining "$daemon_archive" || :
+  ! is_archived || [ ! -e "$daemon_archive" ] || return 0
+  if ! is_archived; then
+    rm -f "$archive" "$daemon_archive"
+    identity "$jar" "$java" >"$archived"
   fi
+  train EditTraining "$archive" || [ -e "$archive" ] || rm -f "$archived"
+  is_archived || { lock; create_archive; unlock; }
+  train DaemonTraining "$daemon_archive" || :
 }

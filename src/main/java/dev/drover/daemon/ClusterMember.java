@@ -90,7 +90,8 @@ public final class ClusterMember
             parts.rules,
             runtime.fencingService,
             runtime.activity,
-            this::hasUrgentWork);
+            this::hasUrgentWork,
+            () -> activeLeader() != null);
     registerMessageHandlers();
     context.nodes().onChange(list -> context.loop().execute(this::nodesChanged));
   }
@@ -570,7 +571,7 @@ public final class ClusterMember
 
   private void configurationChanged(boolean hasNewRules) {
     runtime.fencingService.useConfiguration(parts.replicatedState.current().state());
-    warmUp.configurationChanged();
+    warmUp.configurationChanged(hasNewRules);
     ActiveLeader activeLeader = activeLeader();
     if (activeLeader == null) {
       return;

@@ -51,6 +51,8 @@ public final class WatchLoop {
         if (!watcher.hasChanges()) {
           out.println("Watching for changes. Press Ctrl-C to exit.");
           out.flush();
+          // Only a full collection unloads the classes of the rules before the last edit.
+          System.gc();
         }
         Set<Path> changed = watcher.awaitChanges();
         announce(changed);

@@ -1,6 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.model.status.ReportedClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,10 +16,10 @@ final class PreviewedRules {
 
   private static final Duration MAX_AGE = Duration.ofSeconds(30);
 
-  private record Subject(Map<String, String> files, long configurationIndex, long nodesVersion) {
+  private record Subject(Map<String, String> files, long configurationIndex, long nodesVersion, ReportedClusterStatus status) {
 
     static Subject of(Map<String, String> files, ClusterStateSnapshot cluster) {
-      return new Subject(files, cluster.configurationIndex(), cluster.nodesVersion());
+      return new Subject(files, cluster.configurationIndex(), cluster.nodesVersion(), cluster.status());
     }
   }
 
@@ -36,7 +37,7 @@ final class PreviewedRules {
     expiry = monotonicClock.instant().plus(MAX_AGE);
   }
 
-  /** Returns whether rules have just been tried with the present configuration and nodes. */
+  /** Returns whether rules have just been tried with the present configuration, nodes and status. */
   boolean includes(Map<String, String> files, ClusterStateSnapshot cluster) {
     return monotonicClock.instant().isBefore(expiry) && Subject.of(files, cluster).equals(latest);
   }

@@ -49,11 +49,14 @@ public final class JvmHeap implements Heap {
 
   @Override
   public long liveBytes() {
-    return ManagementFactory.getMemoryPoolMXBeans().stream()
-        .map(MemoryPoolMXBean::getCollectionUsage)
-        .filter(Objects::nonNull)
-        .mapToLong(MemoryUsage::getUsed)
-        .sum();
+    long afterCollections =
+        ManagementFactory.getMemoryPoolMXBeans().stream()
+            .map(MemoryPoolMXBean::getCollectionUsage)
+            .filter(Objects::nonNull)
+            .mapToLong(MemoryUsage::getUsed)
+            .sum();
+    // The last full collection may be long ago. Half of the present content counts in any case.
+    return Math.max(afterCollections, (size() - Runtime.getRuntime().freeMemory()) / 2);
   }
 
   @Override

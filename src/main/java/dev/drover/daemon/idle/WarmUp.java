@@ -41,6 +41,12 @@ public final class WarmUp implements AutoCloseable {
   /** Commits take little time, and each step of them runs once, so they need more repetitions. */
   private static final int REPETITIONS_WITHOUT_RULES = 3;
 
+  /**
+   * In a larger cluster, real decisions compile the code. A rehearsal would compete with one for the
+   * processor and the memory, because it ends only between two decisions.
+   */
+  private static final int MAX_RESOURCES = 300;
+
   private static final Duration QUIET_TIME = Duration.ofSeconds(2);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
@@ -56,6 +62,7 @@ public final class WarmUp implements AutoCloseable {
   private final FencingService fencing;
   private final ActivityMonitor activity;
   private final BooleanSupplier mustWait;
+  private final BooleanSupplier isLeader;
   private final ExecutorService thread;
 
   private int remainingRounds = FIRST_ROUNDS;
@@ -67,13 +74,14 @@ public final class WarmUp implements AutoCloseable {
   /** Whether a round is scheduled or running. */
   private boolean isInSeries;
 
-  /** Rules that never end would take another thread with each round. */
+  /** Rules that never end would take another thread with each round. Only new rules reset it. */
   private boolean hasFailed;
 
   /**
    * Creates a warm-up that has not started.
    *
    * @param mustWait whether this member has more urgent work, although the cluster is quiet
+   * @param isLeader whether this member leads
    */
   public WarmUp(
       NodeContext context,
@@ -81,13 +89,15 @@ public final class WarmUp implements AutoCloseable {
       ClusterRules rules,
       FencingService fencing,
       ActivityMonitor activity,
-      BooleanSupplier mustWait) {
+      BooleanSupplier mustWait,
+      BooleanSupplier isLeader) {
     this.context = context;
     this.replicatedState = replicatedState;
     this.rules = rules;
     this.fencing = fencing;
     this.activity = activity;
     this.mustWait = mustWait;
+    this.isLeader = isLeader;
     this.thread = context.machine().newThread("warm-up");
   }
 
@@ -98,8 +108,8 @@ public final class WarmUp implements AutoCloseable {
   }
 
   /** Handles a change of the configuration or the rules. */
-  public void configurationChanged() {
-    hasFailed = false;
+  public void configurationChanged(boolean hasNewRules) {
+    hasFailed &= !hasNewRules;
     needsAgentMetadata = true;
     request(ROUNDS_AFTER_CHANGE);
   }
@@ -125,6 +135,10 @@ public final class WarmUp implements AutoCloseable {
       context.loop().schedule(RETRY_INTERVAL, this::beginRound);
       return;
     }
+    if (cluster.state().configuration().allResources().count() > MAX_RESOURCES) {
+      isInSeries = false;
+      return;
+    }
     Instant start = context.monotonicClock().instant();
     Runnable round;
     try {
@@ -146,7 +160,7 @@ public final class WarmUp implements AutoCloseable {
 
   /**
    * Returns the work of one round. An operator's rules see only the loss of a member, which their
-   * trial has included: in any other invented state, they could exhaust the memory of all members.
+   * trial has included, and not on the leader: they could exhaust the memory of all members at once.
    */
   private Runnable prepareRound(ReplicatedState.View cluster) {
     List<String> members =
@@ -166,8 +180,9 @@ public final class WarmUp implements AutoCloseable {
     rules.makeFirstDecision(afterLoss, now);
     TransitionPlanner inUse = rules.plannerForReports();
     TransitionPlanner builtIn = rules.builtInPlanner();
+    boolean triesOwnRules = inUse != builtIn && !isLeader.getAsBoolean();
     return () -> {
-      if (inUse != builtIn) {
+      if (triesOwnRules && !mustEnd.getAsBoolean()) {
         inUse.plan(afterLoss, now);
       }
       rehearse(cluster, builtIn, lostMember, now, mustEnd);

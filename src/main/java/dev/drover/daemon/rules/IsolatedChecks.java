@@ -41,6 +41,8 @@ public final class IsolatedChecks {
   /** Null until the process has run. */
   private @Nullable List<Result> results;
 
+  private boolean hasJointRunFailed;
+
   /**
    * Creates checks without a state.
    *
@@ -62,7 +64,24 @@ public final class IsolatedChecks {
       ClusterStateSnapshot snapshot, List<Object> reportedFacts) {
     int position = subjects.size();
     subjects.add(new Subject(snapshot, reportedFacts));
-    return sameFacts -> results().get(position);
+    return sameFacts -> resultOf(position);
+  }
+
+  /** A check that fails for one state must not hide the result for the state that repairs it. */
+  private synchronized Result resultOf(int position) {
+    if (!hasJointRunFailed) {
+      try {
+        return results().get(position);
+      } catch (IllegalArgumentException failure) {
+        if (subjects.size() == 1) {
+          throw failure;
+        }
+        hasJointRunFailed = true;
+      }
+    }
+    IsolatedChecks alone = new IsolatedChecks(command, now);
+    alone.subjects.add(subjects.get(position));
+    return alone.resultOf(0);
   }
 
   private synchronized List<Result> results() {

@@ -141,7 +141,7 @@ class IdleTimeTest {
 
       cluster.runFor(SERIES_TIME);
 
-      assertThat(lossesForOwnRules).hasSizeGreaterThan(20).noneMatch(IdleTimeTest::hasFailure);
+      assertThat(lossesForOwnRules).hasSizeGreaterThan(15).noneMatch(IdleTimeTest::hasFailure);
     }
   }
 
