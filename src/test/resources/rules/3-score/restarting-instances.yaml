@@ -1,19 +1,20 @@
-"A service that is safe to run twice avoids a failed instance of its clone while another one runs":
+"If all services are safe to run twice, a service prefers the running instances of its clone to one that has failed":
   fires:
     given:
-      - Resource: {id: address, kind: PRIMITIVE, outermost: address, options: {x-drover-safe-to-run-twice: "true"}}
+      - MarkedServices: {unmarked: []}
+      - Resource: {id: address, kind: PRIMITIVE, outermost: address}
       - Resource: {id: proxies, kind: CLONE, outermost: proxies}
-      - Resource: {id: "proxy:0", kind: PRIMITIVE, baseName: proxy, outermost: proxies}
       - Resource: {id: "proxy:1", kind: PRIMITIVE, baseName: proxy, outermost: proxies}
       - ColocationPair: {id: c, dependent: address, primary: proxies, nodeAttribute: "#uname", score: INFINITY}
       - Active: {resource: "proxy:1", node: n2}
       - Online: n2
       - TotalFailCount: ["proxy:1", n1, 1]
-    concludes: [{ScoreOnNode: [address, n1, -INFINITY, the restart of proxy]}]
+    concludes: [{ScoreOnNode: [address, n2, 100000, a running instance of proxy]}]
   silent:
-    - with: {Active: {resource: "proxy:0", node: n1}}
+    - with: [{Resource: {id: "proxy:0", baseName: proxy, outermost: proxies}}, {Active: {resource: "proxy:0", node: n1}}]
     - with: {Failed: ["proxy:1", n2, true]}
     - with: {HistorySummary: {resource: "proxy:1", node: n2, starting: true}}
     - changed: {ColocationPair: {score: 100}}
     - changed: {TotalFailCount: {count: 0}}
     - without: Online
+    - changed: {MarkedServices: {unmarked: [db]}}

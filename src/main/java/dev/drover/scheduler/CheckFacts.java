@@ -14,14 +14,12 @@ import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
-import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ConfiguredCheck;
 import dev.drover.model.fact.DeviceForNode;
 import dev.drover.model.fact.LocationCondition;
 import dev.drover.model.fact.LocationPreference;
-import dev.drover.model.fact.MarkedServices;
 import dev.drover.model.fact.OverriddenAttribute;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.fact.WatchdogLevel;
@@ -87,7 +85,6 @@ final class CheckFacts {
     if (known.stream().noneMatch(Voters.class::isInstance)) {
       all.addVotersOfFile();
     }
-    all.addMarks();
     all.addAgentsAndOperations();
     all.addDevices();
     state.configuration().nodes().forEach(all::addOverrides);
@@ -99,15 +96,6 @@ final class CheckFacts {
     List<String> members = configuration.memberNodes().stream().map(NodeConfig::name).toList();
     Optional<List<String>> witnesses = StatedWitnesses.of(configuration);
     facts.add(new Voters(members, witnesses.orElse(List.of()), witnesses.isEmpty()));
-  }
-
-  private void addMarks() {
-    if (SafeToRunTwice.isMeantToReplaceFencing(configuration)) {
-      facts.add(
-          new MarkedServices(
-              SafeToRunTwice.unmarkedServices(configuration),
-              SafeToRunTwice.permitsTakeover(configuration)));
-    }
   }
 
   private void addOverrides(NodeConfig node) {

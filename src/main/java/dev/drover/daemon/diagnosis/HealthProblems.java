@@ -41,22 +41,29 @@ public final class HealthProblems {
     return problems;
   }
 
-  /** Returns the problem of a pair without fencing, one of whose daemons keeps restarting. */
+  /** Returns the problem of a pair without fencing, whose other member answers but cannot work. */
   public static List<ClusterProblem> findUnfencedPartner(
       SiteConfiguration site, HealthExchange health, Configuration configuration) {
     if (site.members().size() != 2 || !SafeToRunTwice.isFencingDisabled(configuration)) {
       return List.of();
     }
     return site.memberNames().stream()
-        .filter(health::isFaulty)
+        .filter(member -> !member.equals(site.node()))
+        .filter(member -> health.isFaulty(member) || blocksVote(health, member, configuration))
         .map(
             member ->
                 ClusterProblem.error(
                     ClusterProblem.CLUSTER,
-                    "%s counts as lost, and cannot be fenced: no service is started, moved or recovered until its daemon works, or you have turned it off and confirmed that."
+                    "%s does not work, and cannot be fenced: no service is started, moved or recovered until it works or has given up its vote, or you have turned it off and confirmed that."
                         .formatted(member),
                     LeadershipProblems.confirmCommand(member)))
         .toList();
+  }
+
+  private static boolean blocksVote(
+      HealthExchange health, String member, Configuration configuration) {
+    DiskProblem problem = health.problemOf(member);
+    return problem != null && problem.hasLasted() && !SafeToRunTwice.permitsTakeover(configuration);
   }
 
   private static ClusterProblem ofDisk(String member, DiskProblem problem) {

@@ -28,6 +28,7 @@ import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.replica.RaftReplica;
@@ -157,6 +158,7 @@ public final class LeadershipManager implements PausableLeadership {
             hasOvertaken ? LostChanges.discardNode(inherited, context.node()) : inherited,
             loss,
             isNewTakeover,
+            hasOvertaken,
             isJustAccepted);
     ActiveLeader next =
         leaderFactory.create(
@@ -182,12 +184,23 @@ public final class LeadershipManager implements PausableLeadership {
    * After a takeover without fencing, and after a confirmation of it, this member lacks nothing.
    */
   private ClusterState withPartnerDiscarded(
-      ClusterState state, long loss, boolean isNewTakeover, boolean isJustAccepted) {
+      ClusterState state,
+      long loss,
+      boolean isNewTakeover,
+      boolean hasOvertaken,
+      boolean isJustAccepted) {
     if (isNewTakeover) {
       // The other member may be back already, as after a switch of the log on a disk that hung.
       boolean isDown = !failover.isHeard(partner());
-      return LostChanges.discardPartner(
-          state, partner(), isDown, loss, replicatedState.applied().index());
+      // If this member has overtaken the other one, their split may have begun earlier.
+      long splitIndex =
+          state
+              .status()
+              .findNode(partner())
+              .filter(node -> hasOvertaken)
+              .map(node -> node.get(NodeFlag.SPLIT_INDEX))
+              .orElse(replicatedState.applied().index());
+      return LostChanges.discardPartner(state, partner(), isDown, loss, splitIndex);
     }
     boolean isPartnerSplit =
         LostChanges.findSplitMember(state)

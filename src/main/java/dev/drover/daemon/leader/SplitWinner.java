@@ -42,6 +42,9 @@ public final class SplitWinner {
   /** The index at which the split began that the other fields describe; null if there is none. */
   private @Nullable Long splitIndex;
 
+  /** The epoch in which this member has led since then. */
+  private long splitEpoch;
+
   private boolean isLossReported;
   private boolean areAddressesAnnounced;
 
@@ -97,8 +100,10 @@ public final class SplitWinner {
     }
     NodeState other = LostChanges.findSplitMember(leader.state()).orElse(null);
     Long index = other == null ? null : other.get(NodeFlag.SPLIT_INDEX);
-    if (index == null || !index.equals(splitIndex)) {
+    long epoch = leader.token().epoch();
+    if (index == null || !index.equals(splitIndex) || epoch != splitEpoch) {
       splitIndex = index;
+      splitEpoch = epoch;
       losingLog = null;
       isLossReported = false;
       areAddressesAnnounced = false;

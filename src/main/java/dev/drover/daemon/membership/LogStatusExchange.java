@@ -200,6 +200,13 @@ public final class LogStatusExchange {
     }
   }
 
+  /** Ends this process. The next one finds out again which log counts. */
+  public void restartWithOwnLog(String reason) {
+    context.logger().warn(reason + ": this member keeps its log and restarts");
+    announceExit.run();
+    onReplicationFailure.accept(reason);
+  }
+
   private void dropLogAndRestart(String reason) {
     try {
       logSelection.markLogDropped();

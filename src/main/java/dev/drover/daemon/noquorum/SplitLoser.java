@@ -90,8 +90,7 @@ public final class SplitLoser {
           .warn(
               "`%s` has taken over without fencing, and its history is kept: this member stops deciding"
                   .formatted(other));
-      yieldedAt = context.monotonicClock().instant();
-      restartAt = yieldedAt.plus(START_TIME);
+      beginWait();
       lastSerial = nodeWorker.createReport().lastSerial();
       logStatusExchange.send(other);
     }
@@ -106,16 +105,33 @@ public final class SplitLoser {
     }
     String other = winner.node();
     DiskProblem problem = health.problemOf(other);
+    if (!isWinningLogGone
+        && problem == null
+        && failover.isHeard(other)
+        && !failover.isLost(other)) {
+      restartWhenIdle(winner);
+      return;
+    }
+    // The other member must show anew that it works.
+    beginWait();
     if (isWinningLogGone) {
-      if (!failover.overtake(other, winner.epoch(), other + " has lost its log")) {
-        failover.endYielding(other);
-      }
-    } else if (failover.isLost(other)) {
-      failover.overtake(other, winner.epoch(), other + " was lost before the split had ended");
+      overtakeOrRestart(winner, other + " has lost its log");
+    } else if (failover.isLost(other) && !failover.isHeard(other)) {
+      overtakeOrRestart(winner, other + " was lost before the split had ended");
     } else if (problem != null && problem.hasLasted() && health.mayBlameOthers()) {
       failover.overtake(other, winner.epoch(), problem.describe(other));
-    } else if (problem == null && failover.isHeard(other)) {
-      restartWhenIdle(winner);
+    }
+  }
+
+  private void beginWait() {
+    yieldedAt = context.monotonicClock().instant();
+    restartAt = yieldedAt.plus(START_TIME);
+  }
+
+  /** This process cannot return to its own log, because it has obeyed a leader of a later one. */
+  private void overtakeOrRestart(ClusterMessage.LogStatus winner, String failure) {
+    if (!failover.overtake(winner.node(), winner.epoch(), failure)) {
+      logStatusExchange.restartWithOwnLog(failure);
     }
   }
 

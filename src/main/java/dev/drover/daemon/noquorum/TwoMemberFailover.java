@@ -82,6 +82,8 @@ public final class TwoMemberFailover {
   private final ExecutorService blockingTasks;
   private final Set<String> reachableNodes = new HashSet<>();
 
+  private final LastingCondition partnerFailure = new LastingCondition(RECONNECT_TIME);
+
   private PairState state = new PairState.Together();
 
   /** The nodes that this process has reached, or has given up. */
@@ -269,6 +271,7 @@ public final class TwoMemberFailover {
   public void nodeReachable(String node) {
     decidedNodes.add(node);
     reachableNodes.add(node);
+    partnerFailure.reset();
     if (new PairState.Loss(node, PairState.Cause.UNREACHABLE).equals(state.currentLoss())
         && !(state instanceof PairState.SwitchingLog)) {
       endFailover(node);
@@ -516,11 +519,13 @@ public final class TwoMemberFailover {
 
   /**
    * Takes over from a member that has taken over without fencing, or may have begun to, and has
-   * failed since. Otherwise neither member could lead.
+   * failed since. Otherwise neither member could lead. Called once a second while the failure
+   * lasts.
    *
    * @param peerEpoch the latest known epoch of that member
    * @param failure what is wrong with that member, as a clause
-   * @return false if this member may not take over; true if it does so once its network answers
+   * @return false if this member may not take over; true if it does so once its network has
+   *     answered for long enough
    */
   boolean overtake(String peer, long peerEpoch, String failure) {
     RaftReplica replica = logSelection.replica();
@@ -530,7 +535,10 @@ public final class TwoMemberFailover {
     PairState before = state;
     checkNetwork(
         isReachable -> {
-          if (!isReachable || state != before || !mayOvertake(replica)) {
+          // A member that had no network cannot tell yet whether the other one is well.
+          if (!partnerFailure.hasLasted(isReachable, context.monotonicClock().instant())
+              || state != before
+              || !mayOvertake(replica)) {
             return;
           }
           String reason = "%s takes over without fencing: %s".formatted(context.node(), failure);
@@ -546,7 +554,7 @@ public final class TwoMemberFailover {
 
   private boolean mayOvertake(RaftReplica replica) {
     if (nodeWorker.isShutdownRequested()
-        || !(state instanceof PairState.Together || isSuperseded())
+        || !(isSuperseded() || (state instanceof PairState.Together && leadership.leader() == null))
         || !(replica.isOnlyVoter() || replica.continueAloneProblem().isEmpty())) {
       return false;
     }
@@ -569,7 +577,7 @@ public final class TwoMemberFailover {
    */
   public boolean hasTakenOverFrom(String node) {
     RaftReplica replica = logSelection.replica();
-    return state instanceof PairState.Together
+    return (state instanceof PairState.Together || isSuperseded())
         && replica != null
         && replica.isOnlyVoter()
         && !replica.hasVote(node)
@@ -590,13 +598,6 @@ public final class TwoMemberFailover {
       leadership.stopDeciding();
     }
     return isSuperseded();
-  }
-
-  /** Decides again after {@link #yieldToPartner}, because the log that has won is gone. */
-  void endYielding(String peer) {
-    if (isSuperseded()) {
-      endFailover(peer);
-    }
   }
 
   /** Returns whether this member has yielded, and has not continued alone since. */

@@ -31,7 +31,7 @@ public final class VoteHandover {
   private static final int HEAD_START_SECONDS = 5;
 
   /** A member that has not granted so many requests may have failed while it was taking over. */
-  private static final int MAX_UNANSWERED_REQUESTS = 10;
+  private static final int MAX_UNANSWERED_REQUESTS = 5;
 
   private static final Duration RESTART_DELAY = Duration.ofSeconds(8);
 
@@ -109,7 +109,6 @@ public final class VoteHandover {
     sender.send(partner, request);
     if (++unansweredRequests > MAX_UNANSWERED_REQUESTS
         && replica != null
-        && leadership.leader() == null
         && health.problemOf(partner) != null) {
       failover.overtake(partner, replica.epoch(), reason);
     }

@@ -10,5 +10,5 @@ import java.util.List;
  * @param unmarked the services without a valid mark
  * @param permitsTakeover whether all have one, and the cluster has only two members as nodes
  */
-@InputFact(from = Stage.VERIFY)
+@InputFact(from = Stage.SCORE)
 public record MarkedServices(List<String> unmarked, boolean permitsTakeover) {}

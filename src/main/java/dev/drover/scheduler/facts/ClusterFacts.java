@@ -2,13 +2,16 @@ package dev.drover.scheduler.facts;
 
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.fact.ClusterOption;
 import dev.drover.model.fact.ConnectionTimedOut;
 import dev.drover.model.fact.CurrentTime;
 import dev.drover.model.fact.FencingFailed;
 import dev.drover.model.fact.Leader;
 import dev.drover.model.fact.LeftWithRunningServices;
+import dev.drover.model.fact.MarkedServices;
 import dev.drover.model.fact.NoFencingDevice;
 import dev.drover.model.fact.Node;
 import dev.drover.model.fact.NodeAttribute;
@@ -53,8 +56,15 @@ final class ClusterFacts {
     facts.add(new Quorum(status.quorate(), status.quorate() || status.fenceWithoutQuorum()));
     options(state, now, defaults)
         .forEach((name, value) -> facts.add(new ClusterOption(name, value)));
+    Configuration configuration = state.configuration();
+    if (SafeToRunTwice.isMeantToReplaceFencing(configuration)) {
+      facts.add(
+          new MarkedServices(
+              SafeToRunTwice.unmarkedServices(configuration),
+              SafeToRunTwice.permitsTakeover(configuration)));
+    }
     ClockLag clockLag = status.memory().clockLag();
-    FencingCoverage deviceReach = FencingCoverage.of(state.configuration());
+    FencingCoverage deviceReach = FencingCoverage.of(configuration);
     for (NodeTable.NodeEntry node : nodes.entries()) {
       facts.add(new Node(node.id(), node.name(), node.kind(), node.order(), node.score().value()));
       node.attributes()

@@ -107,12 +107,15 @@ final class OperatorWaits {
     } else if (isAlone
         && !isPartnerImpaired
         && cluster.history.mayHaveGivenUpVote(withLog.get(0).name)) {
-      return wait("one of a pair has given up its vote", Remedy.CONFIRMATION, withLog);
+      // If it has kept its vote after all, it waits for its network first.
+      Remedy remedy =
+          lacksNetwork(withLog) ? Remedy.CONFIRMATION_OR_RECONNECTION : Remedy.CONFIRMATION;
+      return wait("one of a pair has given up its vote", remedy, withLog);
     } else if (isAlone && (cannotFence || isAllInMaintenance(withLog.get(0)))) {
       Remedy remedy = Remedy.CONFIRMATION;
       if (isPartnerImpaired && faults.has(Kind.BLOCK_REPLICATION)) {
         remedy = Remedy.CONFIRMATION_OR_UNBLOCKING;
-      } else if (setup.has(Feature.NETWORK_CHECK) && !partitions.reachesPowerSwitch(withLog)) {
+      } else if (lacksNetwork(withLog)) {
         remedy = Remedy.CONFIRMATION_OR_RECONNECTION;
       }
       return wait("one of a pair does not fence the other", remedy, withLog);
@@ -130,6 +133,10 @@ final class OperatorWaits {
       return wait("a node that was shut down keeps its resources", Remedy.REPAIR, members);
     }
     return Optional.empty();
+  }
+
+  private boolean lacksNetwork(List<SimulatedMachine> members) {
+    return setup.has(Feature.NETWORK_CHECK) && !partitions.reachesPowerSwitch(members);
   }
 
   /** A pair without a device needs the mark on every service, and a partner that is silent. */

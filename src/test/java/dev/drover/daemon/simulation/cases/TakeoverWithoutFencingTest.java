@@ -288,6 +288,50 @@ class TakeoverWithoutFencingTest {
   }
 
   @Test
+  void memberWithAFlappingCableDoesNotReplaceTheHistoryOfTheOtherOne() {
+    try (ScriptedCluster cluster = markedPair()) {
+      Runnable reconnect = cluster.begin(Kind.ISOLATE, "n1");
+      cluster.awaitRunning("web", "n2");
+      cluster.sendTo("n2", "amend", Operator.nodeAttribute("n2", "rack", "7"));
+      reconnect.run();
+      cluster.awaitLog("this member stops deciding");
+      for (int flap = 0; flap < 8; flap++) {
+        reconnect = cluster.begin(Kind.ISOLATE, "n1");
+        cluster.runFor(Duration.ofMillis(4_130));
+        reconnect.run();
+        cluster.runFor(Duration.ofSeconds(2));
+      }
+
+      cluster.awaitLog("n1: has its vote again");
+      assertThat(cluster.isLogged("n1 takes over")).as(cluster::log).isFalse();
+      assertThat(cluster.events()).contains("rack");
+    }
+  }
+
+  @Test
+  void loserThatMayNotTakeOverLeadsItsOwnLogAgainIfTheWinnerIsLost() {
+    try (ScriptedCluster cluster = markedPair()) {
+      Runnable heal = split(cluster);
+      cluster.sendTo(
+          "n2",
+          "amend",
+          Map.of("kind", "CLUSTER_OPTION", "name", "fencing-enabled", "value", "true"));
+      heal.run();
+      cluster.awaitCall("stop web n2");
+      cluster.runFor(Duration.ofSeconds(1));
+
+      cluster.cutPower("n1");
+
+      cluster.awaitLog("this member keeps its log and restarts");
+      cluster.runFor(Duration.ofSeconds(40));
+      assertThat(cluster.sendTo("n2", "fence-confirm", Map.of("node", "n1")).succeeded()).isTrue();
+      cluster.succeed(
+          "amend", Map.of("kind", "CLUSTER_OPTION", "name", "fencing-enabled", "value", "false"));
+      cluster.awaitRunning("web", "n2");
+    }
+  }
+
+  @Test
   void eachOfTwoSplitsInARowHasItsEvent() {
     try (ScriptedCluster cluster = markedPair()) {
       splitUntilTheLoserVotes(cluster);
