@@ -153,9 +153,11 @@ public final class LeadershipManager implements PausableLeadership {
             && context.site().members().size() == 2
             && !LostChanges.isRecorded(inherited, loss);
     boolean hasOvertaken = isNewTakeover && !LostChanges.isRecorded(inherited, loss - 1);
+    boolean isOwnRecordOutdated =
+        hasOvertaken || (lostMember != null && failover.hasObeyedRival(lostMember.epoch()));
     ClusterState known =
         withPartnerDiscarded(
-            hasOvertaken ? LostChanges.discardNode(inherited, context.node()) : inherited,
+            isOwnRecordOutdated ? LostChanges.discardNode(inherited, context.node()) : inherited,
             loss,
             isNewTakeover,
             hasOvertaken,

@@ -562,6 +562,12 @@ public final class TwoMemberFailover {
     return mayTakeOverWithoutFencing(replicatedState.current().state());
   }
 
+  /** Returns whether this node has worked for a member that has taken over after an epoch. */
+  public boolean hasObeyedRival(long epoch) {
+    long obeyed = nodeWorker.latestLeaderToken().epoch();
+    return obeyed > epoch && LogIdentity.followsOtherTakeover(obeyed, epoch);
+  }
+
   /** Returns whether a node has been given up, and is not back. */
   boolean isLost(String node) {
     return decidedNodes.contains(node) && !reachableNodes.contains(node);
