@@ -227,9 +227,17 @@ public final class TwoMemberFailover {
   /** Returns whether this member may continue alone once the other one has given up its vote. */
   boolean mayTakeVote() {
     RaftReplica replica = logSelection.replica();
-    return state instanceof PairState.Together
+    return (state instanceof PairState.Together || cannotFenceMemberWithoutLog())
         && replica != null
         && replica.takeVoteProblem().isEmpty();
+  }
+
+  private boolean cannotFenceMemberWithoutLog() {
+    return state instanceof PairState.Fencing fencing
+        && fencing.loss().cause() == PairState.Cause.NO_LOG
+        && !fencing.fencing().isFencing()
+        && !fencing.fencing().isAttemptRunning()
+        && !fencing.fencing().isCancelled();
   }
 
   /** Returns whether the other member would win a race of fencings by its priority. */
@@ -247,6 +255,9 @@ public final class TwoMemberFailover {
         .logger()
         .warn("%s continues without the vote of %s: %s".formatted(context.node(), peer, reason));
     leadership.stopDeciding();
+    if (state instanceof PairState.Fencing fencing) {
+      fencing.fencing().end();
+    }
     state = new PairState.TakingVote(peer, replica.epoch());
     Instant now = context.clock().instant();
     switchLog(
@@ -511,10 +522,16 @@ public final class TwoMemberFailover {
     context.logger().warn(reason);
     boolean runsServices =
         LostChanges.runsOwnService(replicatedState.current().state(), context.node());
+    // This node would reject a leader of a lower epoch than the one that it has worked for.
+    long obeyedEpoch = nodeWorker.latestLeaderToken().epoch();
+    Callable<LogIdentity> change =
+        hasObeyedRival(replica.epoch())
+            ? () -> replica.overtake(peer, obeyedEpoch)
+            : () -> replica.continueWithoutFencing(peer, runsServices);
     beginLogSwitch(
         loss,
         new LostMember(peer, "off", reason, false, replica.epoch(), recovery.prepareHandOver()),
-        () -> replica.continueWithoutFencing(peer, runsServices));
+        change);
   }
 
   /**

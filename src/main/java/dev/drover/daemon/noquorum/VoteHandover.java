@@ -208,7 +208,7 @@ public final class VoteHandover {
 
   private void grantReceived(String from, VoteMessage grant) {
     RaftReplica replica = membership.log().replica();
-    if (replica == null || failover.isTakingOver()) {
+    if (replica == null || (failover.isTakingOver() && !failover.mayTakeVote())) {
       return;
     }
     if (!replica.logIdentity().id().toString().equals(grant.logId())) {
