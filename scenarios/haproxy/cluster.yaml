@@ -7,7 +7,6 @@ cluster: proxy
 options:
   fencing-enabled: false
   x-suppress-failed-stop-blocks: There is no fencing device. Removing an address hardly ever fails.
-  x-suppress-failed-stop-expires: Both services may run twice, so a forgotten failure of a stop does no harm.
 
 defaults:
   resource: {resource-stickiness: 100, migration-threshold: 3, failure-timeout: 10min}

@@ -189,7 +189,8 @@ class BuiltInChecksTest {
           reports("failed-stop-ignored", "web", stopOfWeb("on-fail: ignore")).fixed(),
           reports("failed-stop-expires", "web", NO_FENCING, ofWeb("failure-timeout: 1h"))
               .fixed()
-              .butNot(ofWeb("failure-timeout: 1h")),
+              .butNot(ofWeb("failure-timeout: 1h"))
+              .butNot(allMarked("critical: true, => critical: true, failure-timeout: 1h,")),
           reports("no-fencing-device", "a", "list: a => list: a.example.org")
               .unless(WATCHDOG)
               .butNot("list: a => list: A"),

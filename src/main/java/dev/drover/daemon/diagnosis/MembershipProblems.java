@@ -2,6 +2,7 @@ package dev.drover.daemon.diagnosis;
 
 import static dev.drover.daemon.diagnosis.LeadershipProblems.startCommand;
 
+import dev.drover.controller.gate.LostChanges;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.AssessmentReport;
@@ -129,7 +130,8 @@ final class MembershipProblems extends ProblemSearch {
     String name = node.name();
     Instant since = node.lastChange();
     boolean isDown =
-        observation.state().status().findNode(name).stream().anyMatch(NodeState::wentOffline);
+        observation.state().status().findNode(name).stream().anyMatch(NodeState::wentOffline)
+            && !LostChanges.isSplitMember(observation.state(), name);
     Fencing fencing = observation.state().status().memory().fencings().get(name);
     if (isDown
         && (wasFencedAfter(since, name) || (fencing != null && fencing.returnedAt() == null))) {

@@ -93,10 +93,11 @@ final class ResourceReader {
   private ResourceConfig readPrimitive(XmlElement element) throws InputException {
     String templateId = element.get("template");
     ResourceConfig template = templateId == null ? null : findTemplate(templateId, element);
-    return builder.completePrimitive(
+    ResourceConfig own =
         readPrimitive(
-            element, template == null ? readAgent(element) : template.agent(), templateId),
-        template);
+            element, template == null ? readAgent(element) : template.agent(), templateId);
+    builder.locatePrimitive(own.id(), element);
+    return builder.completePrimitive(own, template);
   }
 
   private @Nullable ResourceConfig findTemplate(String id, XmlElement user) throws InputException {

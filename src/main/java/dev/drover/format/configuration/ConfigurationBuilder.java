@@ -9,6 +9,7 @@ import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SafeToRunTwice;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +45,8 @@ public final class ConfigurationBuilder<P> {
   /** The positions of operations and orders, by object. */
   private final Map<Object, P> positions = new IdentityHashMap<>();
 
+  private final Map<String, P> primitivePositions = new HashMap<>();
+
   /** Operations of templates occur in several primitives, but are reported once. */
   private final Set<OperationConfig> reportedOperations =
       Collections.newSetFromMap(new IdentityHashMap<>());
@@ -62,6 +65,11 @@ public final class ConfigurationBuilder<P> {
   public OrderConstraint locate(OrderConstraint order, P position) {
     positions.put(order, position);
     return order;
+  }
+
+  /** Remembers the position of a primitive. */
+  public void locatePrimitive(String id, P position) {
+    primitivePositions.put(id, position);
   }
 
   /**
@@ -168,7 +176,10 @@ public final class ConfigurationBuilder<P> {
    */
   public void check(Configuration configuration) {
     SafeToRunTwice.findMistakes(configuration)
-        .forEach(mistake -> listener.add(null, mistake.found(), mistake.expected()));
+        .forEach(
+            mistake ->
+                listener.add(
+                    primitivePositions.get(mistake.owner()), mistake.found(), mistake.expected()));
     for (OrderCycle cycle : OrderCycleFinder.find(configuration)) {
       OrderConstraint last = cycle.constraints().get(cycle.constraints().size() - 1);
       listener.add(

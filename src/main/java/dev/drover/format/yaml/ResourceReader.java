@@ -143,6 +143,7 @@ final class ResourceReader {
     }
     List<SettingSet> options =
         settingReader.readOptions(mapReader.node("options"), id + "-options", OptionScope.RESOURCE);
+    builder.locatePrimitive(id, mapReader.position());
     return builder.completePrimitive(
         new ResourceConfig(
             id,

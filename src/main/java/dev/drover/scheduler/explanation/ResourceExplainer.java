@@ -4,6 +4,7 @@ import dev.drover.model.NaturalOrder;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.ForeignCopy;
 import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
@@ -223,7 +224,9 @@ final class ResourceExplainer {
     Optional<ResourceAssessment> clone = context.findPromotableClone(name);
     return switch (task) {
       case START, MIGRATE_FROM -> Optional.of(explainStart(node));
-      case STOP, MIGRATE_TO -> Optional.of(explainDeparture(Role.STARTED, node));
+      case STOP, MIGRATE_TO ->
+          Optional.of(
+              isExtraCopy(node) ? Condition.EXTRA_COPY : explainDeparture(Role.STARTED, node));
       case PROMOTE ->
           clone.flatMap(
               it -> context.promotions.explainChoice(it, context.nodeNamed(node).orElseThrow()));
@@ -231,6 +234,13 @@ final class ResourceExplainer {
           Optional.of(context.past.findTrigger(main).orElse(explainDeparture(Role.PROMOTED, node)));
       default -> Optional.empty();
     };
+  }
+
+  private boolean isExtraCopy(String node) {
+    Optional<String> id = context.nodeNamed(node).map(NodeAssessment::id);
+    return primitives.stream()
+        .flatMap(each -> context.factsAbout(each.id(), ForeignCopy.class, ForeignCopy::resource))
+        .anyMatch(copy -> id.filter(copy.node()::equals).isPresent());
   }
 
   private Reason explainStart(String node) {

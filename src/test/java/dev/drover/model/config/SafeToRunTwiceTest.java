@@ -44,7 +44,9 @@ class SafeToRunTwiceTest {
   void markIsRejectedInNewInputAndDisregardedInStoredInput(String resource, String expected)
       throws InputException {
     String text = file(ADDRESS + ", " + resource);
-    assertThatThrownBy(() -> ClusterFileReader.read(text, "c.yaml")).hasMessageContaining(expected);
+    assertThatThrownBy(() -> ClusterFileReader.read(text, "c.yaml"))
+        .hasMessageContaining(expected)
+        .hasMessageNotContaining("c.yaml:1:1");
 
     List<InputProblem> warnings = new ArrayList<>();
     Configuration stored =

@@ -68,6 +68,7 @@ final class Phrases {
       case PARAMETERS_CHANGED -> "its parameters have changed";
       case MIGRATION_CYCLE -> "its live migration would wait for itself";
       case STOP_REQUIRED -> "the transition requires it";
+      case EXTRA_COPY -> "another node runs it too, and that copy is kept";
       case ONLY_NODE -> "there is no other node";
       case ONLY_INSTANCE -> "it has no other instance";
       case ALL_INSTANCES_RUN -> "all its instances run";

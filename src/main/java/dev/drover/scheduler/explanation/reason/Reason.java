@@ -110,6 +110,7 @@ public sealed interface Reason {
     PARAMETERS_CHANGED,
     MIGRATION_CYCLE,
     STOP_REQUIRED,
+    EXTRA_COPY,
     ONLY_NODE,
     ONLY_INSTANCE,
     ALL_INSTANCES_RUN,

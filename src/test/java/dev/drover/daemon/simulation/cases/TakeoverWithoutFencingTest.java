@@ -92,6 +92,7 @@ class TakeoverWithoutFencingTest {
 
       assertThat(cluster.now().minus(lost)).isLessThan(Duration.ofSeconds(2));
       cluster.awaitProblem("n1 was lost and not fenced");
+      assertThat(cluster.status()).doesNotContain("was shut down");
       assertThat(cluster.events()).contains("n1: lost and not fenced; n2 continues alone");
 
       restore.run();
