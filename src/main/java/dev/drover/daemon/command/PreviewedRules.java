@@ -16,10 +16,15 @@ final class PreviewedRules {
 
   private static final Duration MAX_AGE = Duration.ofSeconds(30);
 
-  private record Subject(Map<String, String> files, long configurationIndex, long nodesVersion, ReportedClusterStatus status) {
+  private record Subject(
+      Map<String, String> files,
+      long configurationIndex,
+      long nodesVersion,
+      ReportedClusterStatus status) {
 
     static Subject of(Map<String, String> files, ClusterStateSnapshot cluster) {
-      return new Subject(files, cluster.configurationIndex(), cluster.nodesVersion(), cluster.status());
+      return new Subject(
+          files, cluster.configurationIndex(), cluster.nodesVersion(), cluster.status());
     }
   }
 
@@ -37,7 +42,9 @@ final class PreviewedRules {
     expiry = monotonicClock.instant().plus(MAX_AGE);
   }
 
-  /** Returns whether rules have just been tried with the present configuration, nodes and status. */
+  /**
+   * Returns whether rules have just been tried with the present configuration, nodes and status.
+   */
   boolean includes(Map<String, String> files, ClusterStateSnapshot cluster) {
     return monotonicClock.instant().isBefore(expiry) && Subject.of(files, cluster).equals(latest);
   }

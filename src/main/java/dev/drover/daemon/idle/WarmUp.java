@@ -42,8 +42,8 @@ public final class WarmUp implements AutoCloseable {
   private static final int REPETITIONS_WITHOUT_RULES = 3;
 
   /**
-   * In a larger cluster, real decisions compile the code. A rehearsal would compete with one for the
-   * processor and the memory, because it ends only between two decisions.
+   * In a larger cluster, real decisions compile the code. A rehearsal would compete with one for
+   * the processor and the memory, because it ends only between two decisions.
    */
   private static final int MAX_RESOURCES = 300;
 
@@ -160,7 +160,8 @@ public final class WarmUp implements AutoCloseable {
 
   /**
    * Returns the work of one round. An operator's rules see only the loss of a member, which their
-   * trial has included, and not on the leader: they could exhaust the memory of all members at once.
+   * trial has included, and not on the leader: they could exhaust the memory of all members at
+   * once.
    */
   private Runnable prepareRound(ReplicatedState.View cluster) {
     List<String> members =
