@@ -12,6 +12,8 @@ options:
   node-health-strategy: migrate-on-red
   x-suppress-fencing-shares-power:
     The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
+  x-suppress-no-migration-threshold:
+    A primary that keeps crashing is promoted again, because it may have commits that the standby lacks.
   x-suppress-failures-never-expire:
     After repeated failures on a node, an operator checks its data, and then runs `drover resource cleanup`.
 
@@ -29,7 +31,6 @@ resources:
       primitive: db
       # PostgreSQL Automatic Failover (PAF), and the rejoin.
       agent: ocf:drover:pgsql-rejoin
-      # However often the primary crashes, it is promoted again, because it may have commits that the standby lacks.
       options: {migration-threshold: INFINITY}
       parameters:
         bindir: /usr/lib/postgresql/15/bin

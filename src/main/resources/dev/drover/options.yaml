@@ -80,7 +80,7 @@ resource:
   failure-timeout: {type: duration, default: "0", meaning: "After how long a failure is forgotten; 0 for never."}
   multiple-active: {type: choice, values: [block, stop_only, stop_start, stop_unexpected], default: stop_start, meaning: "What to do with a resource that is found active on more than one node."}
   x-drover-refuse-foreign-starts: {type: boolean, default: "false", meaning: "For a systemd unit: whether systemd refuses each start that does not come from Drover, on every node."}
-  x-drover-safe-to-run-twice: {type: boolean, default: "false", meaning: "For a primitive: whether it may run on both members of a pair while they are apart. If all services have it, a pair fails over without fencing. Not for signers or data."}
+  x-drover-safe-to-run-twice: {type: boolean, default: "false", meaning: "For a primitive: whether it may run on both members of a pair while they are apart, which a signer or a service with data never may; if all services have it, a pair fails over without fencing."}
   allow-migrate: {type: boolean, meaning: "Whether the resource is migrated live where it has to move; true for connections to remote nodes, false for others unless it is set."}
   allow-unhealthy-nodes: {type: boolean, default: "false", meaning: "Whether the resource may run on a node whose health would keep it away."}
   container: {type: text, meaning: "The resource that this one runs inside; that one starts first, and failures count against both."}

@@ -35,7 +35,9 @@ class LabTest {
     assertRejected("`workload=heavy`; expected `plain` or `full`", "--option", "workload=heavy");
     assertRejected("`watchdog=soon`; expected 1 to 999 seconds", "--option", "watchdog=soon");
     assertRejected(
-        "`fencing=luck`; expected `devices`, `watchdog` or `levels`", "--option", "fencing=luck");
+        "`fencing=luck`; expected `devices`, `watchdog`, `levels`, `marked` or `disabled`",
+        "--option",
+        "fencing=luck");
     assertRejected("needs the stack `drover`", "--option", "fencing=watchdog");
     assertRejected("`witness=maybe`; expected `yes` or `no`", "--option", "witness=maybe");
     assertRejected("needs the stack `drover`", "--option", "from=/opt/drover");

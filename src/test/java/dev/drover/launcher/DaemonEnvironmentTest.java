@@ -169,7 +169,7 @@ class DaemonEnvironmentTest {
 
   /** The C library translates its messages if its catalogues are installed (libc-l10n). */
   @ParameterizedTest
-  @CsvSource({"daemon, REFUSED null", "status, REFUSED de"})
+  @CsvSource({"daemon, REFUSED null", "events, REFUSED de"})
   void recognizesARefusedConnectionInAnyLanguage(String command, String expected) throws Exception {
     assertEquals(expected, launch("PROBE=1 LANGUAGE=de LANG=C.UTF-8 \"$1/drover\" " + command));
   }

@@ -96,7 +96,7 @@ final class ResourceReader {
     ResourceConfig own =
         readPrimitive(
             element, template == null ? readAgent(element) : template.agent(), templateId);
-    builder.locatePrimitive(own.id(), element);
+    builder.locateResource(own.id(), element);
     return builder.completePrimitive(own, template);
   }
 
@@ -168,8 +168,10 @@ final class ResourceReader {
       List<ResourceConfig> members,
       @Nullable ContainerConfig container)
       throws InputException {
+    String id = document.requiredAttribute(element, "id");
+    builder.locateResource(id, element);
     return new ResourceConfig(
-        document.requiredAttribute(element, "id"),
+        id,
         kind,
         null,
         null,

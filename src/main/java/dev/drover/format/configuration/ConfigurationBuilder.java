@@ -45,7 +45,7 @@ public final class ConfigurationBuilder<P> {
   /** The positions of operations and orders, by object. */
   private final Map<Object, P> positions = new IdentityHashMap<>();
 
-  private final Map<String, P> primitivePositions = new HashMap<>();
+  private final Map<String, P> resourcePositions = new HashMap<>();
 
   /** Operations of templates occur in several primitives, but are reported once. */
   private final Set<OperationConfig> reportedOperations =
@@ -67,9 +67,9 @@ public final class ConfigurationBuilder<P> {
     return order;
   }
 
-  /** Remembers the position of a primitive. */
-  public void locatePrimitive(String id, P position) {
-    primitivePositions.put(id, position);
+  /** Remembers the position of a resource. */
+  public void locateResource(String id, P position) {
+    resourcePositions.put(id, position);
   }
 
   /**
@@ -179,7 +179,7 @@ public final class ConfigurationBuilder<P> {
         .forEach(
             mistake ->
                 listener.add(
-                    primitivePositions.get(mistake.owner()), mistake.found(), mistake.expected()));
+                    resourcePositions.get(mistake.owner()), mistake.found(), mistake.expected()));
     for (OrderCycle cycle : OrderCycleFinder.find(configuration)) {
       OrderConstraint last = cycle.constraints().get(cycle.constraints().size() - 1);
       listener.add(

@@ -101,6 +101,7 @@ final class ResourceReader {
           default -> readBundle(node);
         };
     names.addResource(resource);
+    builder.locateResource(resource.id(), node.position());
     return resource;
   }
 
@@ -143,7 +144,6 @@ final class ResourceReader {
     }
     List<SettingSet> options =
         settingReader.readOptions(mapReader.node("options"), id + "-options", OptionScope.RESOURCE);
-    builder.locatePrimitive(id, mapReader.position());
     return builder.completePrimitive(
         new ResourceConfig(
             id,
