@@ -193,7 +193,7 @@ public final class LeadershipManager implements PausableLeadership {
       boolean isJustAccepted) {
     if (isNewTakeover) {
       // The other member may be back already, as after a switch of the log on a disk that hung.
-      boolean isDown = !failover.isHeard(partner());
+      boolean isDown = !failover.sendsHeartbeats(partner());
       // If this member has overtaken the other one, their split may have begun earlier.
       long splitIndex =
           state

@@ -107,7 +107,7 @@ public final class SplitLoser {
     DiskProblem problem = health.problemOf(other);
     if (!isWinningLogGone
         && problem == null
-        && failover.isHeard(other)
+        && failover.sendsHeartbeats(other)
         && !failover.isLost(other)) {
       restartWhenIdle(winner);
       return;
@@ -116,7 +116,7 @@ public final class SplitLoser {
     beginWait();
     if (isWinningLogGone) {
       overtakeOrRestart(winner, other + " has lost its log");
-    } else if (failover.isLost(other) && !failover.isHeard(other)) {
+    } else if (failover.isLost(other) && !failover.sendsHeartbeats(other)) {
       overtakeOrRestart(winner, other + " was lost before the split had ended");
     } else if (problem != null && problem.hasLasted() && health.mayBlameOthers()) {
       failover.overtake(other, winner.epoch(), problem.describe(other));

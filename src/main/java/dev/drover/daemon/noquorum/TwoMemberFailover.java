@@ -591,7 +591,7 @@ public final class TwoMemberFailover {
   }
 
   /** Returns whether heartbeats of a node arrive. */
-  public boolean isHeard(String node) {
+  public boolean sendsHeartbeats(String node) {
     return heartbeats.sendsHeartbeats(node);
   }
 

@@ -85,14 +85,14 @@ public record CompiledRules(
     return readLines(in);
   }
 
-  private static void writeLines(DataOutputStream out, List<String> lines) throws IOException {
+  static void writeLines(DataOutputStream out, List<String> lines) throws IOException {
     out.writeInt(lines.size());
     for (String line : lines) {
       out.writeUTF(line);
     }
   }
 
-  private static List<String> readLines(DataInputStream in) throws IOException {
+  static List<String> readLines(DataInputStream in) throws IOException {
     List<String> lines = new ArrayList<>();
     for (int left = readCount(in); left > 0; left--) {
       lines.add(in.readUTF());

@@ -47,7 +47,7 @@ public final class PackagedOutlines {
             .toList();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
-    writeTexts(out, values);
+    CompiledRules.writeLines(out, values);
     out.writeInt(rules.size());
     for (RuleOutline rule : rules) {
       out.writeUTF(keysByName.getOrDefault(rule.file().name(), ""));
@@ -99,7 +99,8 @@ public final class PackagedOutlines {
     Map<RuleFile, ProblemLocator> locators = new HashMap<>();
     // As the arguments of one call, because each use of the parser has a high fixed cost.
     Expression call =
-        StaticJavaParser.parseExpression("values(" + String.join(",", readTexts(in)) + ")");
+        StaticJavaParser.parseExpression(
+            "values(" + String.join(",", CompiledRules.readLines(in)) + ")");
     List<Expression> values = call.asMethodCallExpr().getArguments();
     Map<String, List<RuleOutline>> byName = new HashMap<>();
     for (int left = in.readInt(); left > 0; left--) {
@@ -130,7 +131,7 @@ public final class PackagedOutlines {
       out.writeUTF(condition.fact());
       out.writeUTF(condition.variable());
       out.writeBoolean(condition.isNegated());
-      writeTexts(out, condition.expressions());
+      CompiledRules.writeLines(out, condition.expressions());
       out.writeInt(condition.offset());
     }
   }
@@ -140,7 +141,11 @@ public final class PackagedOutlines {
     for (int left = in.readInt(); left > 0; left--) {
       conditions.add(
           new FactCondition(
-              in.readUTF(), in.readUTF(), in.readBoolean(), readTexts(in), in.readInt()));
+              in.readUTF(),
+              in.readUTF(),
+              in.readBoolean(),
+              CompiledRules.readLines(in),
+              in.readInt()));
     }
     return conditions;
   }
@@ -171,20 +176,5 @@ public final class PackagedOutlines {
       conclusions.add(new FactConclusion(in.readUTF(), fields, in.readInt()));
     }
     return conclusions;
-  }
-
-  private static void writeTexts(DataOutputStream out, List<String> texts) throws IOException {
-    out.writeInt(texts.size());
-    for (String text : texts) {
-      out.writeUTF(text);
-    }
-  }
-
-  private static List<String> readTexts(DataInputStream in) throws IOException {
-    List<String> texts = new ArrayList<>();
-    for (int left = in.readInt(); left > 0; left--) {
-      texts.add(in.readUTF());
-    }
-    return texts;
   }
 }
