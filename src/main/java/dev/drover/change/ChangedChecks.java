@@ -1,13 +1,13 @@
 package dev.drover.change;
 
 import dev.drover.change.ConfigurationStore.ConfigurationText;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.JsonResponse;
-import dev.drover.controller.protocol.OperatorRequest.TryChangedChecks;
-import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.executor.check.CheckTrial;
 import dev.drover.format.InputException;
 import dev.drover.model.config.ResourceCheck;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.JsonResponse;
+import dev.drover.protocol.OperatorRequest.TryChangedChecks;
+import dev.drover.protocol.ResponseData.ChangePreview;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

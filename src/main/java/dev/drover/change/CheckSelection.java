@@ -1,8 +1,8 @@
 package dev.drover.change;
 
-import dev.drover.controller.protocol.NameCheck;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceCheck;
+import dev.drover.protocol.NameCheck;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

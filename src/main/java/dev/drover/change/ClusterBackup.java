@@ -1,11 +1,5 @@
 package dev.drover.change;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
-import dev.drover.controller.state.ClusterStateSnapshot;
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
 import dev.drover.format.yaml.ProblemCollector;
@@ -14,10 +8,16 @@ import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.Role;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.StoredRules;
+import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;

@@ -1,7 +1,7 @@
 package dev.drover.change;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest;
 import java.io.IOException;
 
 /** Port: sends an operator's commands to a running cluster. */

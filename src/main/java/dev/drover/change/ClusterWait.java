@@ -1,12 +1,12 @@
 package dev.drover.change;
 
 import dev.drover.change.ConfigurationStore.ConfigurationText;
-import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.Role;
 import dev.drover.model.status.InstanceName;
+import dev.drover.protocol.ResponseData.ChangePreview;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,6 @@
 package dev.drover.change;
 
 import dev.drover.change.edit.ClusterDocument;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
@@ -11,6 +9,8 @@ import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.state.ConfigurationOverride;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;

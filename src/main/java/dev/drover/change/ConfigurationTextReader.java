@@ -1,6 +1,5 @@
 package dev.drover.change;
 
-import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.StatePositionFinder;
@@ -10,6 +9,7 @@ import dev.drover.format.yaml.ClusterFilePositionFinder;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.state.ClusterStateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

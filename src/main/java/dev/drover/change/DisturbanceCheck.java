@@ -1,8 +1,5 @@
 package dev.drover.change;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.NameCheck;
-import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
@@ -14,6 +11,9 @@ import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.NameCheck;
+import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.simulator.preview.DecisionFunction;
 import dev.drover.simulator.preview.TransitionPreview;
 import java.time.Instant;

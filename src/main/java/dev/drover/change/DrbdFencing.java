@@ -1,11 +1,11 @@
 package dev.drover.change;
 
-import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Kind;
-import dev.drover.controller.state.ListedNodes;
 import dev.drover.format.InputException;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Kind;
+import dev.drover.state.ListedNodes;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.drover.change;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.io.IOException;
 
 /** Reports that the cluster rejected a command, or could not carry it out. */

@@ -1,8 +1,5 @@
 package dev.drover.change;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.ResponseData.ChangePreview;
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
@@ -11,8 +8,11 @@ import dev.drover.format.foreign.ForeignFormat;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.state.ConfigurationOverride;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.drover.change;
 
-import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride;
 
 /** A mode of a node, which an attribute turns on. */
 public enum NodeMode {

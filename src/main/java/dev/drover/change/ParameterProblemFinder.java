@@ -1,7 +1,7 @@
 package dev.drover.change;
 
+import dev.drover.devices.FencingDeviceReader;
 import dev.drover.fencing.agent.FenceAgentMetadata;
-import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Parameter;

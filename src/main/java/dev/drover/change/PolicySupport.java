@@ -1,8 +1,8 @@
 package dev.drover.change;
 
 import dev.drover.change.ShownConfiguration.Requester;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.CheckPolicySupport;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 

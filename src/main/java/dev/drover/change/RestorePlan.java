@@ -1,11 +1,11 @@
 package dev.drover.change;
 
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ListedNodes;
-import dev.drover.controller.state.OperatorRevocation;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ListedNodes;
+import dev.drover.state.OperatorRevocation;
 import dev.drover.transport.peer.NodeList;
 import java.io.IOException;
 import java.util.ArrayList;

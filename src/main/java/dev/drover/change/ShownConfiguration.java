@@ -1,11 +1,5 @@
 package dev.drover.change;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest;
-import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
-import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
-import dev.drover.controller.protocol.ResponseData.ConfigurationState;
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
 import dev.drover.format.Sha256;
@@ -14,6 +8,12 @@ import dev.drover.format.yaml.ClusterFileComparison;
 import dev.drover.format.yaml.ClusterFileComparison.Difference;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.config.Configuration;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.OperatorRequest.ShowAgentMetadata;
+import dev.drover.protocol.OperatorRequest.ShowConfiguration;
+import dev.drover.protocol.ResponseData.ConfigurationState;
+import dev.drover.state.ConfigurationOverride;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;

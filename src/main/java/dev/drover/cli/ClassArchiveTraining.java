@@ -2,9 +2,9 @@ package dev.drover.cli;
 
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.DurableFiles;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.ResponseData.ChangePreview;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -1,10 +1,10 @@
 package dev.drover.controller;
 
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.task.TaskName;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.OperationAssignment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

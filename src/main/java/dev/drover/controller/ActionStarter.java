@@ -1,18 +1,18 @@
 package dev.drover.controller;
 
 import dev.drover.controller.gate.ClaimRecorder;
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.ClusterActionEffects;
 import dev.drover.controller.transition.MigrationTargets;
 import dev.drover.controller.transition.NotificationRecorder;
-import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.PlannedOperation;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.ActionRecorder;
 import dev.drover.controller.transition.ConcurrencyLimits;
 import dev.drover.controller.transition.DependencyEditor;
@@ -11,7 +9,6 @@ import dev.drover.controller.transition.NotificationRecorder;
 import dev.drover.controller.transition.OwedNotifications;
 import dev.drover.controller.transition.PacemakerActionOrder;
 import dev.drover.controller.transition.PlannedNotifications;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.RemovedResourceOrder;
 import dev.drover.controller.transition.RestartOrder;
 import dev.drover.controller.transition.RunningProbes;
@@ -33,6 +30,9 @@ import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.state.PlannedOperation;
+import dev.drover.state.StatusDraft;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

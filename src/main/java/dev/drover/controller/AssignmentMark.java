@@ -1,8 +1,8 @@
 package dev.drover.controller;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
 import java.util.Map;
 
 /**

@@ -1,8 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.executor.NonReloadableParameters;
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
@@ -12,6 +9,9 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
+import dev.drover.state.PlannedOperation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

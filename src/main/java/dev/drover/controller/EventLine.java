@@ -1,16 +1,16 @@
 package dev.drover.controller;
 
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.transition.FencingActionDetails;
-import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.executor.AgentResult;
 import dev.drover.model.plan.Action;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.Refusal;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.PlannedOperation;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;

@@ -1,9 +1,6 @@
 package dev.drover.controller;
 
 import dev.drover.controller.OperationTracker.PendingOperation;
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.FencingRetry;
 import dev.drover.controller.transition.RecordedResourceNames;
@@ -12,6 +9,9 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.function.Consumer;
 

@@ -1,8 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.executor.AgentResult;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
@@ -16,6 +13,9 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
+import dev.drover.state.PlannedOperation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,6 @@
 package dev.drover.controller;
 
 import dev.drover.controller.DepartureReasons.PostponedRestart;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.Role;
 import dev.drover.model.fact.ConditionHolds;
 import dev.drover.model.fact.MoveCause;
@@ -19,6 +18,7 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.RememberedStart;
 import dev.drover.model.status.TrackedCondition;
 import dev.drover.model.task.Task;
+import dev.drover.state.PlannedOperation;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

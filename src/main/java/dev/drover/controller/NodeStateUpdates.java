@@ -1,14 +1,7 @@
 package dev.drover.controller;
 
 import dev.drover.controller.gate.ClaimRecorder;
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.protocol.OperationReport;
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FormerStopOrder;
-import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.SessionState;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.Interruption;
@@ -20,6 +13,13 @@ import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.protocol.NodeReport;
+import dev.drover.protocol.OperationReport;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
+import dev.drover.state.PlannedOperation;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

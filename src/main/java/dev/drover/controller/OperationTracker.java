@@ -1,14 +1,9 @@
 package dev.drover.controller;
 
 import dev.drover.controller.gate.ClaimRecorder;
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.transition.ConcurrencyLimits;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingRetry;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
@@ -20,6 +15,11 @@ import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.NodeReport;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.PlannedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -13,6 +12,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.Destination;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package dev.drover.controller;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,7 @@
 package dev.drover.controller;
 
 import dev.drover.controller.gate.ClaimRecorder;
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.NotificationRecorder;
-import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -17,6 +12,11 @@ import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.protocol.NodeReport;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.PlannedOperation;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package dev.drover.controller;
 
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.task.Task;
+import dev.drover.state.PlannedOperation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.drover.controller;
 
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.OperationAssignment;
 
 /**
  * Port: learns which decision and action each step of a {@link ClusterController} belongs to. No

@@ -1,8 +1,8 @@
 package dev.drover.controller;
 
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.LeaderToken;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

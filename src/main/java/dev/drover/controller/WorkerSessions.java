@@ -1,11 +1,7 @@
 package dev.drover.controller;
 
 import dev.drover.controller.gate.LostChanges;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.transition.FencingEffects;
-import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
@@ -17,6 +13,10 @@ import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.PlannedOperation;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.drover.controller;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.state.StatusDraft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

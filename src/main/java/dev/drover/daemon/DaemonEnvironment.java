@@ -1,6 +1,5 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.diagnosis.NodeCondition;
@@ -16,6 +15,7 @@ import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.model.PacemakerState;
+import dev.drover.protocol.socket.CommandSocketServer;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.transport.Admission;
 import dev.drover.transport.Connector;

@@ -2,7 +2,6 @@ package dev.drover.daemon;
 
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
-import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.alerts.AlertSender;
 import dev.drover.daemon.command.ClusterObserver;
@@ -50,6 +49,7 @@ import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.watchdog.WatchdogLeaseRequester;
 import dev.drover.raft.replica.LogStore;
+import dev.drover.state.ClusterStateMachine;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.command.socket.CommandSocket;
-import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.CertificateReloader;
 import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
@@ -35,6 +33,8 @@ import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.model.PacemakerState;
+import dev.drover.protocol.socket.CommandSocket;
+import dev.drover.protocol.socket.CommandSocketServer;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.raft.ratis.RatisEngine;
 import dev.drover.transport.Admission;

@@ -1,8 +1,5 @@
 package dev.drover.daemon;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.command.AgentToolForwarder;
 import dev.drover.daemon.command.AgentToolHandler;
 import dev.drover.daemon.core.DaemonLogger;
@@ -24,6 +21,9 @@ import dev.drover.daemon.messaging.PendingRequests;
 import dev.drover.daemon.metrics.MonitoringServer;
 import dev.drover.daemon.metrics.NodeHealth;
 import dev.drover.daemon.watchdog.WatchdogLeaseRequester;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.LeaderToken;
 import dev.drover.transport.Connection;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;

@@ -1,13 +1,13 @@
 package dev.drover.fencing;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.fencing.DeviceAttemptRunner.DeviceCapabilities;
 import dev.drover.fencing.FencingResult.DeviceAttempt;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.fencing.device.DeviceRunner;
-import dev.drover.fencing.device.FencingDevice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.drover.fencing;
 
+import dev.drover.devices.FencingDevice;
 import dev.drover.executor.process.TaskTimer;
-import dev.drover.fencing.device.FencingDevice;
 import dev.drover.fencing.device.PowerAnswer;
 import dev.drover.fencing.device.PowerAnswer.Kind;
 import dev.drover.fencing.device.PowerStatusQueries;

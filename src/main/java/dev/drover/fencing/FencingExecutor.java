@@ -1,11 +1,12 @@
 package dev.drover.fencing;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
+import dev.drover.devices.FencingTopology;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry;
 import dev.drover.fencing.FencingResult.Certainty;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.device.DeviceRunner;
-import dev.drover.fencing.device.FencingDevice;
 import dev.drover.fencing.device.TargetCheck;
 import java.time.Duration;
 import java.util.LinkedHashMap;

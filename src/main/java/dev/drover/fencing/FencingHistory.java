@@ -1,7 +1,7 @@
 package dev.drover.fencing;
 
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry.State;
-import dev.drover.fencing.agent.FenceAgentAction;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;

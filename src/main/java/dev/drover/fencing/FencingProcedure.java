@@ -1,10 +1,10 @@
 package dev.drover.fencing;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
 import dev.drover.fencing.DeviceAttemptRunner.DeviceCapabilities;
 import dev.drover.fencing.FencingExecutor.FencingConfiguration;
 import dev.drover.fencing.FencingResult.Certainty;
-import dev.drover.fencing.agent.FenceAgentAction;
-import dev.drover.fencing.device.FencingDevice;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.fencing.device.TargetCheck.CheckResult;
 import java.util.ArrayList;

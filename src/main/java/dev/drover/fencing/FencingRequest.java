@@ -1,6 +1,6 @@
 package dev.drover.fencing;
 
-import dev.drover.fencing.agent.FenceAgentAction;
+import dev.drover.devices.FenceAgentAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.drover.fencing;
 
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
-import dev.drover.fencing.agent.FenceAgentAction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,8 +1,8 @@
 package dev.drover.scheduler;
 
-import dev.drover.fencing.FencingTopology;
-import dev.drover.fencing.device.FencingDevice.DeviceDelay;
-import dev.drover.fencing.device.FencingDeviceReader;
+import dev.drover.devices.FencingDevice.DeviceDelay;
+import dev.drover.devices.FencingDeviceReader;
+import dev.drover.devices.FencingTopology;
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Score;

@@ -1,6 +1,6 @@
 package dev.drover.scheduler;
 
-import dev.drover.fencing.FencingTopology;
+import dev.drover.devices.FencingTopology;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
 import dev.drover.model.fact.BannedFencingDevice;

@@ -1,6 +1,6 @@
 package dev.drover.scheduler;
 
-import dev.drover.fencing.FencingTopology;
+import dev.drover.devices.FencingTopology;
 import dev.drover.model.config.Configuration.FencingLevel;
 import dev.drover.model.fact.Fence;
 import dev.drover.model.fact.FencingLevelTarget;

@@ -1,7 +1,6 @@
 package dev.drover.simulator;
 
 import dev.drover.controller.EventLine;
-import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.controller.transition.ResourceCleanup;
@@ -15,6 +14,7 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.protocol.NameCheck;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.cluster.InjectedFaults;
 import dev.drover.simulator.cluster.Partition;

@@ -1,10 +1,5 @@
 package dev.drover.simulator;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.protocol.OperationReport;
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
@@ -14,8 +9,13 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.protocol.OperationReport;
 import dev.drover.simulator.cluster.Partition;
 import dev.drover.simulator.cluster.SimulatedWorld;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
+import dev.drover.state.PlannedOperation;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

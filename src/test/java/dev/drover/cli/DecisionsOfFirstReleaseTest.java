@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.policy.Sweeps;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.rules.ShippedRules;
 import dev.drover.rules.upgrade.FirstReleaseCopy;
+import dev.drover.state.LogEntry;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.io.PrintWriter;

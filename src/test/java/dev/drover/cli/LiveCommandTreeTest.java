@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.CommandExamples.Example;
+import dev.drover.client.CommandClient;
+import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
-import dev.drover.daemon.command.client.CommandClient;
-import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;

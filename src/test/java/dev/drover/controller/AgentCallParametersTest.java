@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

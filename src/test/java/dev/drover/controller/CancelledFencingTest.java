@@ -3,7 +3,7 @@ package dev.drover.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.drover.controller.protocol.FencingAssignment;
+import dev.drover.protocol.FencingAssignment;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

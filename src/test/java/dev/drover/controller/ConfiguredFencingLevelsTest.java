@@ -2,10 +2,10 @@ package dev.drover.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.util.List;
 import java.util.Map;

@@ -1,18 +1,18 @@
 package dev.drover.controller;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.protocol.OperationReport;
-import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.executor.NonReloadableParameters;
 import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OperationResult;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.NodeReport;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.protocol.OperationReport;
 import dev.drover.scheduler.Scheduler;
+import dev.drover.state.OperationHistoryWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.NodeReport;
+import dev.drover.protocol.OperationAssignment;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

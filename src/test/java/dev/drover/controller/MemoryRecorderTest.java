@@ -2,8 +2,6 @@ package dev.drover.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.Role;
 import dev.drover.model.fact.MoveCause;
@@ -13,6 +11,8 @@ import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.RememberedAttributes.Value;
 import dev.drover.policy.RecipePolicies;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.NodeReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.NodeReport;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.NodeReport;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.NodeReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,13 +3,13 @@ package dev.drover.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.executor.NonReloadableParameters;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

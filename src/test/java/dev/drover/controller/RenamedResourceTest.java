@@ -2,10 +2,10 @@ package dev.drover.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.LeaderToken;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package dev.drover.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.OperationResult;
+import dev.drover.protocol.LeaderToken;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,7 +3,7 @@ package dev.drover.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.NodeReport;
+import dev.drover.protocol.NodeReport;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -2,11 +2,11 @@ package dev.drover.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.protocol.OperationReport;
 import dev.drover.model.status.OperationResult;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.NodeReport;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.protocol.OperationReport;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;

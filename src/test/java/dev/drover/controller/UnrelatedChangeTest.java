@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.model.status.OperationResult;
+import dev.drover.protocol.OperationAssignment;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package dev.drover.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.client.CommandClient;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.transport.Disconnection.DisconnectReason;
 import dev.drover.transport.RawTlsClient;
 import dev.drover.transport.peer.Address;

@@ -3,7 +3,6 @@ package dev.drover.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.raft.EpochAndTerm;
@@ -12,6 +11,7 @@ import dev.drover.raft.RaftSettings;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.ratis.RatisEngine;
 import dev.drover.raft.replica.LogStore;
+import dev.drover.state.ClusterStateMachine;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.tls.TlsCredentials;

@@ -3,7 +3,7 @@ package dev.drover.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.raft.AppendHistory;
 import java.io.IOException;
 import java.nio.file.Path;

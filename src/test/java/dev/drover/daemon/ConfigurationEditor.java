@@ -1,7 +1,7 @@
 package dev.drover.daemon;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.client.CommandClient.CommandSession;
+import dev.drover.protocol.ClusterMessage;
 import dev.drover.raft.AppendHistory;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.drover.daemon;
 
 import dev.drover.cli.Drover;
 import dev.drover.cli.demo.FreePorts;
-import dev.drover.daemon.command.client.CommandClient;
-import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.client.CommandClient;
+import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;

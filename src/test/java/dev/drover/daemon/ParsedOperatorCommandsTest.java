@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.protocol.ClusterMessage;
 import dev.drover.rules.AddedRules;
 import dev.drover.rules.ShippedRules;
+import dev.drover.state.ClusterStateSnapshot;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.drover.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.policy.RecipePolicies;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.drover.daemon;
 
 import dev.drover.cli.demo.FreePorts;
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.daemon.command.client.CommandClient;
-import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.client.CommandClient;
+import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.protocol.ClusterMessage;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;

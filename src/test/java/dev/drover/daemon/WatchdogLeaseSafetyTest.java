@@ -3,12 +3,12 @@ package dev.drover.daemon;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.daemon.watchdog.WatchdogLease;
 import dev.drover.daemon.watchdog.WatchdogLeaseGranter;
 import dev.drover.fencing.ManualTimer;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.LeaderToken;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;

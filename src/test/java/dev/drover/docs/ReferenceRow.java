@@ -1,6 +1,6 @@
 package dev.drover.docs;
 
-import dev.drover.fencing.agent.FenceAgentAction;
+import dev.drover.devices.FenceAgentAction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

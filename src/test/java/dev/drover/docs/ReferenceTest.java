@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.drover.fencing.agent.FenceAgentAction;
-import dev.drover.fencing.device.FencingDevice.DeviceOptions;
-import dev.drover.fencing.device.FencingDeviceReader;
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice.DeviceOptions;
+import dev.drover.devices.FencingDeviceReader;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
@@ -252,7 +252,12 @@ class ReferenceTest {
 
   private static boolean canHaveEffect(Path file) {
     return file.toString().endsWith(".java")
-        && Stream.of("format", "fencing/device", "simulator/reader")
+        && Stream.of(
+                "format",
+                "devices/FencingDevice.java",
+                "devices/FencingDeviceReader.java",
+                "fencing/device",
+                "simulator/reader")
             .noneMatch(readers -> file.startsWith(MAIN.resolve(readers)));
   }
 

@@ -1,12 +1,12 @@
 package dev.drover.executor;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.TaskName;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.PlannedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,7 +3,6 @@ package dev.drover.executor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.OperationReport;
 import dev.drover.daemon.execution.OperationExecutor;
 import dev.drover.daemon.execution.TestExecutors;
 import dev.drover.executor.ProcessWatch.ProcessId;
@@ -11,6 +10,7 @@ import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.executor.process.TestPrograms;
+import dev.drover.protocol.OperationReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

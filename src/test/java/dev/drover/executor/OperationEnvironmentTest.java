@@ -2,10 +2,6 @@ package dev.drover.executor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.protocol.OperationReport;
-import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.daemon.execution.OperationExecutor;
 import dev.drover.daemon.execution.TestExecutors;
 import dev.drover.executor.process.LocalProgramRunner;
@@ -13,6 +9,10 @@ import dev.drover.executor.process.TestPrograms;
 import dev.drover.fencing.ManualTimer;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.task.TaskName;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.protocol.OperationReport;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.PlannedOperation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,12 +2,12 @@ package dev.drover.executor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.protocol.OperationReport;
 import dev.drover.daemon.execution.OperationExecutor;
 import dev.drover.daemon.execution.TestExecutors;
 import dev.drover.fencing.ManualTimer;
 import dev.drover.model.status.OperationResult;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.protocol.OperationReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry;
 import dev.drover.fencing.FencingResult.Certainty;
-import dev.drover.fencing.agent.FenceAgentAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -2,9 +2,9 @@ package dev.drover.fencing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.fencing.FencingResult.Certainty;
 import dev.drover.fencing.FencingResult.DeviceAttempt;
-import dev.drover.fencing.agent.FenceAgentAction;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry.State;
 import dev.drover.fencing.FencingResult.Certainty;
-import dev.drover.fencing.agent.FenceAgentAction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

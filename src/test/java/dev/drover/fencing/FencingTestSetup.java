@@ -1,11 +1,12 @@
 package dev.drover.fencing;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
+import dev.drover.devices.FencingDeviceReader;
+import dev.drover.devices.FencingTopology;
 import dev.drover.fencing.FencingExecutor.FencingConfiguration;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.fencing.device.DeviceRunner;
-import dev.drover.fencing.device.FencingDevice;
-import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.model.config.Configuration.FencingLevel;
 import java.time.Duration;

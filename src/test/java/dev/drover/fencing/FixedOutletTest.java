@@ -3,12 +3,12 @@ package dev.drover.fencing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
+import dev.drover.devices.FencingDeviceReader;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.fencing.agent.FenceAgentAction;
-import dev.drover.fencing.device.FencingDevice;
-import dev.drover.fencing.device.FencingDeviceReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -5,9 +5,9 @@ import static dev.drover.fencing.FakeFenceAgents.NEVER_ENDS;
 import static dev.drover.fencing.FakeFenceAgents.successAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.fencing.FakeFenceAgents.Answer;
-import dev.drover.fencing.agent.FenceAgentAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

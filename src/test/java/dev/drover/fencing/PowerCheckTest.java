@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.fencing.FakeFenceAgents.Answer;
 import dev.drover.fencing.FencingResult.Certainty;
-import dev.drover.fencing.agent.FenceAgentAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
+import dev.drover.devices.FencingDeviceReader;
+import dev.drover.devices.FencingTopology;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.fencing.FencingExecutor.FencingConfiguration;
 import dev.drover.fencing.FencingResult.Certainty;
-import dev.drover.fencing.agent.FenceAgentAction;
-import dev.drover.fencing.device.FencingDevice;
-import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.model.config.Configuration.FencingLevel;
 import java.io.IOException;
 import java.nio.file.Files;

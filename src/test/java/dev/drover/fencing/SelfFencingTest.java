@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
-import dev.drover.fencing.agent.FenceAgentAction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

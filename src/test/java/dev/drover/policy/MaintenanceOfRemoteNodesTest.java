@@ -2,7 +2,6 @@ package dev.drover.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.ClusterActionEffects;
 import dev.drover.format.report.transition.TransitionGraphXml;
 import dev.drover.format.yaml.ClusterFileReader;
@@ -11,6 +10,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.task.Task;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

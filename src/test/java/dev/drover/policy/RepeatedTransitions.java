@@ -1,7 +1,5 @@
 package dev.drover.policy;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.NodeKind;
 import dev.drover.model.plan.Action;
@@ -13,6 +11,8 @@ import dev.drover.model.task.Task;
 import dev.drover.policy.ScenarioRun.RecordedDecision;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.preview.TransitionPreview;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -38,16 +38,21 @@ class ArchitectureTest {
       List.of(
           "model",
           "format",
+          "devices",
+          "rules",
+          "scheduler",
+          "verification",
           "transport",
           "raft",
           "executor",
           "fencing",
-          "rules",
-          "scheduler",
-          "verification",
+          "state",
+          "protocol",
           "controller",
           "simulator",
           "change",
+          "recording",
+          "client",
           "daemon",
           "cli");
 
@@ -57,7 +62,7 @@ class ArchitectureTest {
     HERE + "scheduler..",
     HERE + "controller",
     HERE + "controller.gate..",
-    HERE + "controller.state..",
+    HERE + "state..",
     HERE + "controller.transition..",
     HERE + "simulator",
     HERE + "simulator.cluster..",
@@ -68,7 +73,7 @@ class ArchitectureTest {
   /** Whatever reads or writes a format. */
   private static final String[] PARSERS = {
     HERE + "format..",
-    HERE + "controller.protocol..",
+    HERE + "protocol",
     HERE + "simulator.reader..",
     HERE + "simulator.report..",
     HERE + "transport.peer..",
@@ -77,7 +82,7 @@ class ArchitectureTest {
   /** The edges that the simulated cluster replaces, and what runs in processes of its own. */
   private static final String REAL_MACHINE =
       ".*\\.(SystemEnvironment|LocalMachine|DaemonStopper|TcpHostProbe|RulesTrial"
-          + "|NodeLossRehearsal|(client|socket)\\.\\w+)(\\$.*)?";
+          + "|NodeLossRehearsal)(\\$.*)?";
 
   private static final String SYSTEM_CALL =
       "java\\.(lang\\.System\\.(nanoTime|currentTimeMillis)|time\\.Instant\\.now(?=\\(\\))"
@@ -105,6 +110,20 @@ class ArchitectureTest {
               .dependOnClassesThat()
               .resideInAnyPackage(above));
     }
+  }
+
+  @Test
+  void executionKnowsNoDecisions() {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage(
+                HERE + "transport..", HERE + "raft..", HERE + "executor..", HERE + "fencing..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(HERE + "rules..", HERE + "scheduler..", HERE + "verification..")
+            .because(
+                "deciding and executing are independent; the layers forbid the other direction"));
   }
 
   /** Class files do not show an import that is unused, or used only for constants or comments. */
@@ -217,7 +236,14 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                HERE + "daemon..", HERE + "controller..", HERE + "transport", HERE + "raft..")
+                HERE + "daemon..",
+                HERE + "client..",
+                HERE + "recording..",
+                HERE + "controller..",
+                HERE + "protocol..",
+                HERE + "state..",
+                HERE + "transport",
+                HERE + "raft..")
             .because("it shows what every user can do with the program"));
   }
 
@@ -264,7 +290,12 @@ class ArchitectureTest {
     check(
         noClasses()
             .that()
-            .resideInAnyPackage(HERE + "daemon..", HERE + "fencing..", HERE + "raft.replica..")
+            .resideInAnyPackage(
+                HERE + "daemon..",
+                HERE + "recording..",
+                HERE + "devices..",
+                HERE + "fencing..",
+                HERE + "raft.replica..")
             .and()
             .haveNameNotMatching(REAL_MACHINE)
             .should()
@@ -279,8 +310,7 @@ class ArchitectureTest {
     check(
         noClasses()
             .that()
-            .resideOutsideOfPackages(
-                HERE + "model..", HERE + "controller.state", HERE + "format.cib")
+            .resideOutsideOfPackages(HERE + "model..", HERE + "state", HERE + "format.cib")
             .should()
             .accessTargetWhere(
                 describe(

@@ -23,6 +23,7 @@ class OptionNamesTest {
   private static final List<String> READERS =
       List.of(
           "format/",
+          "devices/FencingDevice",
           "fencing/device/",
           "simulator/reader/",
           "model/config/",

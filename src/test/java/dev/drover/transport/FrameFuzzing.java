@@ -1,8 +1,8 @@
 package dev.drover.transport;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.daemon.messaging.MessageAuthorization;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import io.netty.buffer.Unpooled;

@@ -2,14 +2,14 @@ package dev.drover.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.status.ClusterState;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Overrides;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package dev.drover.change.edit;
 
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
@@ -11,6 +10,7 @@ import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
+import dev.drover.state.ConfigurationOverride;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package dev.drover.change.edit;
 
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.format.yaml.YamlNode;
@@ -8,6 +7,7 @@ import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.LocationConstraint;
+import dev.drover.state.ConfigurationOverride;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

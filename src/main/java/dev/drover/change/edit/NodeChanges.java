@@ -1,10 +1,10 @@
 package dev.drover.change.edit;
 
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.RemoteNodes;
+import dev.drover.state.ConfigurationOverride;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

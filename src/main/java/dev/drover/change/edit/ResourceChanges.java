@@ -1,7 +1,6 @@
 package dev.drover.change.edit;
 
 import dev.drover.change.edit.OperationChanges.NamedOperation;
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.OperationReader;
@@ -10,6 +9,7 @@ import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
+import dev.drover.state.ConfigurationOverride;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.drover.cli.archive;
 
 import dev.drover.cli.common.HistoryReport;
-import dev.drover.daemon.command.client.RecordingClient;
-import dev.drover.daemon.recording.Recording;
-import dev.drover.daemon.recording.RecordingFolder;
-import dev.drover.daemon.recording.RecordingFormat;
-import dev.drover.daemon.recording.RecordingList;
-import dev.drover.daemon.recording.RecordingSummary;
+import dev.drover.client.RecordingClient;
 import dev.drover.format.InputException;
+import dev.drover.recording.Recording;
+import dev.drover.recording.RecordingFolder;
+import dev.drover.recording.RecordingFormat;
+import dev.drover.recording.RecordingList;
+import dev.drover.recording.RecordingSummary;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

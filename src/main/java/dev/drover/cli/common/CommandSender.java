@@ -1,9 +1,9 @@
 package dev.drover.cli.common;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.OperatorRequest;
-import dev.drover.daemon.command.client.CommandClient;
-import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.client.CommandClient;
+import dev.drover.client.CommandClient.CommandSession;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.OperatorRequest;
 import java.io.IOException;
 import java.io.PrintWriter;
 

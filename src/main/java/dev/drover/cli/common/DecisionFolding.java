@@ -1,7 +1,7 @@
 package dev.drover.cli.common;
 
-import dev.drover.daemon.recording.RecordingSummary;
-import dev.drover.daemon.recording.Recurrences;
+import dev.drover.recording.RecordingSummary;
+import dev.drover.recording.Recurrences;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

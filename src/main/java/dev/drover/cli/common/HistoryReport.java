@@ -1,10 +1,10 @@
 package dev.drover.cli.common;
 
-import dev.drover.daemon.recording.RecordingList;
-import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.PrintableText;
 import dev.drover.format.report.DecisionJson;
 import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.recording.RecordingList;
+import dev.drover.recording.RecordingSummary;
 import java.io.IOException;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;

@@ -2,6 +2,7 @@ package dev.drover.cli.common;
 
 import dev.drover.change.AgentCatalogue;
 import dev.drover.daemon.execution.AgentQuestionHandler;
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.InstalledAgents;
@@ -12,7 +13,6 @@ import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRegistry;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentProgram;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadataReader;

@@ -1,8 +1,8 @@
 package dev.drover.cli.common;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest;
-import dev.drover.controller.protocol.OperatorRequest.PredictOutages;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.OperatorRequest.PredictOutages;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;

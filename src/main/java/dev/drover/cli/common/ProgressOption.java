@@ -1,11 +1,11 @@
 package dev.drover.cli.common;
 
 import dev.drover.change.ClusterSession;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest;
-import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
-import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
-import dev.drover.controller.protocol.OperatorRequest.TryChangedChecks;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.protocol.OperatorRequest.TryChangedChecks;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.HashSet;

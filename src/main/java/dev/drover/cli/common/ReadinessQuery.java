@@ -1,8 +1,8 @@
 package dev.drover.cli.common;
 
 import dev.drover.change.FailedCommandException;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.ShowReadiness;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ShowReadiness;
 import java.io.IOException;
 
 /** Asks the leader whether every service can fail over. */

@@ -1,13 +1,13 @@
 package dev.drover.cli.common;
 
-import dev.drover.daemon.recording.RecordedRules;
-import dev.drover.daemon.recording.Recording;
-import dev.drover.daemon.recording.RecordingSource;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.recording.RecordedRules;
+import dev.drover.recording.Recording;
+import dev.drover.recording.RecordingSource;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;

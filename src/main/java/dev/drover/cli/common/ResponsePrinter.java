@@ -1,7 +1,7 @@
 package dev.drover.cli.common;
 
 import dev.drover.change.FailedCommandException;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.io.PrintWriter;
 
 /** Prints the responses of a running cluster. */

@@ -1,6 +1,5 @@
 package dev.drover.cli.common;
 
-import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
@@ -11,6 +10,7 @@ import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.recording.RecordingFolder;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;

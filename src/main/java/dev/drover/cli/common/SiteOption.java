@@ -1,11 +1,11 @@
 package dev.drover.cli.common;
 
-import dev.drover.daemon.command.client.CommandClient;
-import dev.drover.daemon.command.socket.CommandSocket;
+import dev.drover.client.CommandClient;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.NodeListFile;
 import dev.drover.format.InputException;
+import dev.drover.protocol.socket.CommandSocket;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;

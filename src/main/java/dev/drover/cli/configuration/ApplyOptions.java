@@ -11,7 +11,7 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.ProgressOption;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.client.CommandClient;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ProblemCollector;

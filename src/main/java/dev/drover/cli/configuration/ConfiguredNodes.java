@@ -4,9 +4,9 @@ import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationChange;
 import dev.drover.change.edit.ConfigurationEdit;
 import dev.drover.change.edit.NodeChanges;
-import dev.drover.controller.state.ListedNodes;
-import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.client.CommandClient;
 import dev.drover.format.InputException;
+import dev.drover.state.ListedNodes;
 import java.io.IOException;
 import java.util.Optional;
 

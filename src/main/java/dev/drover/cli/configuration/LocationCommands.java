@@ -2,11 +2,11 @@ package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.ResourceName;
 import dev.drover.cli.common.UsageException;
-import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.format.InputException;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.protocol.LocationRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;

@@ -1,12 +1,12 @@
 package dev.drover.cli.console;
 
 import dev.drover.change.FailedCommandException;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest;
-import dev.drover.daemon.command.client.CommandClient;
-import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.client.CommandClient;
+import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.format.Await;
 import dev.drover.format.DaemonThreads;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;

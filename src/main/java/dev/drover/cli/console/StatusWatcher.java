@@ -1,9 +1,9 @@
 package dev.drover.cli.console;
 
-import dev.drover.controller.protocol.OperatorRequest;
-import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
-import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.format.DurationFormat;
+import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.protocol.OperatorRequest.ShowStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

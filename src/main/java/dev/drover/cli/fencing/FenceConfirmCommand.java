@@ -2,8 +2,8 @@ package dev.drover.cli.fencing;
 
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
-import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.format.InputException;
+import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

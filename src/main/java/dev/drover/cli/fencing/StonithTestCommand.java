@@ -2,10 +2,10 @@ package dev.drover.cli.fencing;
 
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.TestDevice;
-import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.client.CommandClient;
 import dev.drover.format.InputException;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.TestDevice;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,5 @@
 package dev.drover.cli.migration;
 
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
@@ -22,6 +20,8 @@ import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeState;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.drover.cli.setup;
 
 import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.UsageException;
-import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
-import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.client.CommandClient;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
+import dev.drover.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;

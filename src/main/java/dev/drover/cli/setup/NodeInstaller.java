@@ -2,12 +2,12 @@ package dev.drover.cli.setup;
 
 import dev.drover.change.InterruptionNotice;
 import dev.drover.change.Polling;
-import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
-import dev.drover.daemon.command.client.CommandClient;
-import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.client.CommandClient;
+import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.executor.process.TimeLimitedProgram.Result;
 import dev.drover.format.ShellCommand;
+import dev.drover.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;

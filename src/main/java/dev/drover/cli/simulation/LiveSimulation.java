@@ -1,8 +1,6 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.SiteOption;
-import dev.drover.controller.protocol.NameCheck;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.ClusterActionEffects;
 import dev.drover.controller.transition.ResourceCleanup;
 import dev.drover.format.InputException;
@@ -12,8 +10,10 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.protocol.NameCheck;
 import dev.drover.simulator.exploration.Exploration;
 import dev.drover.simulator.exploration.Explorer;
+import dev.drover.state.StatusDraft;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.format.CompressedInput;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
 import dev.drover.format.Prose;
+import dev.drover.recording.RecordingFolder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

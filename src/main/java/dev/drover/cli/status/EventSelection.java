@@ -1,9 +1,9 @@
 package dev.drover.cli.status;
 
 import dev.drover.cli.common.HistoryReport;
-import dev.drover.controller.state.EventRetention;
-import dev.drover.daemon.recording.Recurrences;
 import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.recording.Recurrences;
+import dev.drover.state.EventRetention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

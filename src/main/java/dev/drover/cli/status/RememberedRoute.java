@@ -1,7 +1,7 @@
 package dev.drover.cli.status;
 
-import dev.drover.daemon.command.client.LocalRoute;
-import dev.drover.daemon.command.socket.CommandSocket;
+import dev.drover.client.LocalRoute;
+import dev.drover.protocol.socket.CommandSocket;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

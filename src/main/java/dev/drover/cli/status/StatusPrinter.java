@@ -2,9 +2,9 @@ package dev.drover.cli.status;
 
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.ResponsePrinter;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.format.PrintableText;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ShowStatus;
 
 /** Prints the response to a request for the status. */
 record StatusPrinter(ShowStatus request, ResponsePrinter printer) {

@@ -1,10 +1,5 @@
 package dev.drover.controller.gate;
 
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.Claim.Evidence;
@@ -18,6 +13,11 @@ import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.protocol.NodeReport;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
+import dev.drover.state.PlannedOperation;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

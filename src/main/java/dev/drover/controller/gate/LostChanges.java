@@ -1,12 +1,12 @@
 package dev.drover.controller.gate;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

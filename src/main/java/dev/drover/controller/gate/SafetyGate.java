@@ -1,6 +1,5 @@
 package dev.drover.controller.gate;
 
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.Claim;
@@ -10,6 +9,7 @@ import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeFlags;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
+import dev.drover.state.PlannedOperation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
@@ -13,6 +11,10 @@ import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.PlannedOperation;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.Action;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 import java.util.stream.Collectors;
 
 /** Records the actions that only change the cluster status, such as clearing fail counts. */

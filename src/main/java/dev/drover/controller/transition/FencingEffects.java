@@ -1,9 +1,9 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.Action;
 import dev.drover.model.status.NodeFlag;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.Map;
 

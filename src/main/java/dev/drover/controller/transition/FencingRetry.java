@@ -1,11 +1,11 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.fact.ExecutionLimitKind;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.state.StatusDraft;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Action;
@@ -13,6 +11,8 @@ import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,5 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
@@ -14,6 +11,11 @@ import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
+import dev.drover.state.PlannedOperation;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

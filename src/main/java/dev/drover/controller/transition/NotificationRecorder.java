@@ -1,12 +1,13 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
+import dev.drover.state.PlannedOperation;
+import dev.drover.state.StatusDraft;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,7 +1,5 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.FailureTimes;
@@ -11,6 +9,10 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.PlannedOperation;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

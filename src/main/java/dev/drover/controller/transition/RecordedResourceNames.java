@@ -1,6 +1,5 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.NodeDraft;
 import dev.drover.model.NodeKind;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.plan.Action;
@@ -8,6 +7,7 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.state.NodeDraft;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -14,6 +13,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
+import dev.drover.state.StatusDraft;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.NodeDraft;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
+import dev.drover.state.NodeDraft;
 import java.util.Optional;
 
 /** Keeps an operator's request to fence a node in the status, so that it outlasts the leader. */

@@ -1,7 +1,5 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.SessionState;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.NodeConfig;
@@ -13,6 +11,8 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,5 @@
 package dev.drover.controller.transition;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
 import dev.drover.model.status.Claim;
@@ -11,6 +9,8 @@ import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;

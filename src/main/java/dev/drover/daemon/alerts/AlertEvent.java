@@ -1,12 +1,12 @@
 package dev.drover.daemon.alerts;
 
-import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.format.NodeNumber;
 import dev.drover.model.config.AlertConfig.EventKind;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
+import dev.drover.state.PlannedOperation;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,5 @@
 package dev.drover.daemon.alerts;
 
-import dev.drover.controller.protocol.OperationReport;
-import dev.drover.controller.state.LogEntry;
-import dev.drover.controller.state.StatusPatch.NodePatch;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.StartTimeCheck;
@@ -26,8 +22,12 @@ import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.OperationReport;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
+import dev.drover.state.LogEntry;
+import dev.drover.state.PlannedOperation;
+import dev.drover.state.StatusPatch.NodePatch;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.nio.file.Path;

@@ -1,10 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.NameCheck;
-import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.daemon.command.AgentToolRequests.AttributeName;
 import dev.drover.daemon.command.AgentToolRequests.AttributeScope;
 import dev.drover.daemon.command.AgentToolRequests.BanResource;
@@ -29,8 +24,13 @@ import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.NameCheck;
+import dev.drover.protocol.OperatorRequest.SetAttribute;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Kind;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.ListAgents;
-import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.NodeSurvey.Question;
 import dev.drover.daemon.execution.AgentQuestionHandler;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ListAgents;
+import dev.drover.protocol.OperatorRequest.ShowAgentMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -1,8 +1,6 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.NameCheck;
 import dev.drover.daemon.command.AgentToolRequests.ListNodes;
 import dev.drover.daemon.command.AgentToolRequests.ListOperations;
 import dev.drover.daemon.command.AgentToolRequests.ListReachableNodes;
@@ -30,6 +28,8 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.NameCheck;
 import dev.drover.scheduler.facts.MaskedDigests;
 import java.time.Instant;
 import java.util.Map;

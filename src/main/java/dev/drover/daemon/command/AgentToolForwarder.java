@@ -1,12 +1,12 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.CommandArguments;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

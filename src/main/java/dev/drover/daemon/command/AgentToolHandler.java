@@ -1,10 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ArgumentBinding;
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.CommandArguments;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.command.AgentToolRequests.AttributeScope;
 import dev.drover.daemon.command.AgentToolRequests.BanResource;
 import dev.drover.daemon.command.AgentToolRequests.ChangeAttribute;
@@ -27,6 +22,11 @@ import dev.drover.daemon.command.CommandTable.Handler;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ArgumentBinding;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.CommandArguments;
+import dev.drover.state.StatusDraft;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;

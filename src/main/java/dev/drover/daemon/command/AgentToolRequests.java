@@ -1,8 +1,8 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.executor.tools.AgentToolRequestParser;
 import dev.drover.model.StoredName;
+import dev.drover.protocol.CommandArguments;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

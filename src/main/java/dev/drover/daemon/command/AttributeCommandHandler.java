@@ -1,11 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.NameCheck;
-import dev.drover.controller.protocol.OperatorRequest.ListAttributes;
-import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
-import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.core.NodeContext;
@@ -13,6 +7,12 @@ import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.format.report.JsonMasking;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.NameCheck;
+import dev.drover.protocol.OperatorRequest.ListAttributes;
+import dev.drover.protocol.OperatorRequest.SetAttribute;
+import dev.drover.protocol.OperatorRequest.ShowAttributes;
+import dev.drover.state.StatusDraft;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.command.NodeSurvey.Question;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -10,6 +9,7 @@ import dev.drover.executor.systemd.UnitStarter;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.fact.StartedByOtherUnit;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.NodeState;
+import dev.drover.state.StatusDraft;
 import java.util.List;
 
 /**

@@ -1,6 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.JsonResponse;
 import dev.drover.daemon.command.NodeSurvey.Question;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.CheckQuestionHandler;
@@ -10,6 +9,7 @@ import dev.drover.model.status.CheckState;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.protocol.JsonResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.NameCheck;
-import dev.drover.controller.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.controller.transition.ResourceCleanup;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.NameCheck;
+import dev.drover.protocol.OperatorRequest.CleanUpResource;
 import java.time.InstantSource;
 import java.util.Set;
 

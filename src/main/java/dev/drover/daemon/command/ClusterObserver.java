@@ -1,12 +1,6 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.protocol.DiskProblem;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
-import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -28,7 +22,13 @@ import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.DiskProblem;
+import dev.drover.protocol.OperationAssignment;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.state.ClusterStateSnapshot.LastChange;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.StatusDraft;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;

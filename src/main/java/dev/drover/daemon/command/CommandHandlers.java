@@ -1,12 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ArgumentBinding;
-import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.CommandArguments;
-import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
-import dev.drover.controller.protocol.OperatorRequest.TestDevice;
-import dev.drover.controller.protocol.ResponseData;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
@@ -20,6 +13,13 @@ import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.noquorum.PowerOffConfirmation;
 import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.protocol.ArgumentBinding;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.CommandArguments;
+import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.protocol.OperatorRequest.TestDevice;
+import dev.drover.protocol.ResponseData;
 import java.util.function.Consumer;
 
 /** Creates the handlers of one member, to which {@link CommandTable} assigns the commands. */

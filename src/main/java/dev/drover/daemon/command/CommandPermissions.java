@@ -1,15 +1,15 @@
 package dev.drover.daemon.command;
 
 import dev.drover.change.OperatingSettings;
-import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
-import dev.drover.controller.protocol.CommandArguments;
-import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
-import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
-import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
-import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
-import dev.drover.controller.protocol.OperatorRequest.ShowMaskedConfiguration;
-import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
-import dev.drover.controller.state.ConfigurationOverride.Kind;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.CommandArguments;
+import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.protocol.OperatorRequest.ShowConfiguration;
+import dev.drover.protocol.OperatorRequest.ShowMaskedConfiguration;
+import dev.drover.protocol.OperatorRequest.ShowRecording;
+import dev.drover.state.ConfigurationOverride.Kind;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
 import java.util.Map;

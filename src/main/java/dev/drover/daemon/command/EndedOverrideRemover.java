@@ -1,8 +1,8 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.SwitchoverId;
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.protocol.SwitchoverId;
+import dev.drover.state.ConfigurationOverride;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
-import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
-import dev.drover.controller.state.EventRetention;
+import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.state.ClusterStateSnapshot.ClusterEvent;
+import dev.drover.state.EventRetention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

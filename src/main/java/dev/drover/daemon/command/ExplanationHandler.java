@@ -2,9 +2,6 @@ package dev.drover.daemon.command;
 
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -12,6 +9,9 @@ import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.state.ClusterStateSnapshot;
 import java.time.Instant;
 
 /** Explains to operators why a resource or node is as it is. */

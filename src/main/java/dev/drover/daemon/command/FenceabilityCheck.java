@@ -1,7 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
@@ -9,6 +7,8 @@ import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;

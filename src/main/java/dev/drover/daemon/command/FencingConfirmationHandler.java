@@ -1,10 +1,6 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.EventLine;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.NameCheck;
-import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
-import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
@@ -13,6 +9,10 @@ import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.membership.VoterReachability;
 import dev.drover.daemon.noquorum.PowerOffConfirmation;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.NameCheck;
+import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.NameCheck;
-import dev.drover.controller.protocol.OperatorRequest.FenceNode;
-import dev.drover.controller.protocol.OperatorRequest.ShowFencingResult;
-import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
@@ -17,6 +11,12 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.NameCheck;
+import dev.drover.protocol.OperatorRequest.FenceNode;
+import dev.drover.protocol.OperatorRequest.ShowFencingResult;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.state.StatusDraft;
 import java.util.List;
 import java.util.Optional;
 

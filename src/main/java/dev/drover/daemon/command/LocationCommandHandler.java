@@ -1,13 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.LocationRequest;
-import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
-import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
-import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
-import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
-import dev.drover.controller.protocol.ResponseData.CommittedChange;
-import dev.drover.controller.state.ClusterStateSnapshot;
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.rules.ClusterRules;
@@ -20,6 +12,14 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.LocationRequest;
+import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.protocol.ResponseData.CommittedChange;
+import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.state.ConfigurationOverride;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.List;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.ResponseData.CommittedChange;
-import dev.drover.controller.state.ClusterStateMachine.EntryResult;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.OpenLog;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.ResponseData.CommittedChange;
 import dev.drover.raft.AppendResult;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.state.ClusterStateMachine.EntryResult;
+import dev.drover.state.LogEntry;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -1,7 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
-import dev.drover.controller.state.ListedNodes;
 import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.NodeListUpdater;
@@ -9,6 +7,8 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
+import dev.drover.protocol.OperatorRequest.ChangeNodes;
+import dev.drover.state.ListedNodes;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.NodeList.NewNode;

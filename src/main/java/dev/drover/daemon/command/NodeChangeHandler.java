@@ -1,15 +1,15 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.NameCheck;
-import dev.drover.controller.protocol.OperatorRequest.CancelNodeChange;
-import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
-import dev.drover.controller.protocol.OperatorRequest.ShowNodes;
-import dev.drover.controller.protocol.ResponseData;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.NameCheck;
+import dev.drover.protocol.OperatorRequest.CancelNodeChange;
+import dev.drover.protocol.OperatorRequest.ChangeNodes;
+import dev.drover.protocol.OperatorRequest.ShowNodes;
+import dev.drover.protocol.ResponseData;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.NodeList.Change;
 import dev.drover.transport.peer.NodeList.NewNode;

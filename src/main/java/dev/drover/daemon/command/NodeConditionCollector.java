@@ -1,10 +1,10 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.messaging.PendingRequests;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.NameCheck;
-import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.leader.LeadershipTransfer;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.NameCheck;
+import dev.drover.protocol.OperatorRequest.StopNodes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.messaging.PendingRequests;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -3,7 +3,6 @@ package dev.drover.daemon.command;
 import static dev.drover.daemon.execution.AgentQuestionHandler.SECRETS_COMMAND;
 
 import dev.drover.change.ObservationCollector;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.command.NodeSurvey.Question;
 import dev.drover.daemon.diagnosis.SingleNodeServices;
 import dev.drover.daemon.diagnosis.UnitStarters;
@@ -19,6 +18,7 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.FindingText;
 import dev.drover.model.fact.MissingSecretFile;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.verification.Observations;
 import java.util.ArrayList;

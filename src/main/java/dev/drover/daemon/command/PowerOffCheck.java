@@ -1,10 +1,10 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.MachineProbe;
 import dev.drover.daemon.membership.ReachableNodes;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.state.ClusterStateSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

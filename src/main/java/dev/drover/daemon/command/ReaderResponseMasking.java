@@ -1,16 +1,16 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
-import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
-import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
-import dev.drover.controller.protocol.OperatorRequest.ShowReadiness;
-import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
-import dev.drover.daemon.recording.RecordingMask;
 import dev.drover.format.report.JsonMasking;
 import dev.drover.format.report.MonitoringStatusXml;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.protocol.OperatorRequest.ShowAttributes;
+import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.protocol.OperatorRequest.ShowReadiness;
+import dev.drover.protocol.OperatorRequest.ShowStatus;
+import dev.drover.recording.RecordingMask;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
 import java.util.regex.MatchResult;

@@ -1,12 +1,6 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
-import dev.drover.controller.protocol.OperatorRequest.CheckPolicySupport;
-import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -18,7 +12,13 @@ import dev.drover.daemon.rules.NodeLossRehearsal;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ApplyRules;
+import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
+import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.rules.source.StoredRules;
+import dev.drover.state.LogEntry;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.TaskName;
+import dev.drover.state.StatusDraft;
 import java.util.Map;
 
 /**

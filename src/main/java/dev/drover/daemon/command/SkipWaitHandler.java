@@ -1,13 +1,13 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.NameCheck;
-import dev.drover.controller.protocol.OperatorRequest.SkipWaits;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.TimedWaits.Wait;
+import dev.drover.protocol.NameCheck;
+import dev.drover.protocol.OperatorRequest.SkipWaits;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;

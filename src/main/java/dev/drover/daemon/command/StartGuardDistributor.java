@@ -1,9 +1,6 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.EventLine;
-import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.ResponseData;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.leader.ActiveLeader;
@@ -13,6 +10,9 @@ import dev.drover.model.config.GuardedUnits;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ResponseData;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

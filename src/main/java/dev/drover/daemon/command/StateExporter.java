@@ -1,16 +1,16 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.OperatorRequest.ExportState;
-import dev.drover.controller.protocol.OperatorRequest.ShowState;
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.core.SnapshotCopies;
-import dev.drover.daemon.recording.RecordingFormat;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.OperatorRequest.ExportState;
+import dev.drover.protocol.OperatorRequest.ShowState;
+import dev.drover.recording.RecordingFormat;
+import dev.drover.state.ClusterStateSnapshot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,12 +1,6 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.DecisionFailedException;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
-import dev.drover.controller.protocol.ResponseData;
-import dev.drover.controller.state.ClusterStateSnapshot;
-import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -33,6 +27,12 @@ import dev.drover.model.status.CheckState;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ShowStatus;
+import dev.drover.protocol.ResponseData;
+import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.state.ClusterStateSnapshot.LastChange;
+import dev.drover.state.ConfigurationOverride;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,15 +1,15 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
-import dev.drover.controller.state.ClusterStateSnapshot;
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Overrides;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Overrides;
+import dev.drover.state.LogEntry;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;

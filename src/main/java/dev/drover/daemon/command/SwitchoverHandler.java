@@ -1,9 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.JsonResponse;
-import dev.drover.controller.protocol.OperatorRequest.BeginSwitchover;
-import dev.drover.controller.protocol.OperatorRequest.ShowSwitchover;
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.readiness.LiveCluster;
@@ -13,6 +9,10 @@ import dev.drover.daemon.switchover.SwitchoverPlanner;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Accepted;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Rejected;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Verdict;
+import dev.drover.protocol.JsonResponse;
+import dev.drover.protocol.OperatorRequest.BeginSwitchover;
+import dev.drover.protocol.OperatorRequest.ShowSwitchover;
+import dev.drover.state.ConfigurationOverride;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.OperatorRequest.SetTicket;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.model.config.TicketConstraint;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
+import dev.drover.protocol.OperatorRequest.SetTicket;
 import java.time.Instant;
 import java.util.List;
 

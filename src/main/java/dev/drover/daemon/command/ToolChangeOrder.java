@@ -1,6 +1,6 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.CommandArguments;
+import dev.drover.protocol.CommandArguments;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;

@@ -1,6 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Secrets;
@@ -9,6 +8,7 @@ import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
+import dev.drover.state.StatusDraft;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-/** Sends, forwards and carries out the commands of operators and resource agents. */
+/** Forwards and carries out the commands of operators and resource agents. */
 @NullMarked
 package dev.drover.daemon.command;
 

@@ -1,9 +1,9 @@
 package dev.drover.daemon.core;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.executor.check.RunningChecks;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.state.LogEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package dev.drover.daemon.core;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.status.ClusterState;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 
 /** Marks nodes as lost in a copy of the cluster's state. */
 public final class LostNodeMarker {

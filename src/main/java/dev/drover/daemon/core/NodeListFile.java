@@ -1,7 +1,7 @@
 package dev.drover.daemon.core;
 
-import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.format.DurableFiles;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package dev.drover.daemon.core;
 
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.state.ClusterStateMachine;
-import dev.drover.controller.state.ClusterStateSnapshot;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.raft.ReplicatedStateMachine;
 import dev.drover.raft.engine.GroupView;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.state.ClusterStateMachine;
+import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.state.LogEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

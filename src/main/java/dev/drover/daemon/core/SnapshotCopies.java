@@ -1,7 +1,7 @@
 package dev.drover.daemon.core;
 
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.state.ClusterStateSnapshot;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,5 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.Prose;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
@@ -12,6 +10,8 @@ import dev.drover.model.SessionState;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.ConfigurationOverride;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

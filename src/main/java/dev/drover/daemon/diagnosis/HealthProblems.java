@@ -1,11 +1,11 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.controller.protocol.DiskProblem;
 import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.protocol.DiskProblem;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Kind;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.config.MigrationPhase;
@@ -10,6 +9,7 @@ import dev.drover.model.plan.ClusterAssessment.NodeProblem;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.NodeAssessment.RecoveryWaitCondition;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.state.ConfigurationOverride;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

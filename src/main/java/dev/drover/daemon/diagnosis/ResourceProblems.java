@@ -1,8 +1,6 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.controller.EventLine;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;
@@ -23,6 +21,8 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.PlannedOperation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

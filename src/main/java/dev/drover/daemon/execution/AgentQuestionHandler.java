@@ -1,8 +1,5 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.ResponseData;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
@@ -17,6 +14,9 @@ import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ResponseData;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.model.status.OperationResult;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.OperationHistoryWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

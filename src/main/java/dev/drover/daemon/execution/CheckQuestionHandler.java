@@ -1,13 +1,13 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.JsonResponse;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.check.CheckTrial;
 import dev.drover.format.configuration.CheckMistake;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.CheckState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.JsonResponse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.drover.daemon.execution;
 
 import dev.drover.controller.EventLine;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.executor.AgentResult;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.OperationAssignment;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package dev.drover.daemon.execution;
 
 import dev.drover.controller.EventLine;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.executor.AgentResult;
 import dev.drover.model.status.OperationResult;
+import dev.drover.protocol.OperationAssignment;
 import java.util.List;
 
 /** Finds the reason of a failure in what the agent wrote to standard error. */

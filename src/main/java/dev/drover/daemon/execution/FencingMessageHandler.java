@@ -2,14 +2,14 @@ package dev.drover.daemon.execution;
 
 import dev.drover.controller.EventLine;
 import dev.drover.controller.PreviousLeaderFencing;
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.MessageHandlers;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.fencing.FencingResult.Certainty;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.AgentId;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.Map;
 import java.util.TreeMap;

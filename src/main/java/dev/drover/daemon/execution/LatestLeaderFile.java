@@ -1,8 +1,8 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.format.DurableFiles;
+import dev.drover.protocol.LeaderToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

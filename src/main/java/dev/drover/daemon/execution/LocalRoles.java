@@ -1,11 +1,11 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.Role;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.PlannedOperation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.drover.daemon.execution;
 
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartGuards;
 import dev.drover.executor.UnitWatch;
@@ -16,7 +17,6 @@ import dev.drover.executor.systemd.UnitGuards;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.fencing.SelfFencing;
 import dev.drover.fencing.agent.FenceAgent;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentProgram;
 import dev.drover.model.AgentId;
 import dev.drover.transport.peer.SiteConfiguration;

@@ -1,12 +1,6 @@
 package dev.drover.daemon.execution;
 
 import dev.drover.controller.EventLine;
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.protocol.OperationReport;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
@@ -20,6 +14,12 @@ import dev.drover.executor.UnitWatch;
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.model.PacemakerState;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.NodeReport;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.protocol.OperationReport;
 import dev.drover.transport.peer.PeerRole;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,5 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.protocol.OperationReport;
-import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
@@ -20,6 +14,12 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.NodeReport;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.protocol.OperationReport;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.PlannedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

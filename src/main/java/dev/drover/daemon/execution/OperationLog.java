@@ -1,7 +1,7 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.executor.AgentResult;
+import dev.drover.protocol.OperationAssignment;
 
 /** Port: logs the operations that end on this node. */
 @FunctionalInterface

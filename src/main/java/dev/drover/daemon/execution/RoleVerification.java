@@ -1,7 +1,5 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.protocol.OperationReport;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
@@ -10,6 +8,8 @@ import dev.drover.model.RoleCommand;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.protocol.OperationReport;
 import java.time.Duration;
 import java.util.function.Consumer;
 

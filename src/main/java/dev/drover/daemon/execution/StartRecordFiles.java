@@ -1,9 +1,9 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DataFolderPermissions;
 import dev.drover.executor.StartRecord;
+import dev.drover.protocol.MessageCodec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

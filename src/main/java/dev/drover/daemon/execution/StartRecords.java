@@ -1,6 +1,5 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.executor.StartRecord;
 import dev.drover.model.plan.PlannedAgentCall;
@@ -9,6 +8,7 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.protocol.OperationAssignment;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.OperationAssignment;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.protocol.OperationAssignment;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.fencing.agent.FenceAgentAction;
-import dev.drover.fencing.device.FencingDeviceReader.ParsedDevice;
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDeviceReader.ParsedDevice;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.FencingDeviceAccess;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.FencingAssignment;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.messaging.MessageHandlers;
+import dev.drover.protocol.ClusterMessage;
 
 /** Passes messages for the leader on if this member leads. On the event loop only. */
 public record LeaderMessageHandler(

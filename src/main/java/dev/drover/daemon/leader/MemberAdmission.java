@@ -1,11 +1,11 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
+import dev.drover.protocol.ClusterMessage;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;

@@ -1,9 +1,5 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.state.ClusterStateMachine.EntryResult;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.StopRequestHandler;
@@ -14,9 +10,13 @@ import dev.drover.format.ShellCommand;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.raft.AppendResult;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.state.ClusterStateMachine.EntryResult;
+import dev.drover.state.LogEntry;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.NodeList.Change;
 import dev.drover.transport.peer.NodeList.Phase;

@@ -1,7 +1,7 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

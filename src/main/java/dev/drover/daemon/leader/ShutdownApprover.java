@@ -1,10 +1,10 @@
 package dev.drover.daemon.leader;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.NodeReport;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.replica.RaftReplica;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package dev.drover.daemon.leader;
 
 import dev.drover.controller.EventLine;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.OperationReport;
-import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
-import dev.drover.controller.state.LogEntry;
-import dev.drover.controller.state.StatusPatch;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.OperationReport;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.state.LogEntry;
+import dev.drover.state.StatusPatch;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

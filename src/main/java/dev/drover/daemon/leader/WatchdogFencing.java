@@ -1,19 +1,19 @@
 package dev.drover.daemon.leader;
 
 import dev.drover.controller.ClusterController;
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.daemon.watchdog.WatchdogLeaseGranter;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.NodeReport;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.state.StatusDraft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package dev.drover.daemon.membership;
 
-import dev.drover.controller.protocol.DiskProblem;
+import dev.drover.protocol.DiskProblem;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

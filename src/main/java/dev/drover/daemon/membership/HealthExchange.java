@@ -1,12 +1,12 @@
 package dev.drover.daemon.membership;
 
-import dev.drover.controller.protocol.ClusterMessage.MemberHealth;
-import dev.drover.controller.protocol.DiskProblem;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.NodeEventLoop.HealthCheck;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.protocol.ClusterMessage.MemberHealth;
+import dev.drover.protocol.DiskProblem;
 import dev.drover.raft.LogProgress;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerIdentity;

@@ -1,8 +1,8 @@
 package dev.drover.daemon.membership;
 
-import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.protocol.ClusterMessage;
 import dev.drover.raft.replica.RaftReplica;
 import java.io.IOException;
 import java.net.BindException;

@@ -1,6 +1,6 @@
 package dev.drover.daemon.membership;
 
-import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package dev.drover.daemon.membership;
 
-import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.Messaging;
+import dev.drover.protocol.ClusterMessage;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
 

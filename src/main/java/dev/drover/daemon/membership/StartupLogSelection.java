@@ -1,9 +1,9 @@
 package dev.drover.daemon.membership;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.raft.LeadershipListener;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.RaftSettings;

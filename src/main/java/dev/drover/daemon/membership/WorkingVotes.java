@@ -1,7 +1,7 @@
 package dev.drover.daemon.membership;
 
-import dev.drover.controller.protocol.DiskProblem;
 import dev.drover.daemon.messaging.LinkStates;
+import dev.drover.protocol.DiskProblem;
 import dev.drover.raft.replica.RaftReplica;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package dev.drover.daemon.messaging;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.protocol.OperationReport;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.NodeReport;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.protocol.OperationReport;
 import dev.drover.transport.peer.PeerIdentity;
 import java.util.Set;
 import java.util.stream.Stream;

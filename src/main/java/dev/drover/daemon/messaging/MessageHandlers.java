@@ -1,6 +1,6 @@
 package dev.drover.daemon.messaging;
 
-import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage;
 import dev.drover.transport.Connection;
 import dev.drover.transport.peer.PeerIdentity;
 import java.util.HashMap;

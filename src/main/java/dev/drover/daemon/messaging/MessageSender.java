@@ -1,7 +1,7 @@
 package dev.drover.daemon.messaging;
 
-import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.protocol.ClusterMessage;
 import dev.drover.transport.peer.PeerIdentity;
 
 /** Sends messages to other nodes, and through the event loop to this node itself. */

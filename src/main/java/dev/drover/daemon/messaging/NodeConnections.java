@@ -1,9 +1,9 @@
 package dev.drover.daemon.messaging;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.transport.Connection;
 import dev.drover.transport.Connection.ConnectionListener;
 import dev.drover.transport.Disconnection;
@@ -167,7 +167,7 @@ public final class NodeConnections implements ConnectionListener {
   }
 
   public static boolean send(Connection connection, ClusterMessage message) {
-    return connection.send(new Frame(MessageCodec.kindOf(message), MessageCodec.encode(message)));
+    return connection.send(MessageCodec.toFrame(message));
   }
 
   @Override

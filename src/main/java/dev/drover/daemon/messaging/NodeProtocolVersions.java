@@ -1,11 +1,11 @@
 package dev.drover.daemon.messaging;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.OperationAssignment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.drover.daemon.messaging;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

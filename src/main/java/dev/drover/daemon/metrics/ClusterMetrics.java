@@ -1,7 +1,6 @@
 package dev.drover.daemon.metrics;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
 import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterProblemFinder;
@@ -29,6 +28,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
+import dev.drover.state.ClusterStateSnapshot.LastChange;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;

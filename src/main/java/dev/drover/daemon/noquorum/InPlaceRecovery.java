@@ -6,9 +6,9 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.OpenLog;
-import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.recording.Decider;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

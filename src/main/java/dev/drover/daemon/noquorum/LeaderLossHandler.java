@@ -1,17 +1,17 @@
 package dev.drover.daemon.noquorum;
 
 import dev.drover.controller.DecisionFailedException;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.NodeTimeout;
 import dev.drover.daemon.membership.OpenLog;
-import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.LeaderToken;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.recording.Decider;
 import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.drover.daemon.noquorum;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.membership.VoterReachability;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.drover.daemon.noquorum;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.DiskProblem;
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.daemon.membership.OpenLog;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.DiskProblem;
+import dev.drover.protocol.NodeReport;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package dev.drover.daemon.noquorum;
 
-import dev.drover.controller.protocol.ClusterMessage.VoteMessage;
-import dev.drover.controller.protocol.ClusterMessage.VoteMessage.Step;
-import dev.drover.controller.protocol.DiskProblem;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.protocol.ClusterMessage.VoteMessage;
+import dev.drover.protocol.ClusterMessage.VoteMessage.Step;
+import dev.drover.protocol.DiskProblem;
 import dev.drover.raft.replica.RaftReplica;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.drover.daemon.noquorum;
 
-import dev.drover.controller.protocol.ClusterMessage.VoteMessage;
-import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.protocol.ClusterMessage.VoteMessage;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.raft.log.LogIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.plan.ClusterAssessment;
@@ -10,6 +9,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.task.Task;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
@@ -17,6 +16,7 @@ import dev.drover.simulator.exploration.RehearsalResult;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.InitialStatus;
 import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.drover.daemon.readiness;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.exploration.FaultRehearsal;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CancellationException;

@@ -1,7 +1,6 @@
 package dev.drover.daemon.readiness;
 
 import dev.drover.controller.ClusterController;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.leader.ActiveLeader;
@@ -9,6 +8,7 @@ import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterReadiness.Limitation;
 import dev.drover.model.status.ServiceReadiness;
+import dev.drover.protocol.LeaderToken;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

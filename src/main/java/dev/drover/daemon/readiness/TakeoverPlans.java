@@ -1,8 +1,8 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,14 +1,24 @@
 package dev.drover.daemon.recording;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.format.Await;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.recording.Decider;
+import dev.drover.recording.MadeDecision;
+import dev.drover.recording.RecordedPlan;
+import dev.drover.recording.RecordedRules;
+import dev.drover.recording.Recording;
+import dev.drover.recording.RecordingFolder;
+import dev.drover.recording.RecordingFormat;
+import dev.drover.recording.RecordingList;
+import dev.drover.recording.RecordingSummary;
+import dev.drover.recording.RecordingWriter;
 import dev.drover.rules.source.BuiltInRules;
+import dev.drover.state.ClusterStateSnapshot;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.nio.file.Path;
@@ -39,20 +49,6 @@ public final class DecisionRecorder implements AutoCloseable {
   private static final Duration SYNC_DELAY = Duration.ofSeconds(2);
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
-
-  /**
-   * A decision with its input.
-   *
-   * @param rules the policy or copy that has decided, as in {@link StoredRules}
-   * @param token null if the decision has none
-   */
-  record MadeDecision(
-      Decider decider,
-      ClusterState state,
-      Instant time,
-      Map<String, String> rules,
-      ExecutableDecision decision,
-      @Nullable LeaderToken token) {}
 
   private final NodeContext context;
   private final ScheduledExecutorService thread;
@@ -137,17 +133,17 @@ public final class DecisionRecorder implements AutoCloseable {
           public void adoptLastDecision(@Nullable LeaderToken token) {
             MadeDecision made = last;
             last = null;
-            if (made != null && RecordedPlan.hasActions(made.decision)) {
+            if (made != null && RecordedPlan.hasActions(made.decision())) {
               enqueue(
                   new MadeDecision(
-                      decider, made.state, made.time, made.rules, made.decision, token));
+                      decider, made.state(), made.time(), made.rules(), made.decision(), token));
             }
           }
         };
   }
 
   private void enqueue(MadeDecision made) {
-    Instant time = made.time;
+    Instant time = made.time();
     if (!capacity.tryAcquire()) {
       countLoss(time, "%d recordings are waiting for the disk".formatted(MAX_QUEUED));
       return;
@@ -183,20 +179,20 @@ public final class DecisionRecorder implements AutoCloseable {
   }
 
   private void save(MadeDecision made) throws IOException {
-    RecordedPlan plan = RecordedPlan.of(made.decision);
+    RecordedPlan plan = RecordedPlan.of(made.decision());
     Map<String, RecordedRules> rules = new LinkedHashMap<>();
     String builtInVersion = builtInRules().version();
     rules.put(builtInVersion, builtInRules());
     String ownVersion = null;
-    if (!made.rules.isEmpty()) {
-      RecordedRules own = new RecordedRules(made.rules);
+    if (!made.rules().isEmpty()) {
+      RecordedRules own = new RecordedRules(made.rules());
       ownVersion = own.version();
       rules.put(ownVersion, own);
     }
     Recording previous = lastSaved;
     // The survivor of a pair repeats one decision for as long as fencing fails.
     if (previous != null
-        && isSameInput(previous.state(), made.state)
+        && isSameInput(previous.state(), made.state())
         && Objects.equals(previous.ownRules(), ownVersion)
         && plan.matches(previous.plan())) {
       return;
@@ -205,7 +201,7 @@ public final class DecisionRecorder implements AutoCloseable {
     Recording recording =
         new Recording(
             RecordingSummary.of(context.node(), files.nextNumber(), made, plan),
-            made.state,
+            made.state(),
             context.site().timeouts().restart().toMillis(),
             builtInVersion,
             ownVersion,

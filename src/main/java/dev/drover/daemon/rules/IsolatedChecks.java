@@ -3,10 +3,10 @@ package dev.drover.daemon.rules;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.ConfigurationChecks.Result;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.state.ClusterStateSnapshot;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

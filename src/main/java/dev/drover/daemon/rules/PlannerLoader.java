@@ -1,7 +1,6 @@
 package dev.drover.daemon.rules;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.format.DurableFiles;
@@ -9,6 +8,7 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.StageNames;
 import dev.drover.rules.source.StoredRules;
+import dev.drover.state.ClusterStateSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

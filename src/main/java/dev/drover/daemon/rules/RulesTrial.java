@@ -2,14 +2,14 @@ package dev.drover.daemon.rules;
 
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.state.ClusterStateMachine;
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.SnapshotCopies;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.format.DaemonThreads;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.state.ClusterStateMachine;
+import dev.drover.state.ClusterStateSnapshot;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

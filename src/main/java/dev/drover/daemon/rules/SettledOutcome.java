@@ -1,7 +1,6 @@
 package dev.drover.daemon.rules;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.Role;
 import dev.drover.model.fact.ConditionHolds;
@@ -12,6 +11,7 @@ import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.TrackedCondition;
 import dev.drover.simulator.preview.TransitionPreview;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

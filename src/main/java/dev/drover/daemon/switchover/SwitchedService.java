@@ -1,6 +1,5 @@
 package dev.drover.daemon.switchover;
 
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.format.report.StateReferenceCommands;
@@ -13,6 +12,7 @@ import dev.drover.model.plan.PlannedChange.ResourceChange;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.task.Task;
+import dev.drover.state.ConfigurationOverride;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

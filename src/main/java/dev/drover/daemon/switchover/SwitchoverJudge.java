@@ -1,11 +1,6 @@
 package dev.drover.daemon.switchover;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.protocol.ResponseData.ChangePreview;
-import dev.drover.controller.protocol.SwitchoverId;
-import dev.drover.controller.protocol.SwitchoverProgress;
-import dev.drover.controller.protocol.SwitchoverProgress.Stage;
-import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
@@ -14,6 +9,11 @@ import dev.drover.model.status.FailCount;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.protocol.ResponseData.ChangePreview;
+import dev.drover.protocol.SwitchoverId;
+import dev.drover.protocol.SwitchoverProgress;
+import dev.drover.protocol.SwitchoverProgress.Stage;
+import dev.drover.state.ConfigurationOverride;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.drover.daemon.watchdog;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.LeaderToken;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

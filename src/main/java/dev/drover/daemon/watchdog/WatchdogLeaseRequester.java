@@ -1,8 +1,8 @@
 package dev.drover.daemon.watchdog;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.execution.OperationExecutor;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.LeaderToken;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;

@@ -1,5 +1,6 @@
 package dev.drover.fencing.agent;
 
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Flag;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.drover.fencing.agent;
 
+import dev.drover.devices.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.format.xml.AgentMetadata;

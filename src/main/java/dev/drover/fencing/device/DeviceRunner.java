@@ -1,11 +1,12 @@
 package dev.drover.fencing.device;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.format.xml.InvalidMetadataException;

@@ -1,7 +1,8 @@
 package dev.drover.fencing.device;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,11 @@
 package dev.drover.fencing.device;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
+import dev.drover.devices.FencingDevice.HostCheck;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadata;
-import dev.drover.fencing.device.FencingDevice.HostCheck;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,7 +1,4 @@
-/**
- * Reads the configuration of fencing devices, chooses the devices for a node and runs their
- * actions.
- */
+/** Chooses the fencing devices for a node, and runs their actions. */
 @NullMarked
 package dev.drover.fencing.device;
 

@@ -1,8 +1,8 @@
 package dev.drover.scheduler.facts;
 
-import dev.drover.fencing.FencingTopology;
-import dev.drover.fencing.device.FencingDeviceReader;
-import dev.drover.fencing.device.FencingDeviceReader.ParsedDevice;
+import dev.drover.devices.FencingDeviceReader;
+import dev.drover.devices.FencingDeviceReader.ParsedDevice;
+import dev.drover.devices.FencingTopology;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;

@@ -3,7 +3,6 @@ package dev.drover.simulator.cluster;
 import static dev.drover.simulator.fencing.SimulatedDevices.SWITCH_DURATION;
 
 import dev.drover.controller.ClusterController;
-import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
@@ -16,6 +15,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.FencingAssignment;
 import dev.drover.simulator.fencing.SimulatedDevices;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.ClusterController;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.status.ClusterState;
+import dev.drover.state.StatusDraft;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,8 +1,5 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Notification;
@@ -10,6 +7,9 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

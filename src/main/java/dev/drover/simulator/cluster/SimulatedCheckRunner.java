@@ -1,7 +1,5 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.executor.check.CheckReading;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
@@ -9,8 +7,10 @@ import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.protocol.OperationAssignment;
 import dev.drover.simulator.cluster.SimulatedMonitors.DueMonitor;
 import dev.drover.simulator.scenario.ScenarioEvent.CheckReturns;
+import dev.drover.state.PlannedOperation;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,6 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.PreviousLeaderFencing;
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
@@ -11,6 +9,8 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,10 +1,7 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.gate.ClaimRecorder;
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.OperationEffects.FailureCounter;
-import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.model.Role;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
@@ -13,6 +10,9 @@ import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.StatusDraft;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.controller.protocol.NodeReport;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.protocol.OperationReport;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.NodeReport;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.protocol.OperationReport;
 import dev.drover.simulator.cluster.SimulatedAgents.SimulatedOperation;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute;
+import dev.drover.state.PlannedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

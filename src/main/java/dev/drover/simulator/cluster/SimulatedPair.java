@@ -2,7 +2,6 @@ package dev.drover.simulator.cluster;
 
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.gate.RestartableServices;
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.SafeToRunTwice;
@@ -14,6 +13,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.SessionState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.StatusDraft;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package dev.drover.simulator.fencing;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
+import dev.drover.devices.FencingDeviceReader.ParsedDevice;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.fencing.FencingExecutor;
@@ -10,11 +13,8 @@ import dev.drover.fencing.FencingResult;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.fencing.device.DeviceRunner;
-import dev.drover.fencing.device.FencingDevice;
-import dev.drover.fencing.device.FencingDeviceReader.ParsedDevice;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Action;

@@ -1,9 +1,6 @@
 package dev.drover.simulator.preview;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.OperationEffects.FailureCounter;
-import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ResourceAssessment;
@@ -13,6 +10,9 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.task.TaskName;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

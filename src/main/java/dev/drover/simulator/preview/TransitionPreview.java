@@ -1,6 +1,5 @@
 package dev.drover.simulator.preview;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.ActionRecorder;
 import dev.drover.controller.transition.OperationEffects.FailureCounter;
 import dev.drover.controller.transition.PacemakerActionOrder;
@@ -14,6 +13,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.preview.StatusInjections.InjectedResult;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

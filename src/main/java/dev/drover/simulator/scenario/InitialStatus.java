@@ -1,9 +1,9 @@
 package dev.drover.simulator.scenario;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.state.StatusDraft;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

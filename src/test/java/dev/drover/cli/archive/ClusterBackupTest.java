@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.change.ClusterBackup;
 import dev.drover.change.RestorePlan;
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
 import dev.drover.rules.source.StoredRules;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Kind;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.entry;
 
 import dev.drover.cli.common.DecisionFolding;
 import dev.drover.cli.common.DecisionFolding.Series;
-import dev.drover.daemon.recording.Decider;
-import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.recording.Decider;
+import dev.drover.recording.RecordingSummary;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

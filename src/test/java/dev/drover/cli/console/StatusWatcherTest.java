@@ -2,8 +2,8 @@ package dev.drover.cli.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.OperatorRequest;
-import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.OperatorRequest.ShowEvents;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeoutException;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.cli.common.CommandSender;
-import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
+import dev.drover.client.CommandClient;
+import dev.drover.client.RecordingClient;
 import dev.drover.daemon.TestCluster;
-import dev.drover.daemon.command.client.CommandClient;
-import dev.drover.daemon.command.client.RecordingClient;
+import dev.drover.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;

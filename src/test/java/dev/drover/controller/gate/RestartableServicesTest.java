@@ -2,10 +2,6 @@ package dev.drover.controller.gate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
-import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.Claim;
@@ -13,6 +9,10 @@ import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

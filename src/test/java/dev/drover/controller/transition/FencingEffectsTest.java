@@ -2,7 +2,6 @@ package dev.drover.controller.transition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
@@ -10,6 +9,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
+import dev.drover.state.StatusDraft;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

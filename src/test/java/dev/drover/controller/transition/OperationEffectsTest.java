@@ -3,7 +3,6 @@ package dev.drover.controller.transition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.executor.NonReloadableParameters;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
@@ -13,6 +12,9 @@ import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.PlannedOperation;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.StartTimeCheck;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.state.StatusDraft;
 import dev.drover.waiting.Waiting;
 import java.io.IOException;
 import java.io.PrintWriter;

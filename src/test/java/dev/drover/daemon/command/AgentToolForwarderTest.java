@@ -3,7 +3,6 @@ package dev.drover.daemon.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.LocalMachine;
@@ -12,6 +11,7 @@ import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.TestContexts;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.format.DaemonThreads;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.PrintWriter;

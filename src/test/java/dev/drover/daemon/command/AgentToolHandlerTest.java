@@ -3,8 +3,8 @@ package dev.drover.daemon.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.TestCluster;
+import dev.drover.protocol.ClusterMessage;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

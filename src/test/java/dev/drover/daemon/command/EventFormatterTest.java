@@ -2,9 +2,9 @@ package dev.drover.daemon.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
-import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
-import dev.drover.controller.state.EventRetention;
+import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.state.ClusterStateSnapshot.ClusterEvent;
+import dev.drover.state.EventRetention;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package dev.drover.daemon.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.executor.InstalledAgents;
+import dev.drover.protocol.ClusterMessage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

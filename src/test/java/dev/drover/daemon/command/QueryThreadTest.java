@@ -2,7 +2,6 @@ package dev.drover.daemon.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.LocalMachine;
@@ -10,6 +9,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.TestContexts;
 import dev.drover.format.DaemonThreads;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.transport.peer.PeerRole;
 import java.io.PrintWriter;
 import java.io.StringWriter;

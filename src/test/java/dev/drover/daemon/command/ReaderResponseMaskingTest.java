@@ -2,10 +2,10 @@ package dev.drover.daemon.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
 import org.junit.jupiter.api.Test;

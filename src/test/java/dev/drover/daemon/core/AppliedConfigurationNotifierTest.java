@@ -2,9 +2,9 @@ package dev.drover.daemon.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.state.LogEntry;
-import dev.drover.controller.state.StatusPatch;
 import dev.drover.daemon.core.ReplicatedState.AppliedConfigurationNotifier;
+import dev.drover.state.LogEntry;
+import dev.drover.state.StatusPatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
-import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
+import dev.drover.state.ClusterStateMachine;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,6 @@ package dev.drover.daemon.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
@@ -12,6 +10,8 @@ import dev.drover.executor.FakeResourceAgent;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.model.AgentId;
 import dev.drover.model.task.TaskName;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;

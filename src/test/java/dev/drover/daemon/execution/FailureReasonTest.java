@@ -2,10 +2,10 @@ package dev.drover.daemon.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.FakeResourceAgent;
 import dev.drover.model.status.OperationResult;
+import dev.drover.protocol.OperationAssignment;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

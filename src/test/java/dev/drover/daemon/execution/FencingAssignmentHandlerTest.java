@@ -2,10 +2,10 @@ package dev.drover.daemon.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.execution.FencingMessageHandler.FencingAssignmentHandler;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;

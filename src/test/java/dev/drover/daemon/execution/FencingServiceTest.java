@@ -3,8 +3,6 @@ package dev.drover.daemon.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.TestScripts;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.LocalMachine;
@@ -17,6 +15,8 @@ import dev.drover.fencing.agent.FenceAgentProgram;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;

@@ -2,8 +2,8 @@ package dev.drover.daemon.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.protocol.LeaderToken;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package dev.drover.daemon.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.OperationReport;
 import dev.drover.executor.FakeProcessTable;
 import dev.drover.executor.FakeResourceAgent;
 import dev.drover.executor.ManualTimerThread;
@@ -10,6 +9,7 @@ import dev.drover.executor.MonitorChecks;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.fencing.ManualTimer;
+import dev.drover.protocol.OperationReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

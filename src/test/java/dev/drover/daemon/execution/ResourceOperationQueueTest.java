@@ -3,12 +3,12 @@ package dev.drover.daemon.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.FakeResourceAgent;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,13 +2,13 @@ package dev.drover.daemon.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.OperationAssignment;
-import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
-import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.task.TaskName;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
+import dev.drover.state.PlannedOperation;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -1,11 +1,11 @@
 package dev.drover.daemon.execution;
 
-import dev.drover.controller.protocol.OperationReport;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartRecord;
 import dev.drover.executor.UnitWatch;
+import dev.drover.protocol.OperationReport;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Executor;

@@ -2,9 +2,9 @@ package dev.drover.daemon.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.state.ClusterStateMachine;
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.raft.RaftMember;
+import dev.drover.state.ClusterStateMachine;
+import dev.drover.state.StatusDraft;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

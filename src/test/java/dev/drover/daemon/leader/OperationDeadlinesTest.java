@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.controller.ControllerFixture;
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;

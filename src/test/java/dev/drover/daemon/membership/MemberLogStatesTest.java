@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.MessageCodec;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.executor.FakeResourceAgent;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.OperationAssignment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,6 @@
 package dev.drover.daemon.metrics;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
-import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
-import dev.drover.controller.state.LogEntry;
-import dev.drover.controller.state.StatusDraft;
-import dev.drover.controller.state.StatusPatch;
 import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.FixedClockMachine;
@@ -34,6 +29,11 @@ import dev.drover.model.status.FaultPrediction;
 import dev.drover.model.status.ServiceReadiness;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.preview.TransitionPreview;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.state.ClusterStateSnapshot.LastChange;
+import dev.drover.state.LogEntry;
+import dev.drover.state.StatusDraft;
+import dev.drover.state.StatusPatch;
 import dev.drover.transport.peer.SiteFileReader;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,13 +3,13 @@ package dev.drover.daemon.noquorum;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.TestContexts;
 import dev.drover.daemon.core.TestSites;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.FencingAssignment;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.model.fact.AdvisedTimeout;
 import dev.drover.model.fact.MissingAgent;
@@ -16,6 +15,7 @@ import dev.drover.model.fact.Voters;
 import dev.drover.model.fact.WithoutReach;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.ConfigurationChecks.Result;
+import dev.drover.state.ClusterStateSnapshot;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package dev.drover.daemon.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.state.StatusDraft;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.state.StatusDraft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

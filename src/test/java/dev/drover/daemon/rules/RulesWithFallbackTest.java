@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
 import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.state.ClusterStateSnapshot;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.OperatorRequest;
-import dev.drover.controller.state.LogEntry;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.OperatorRequest;
+import dev.drover.state.LogEntry;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration.Member;

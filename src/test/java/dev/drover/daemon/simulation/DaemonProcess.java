@@ -2,7 +2,6 @@ package dev.drover.daemon.simulation;
 
 import dev.drover.daemon.Daemon;
 import dev.drover.daemon.DaemonEnvironment;
-import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.diagnosis.NodeCondition;
@@ -20,6 +19,7 @@ import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.model.PacemakerState;
+import dev.drover.protocol.socket.CommandSocketServer;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.transport.Admission;
 import dev.drover.transport.Backoff;

@@ -1,7 +1,7 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.transport.Frame;
 import dev.drover.virtual.VirtualTime;
 import java.io.IOException;

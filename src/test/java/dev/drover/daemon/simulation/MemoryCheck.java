@@ -1,9 +1,9 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.status.ClusterMemory;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,16 +1,16 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.LocationRequest;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
-import dev.drover.controller.protocol.OperatorRequest.Encoded;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.LocationRequest;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.protocol.OperatorRequest.Encoded;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.transport.Connection;

@@ -1,13 +1,13 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.daemon.recording.RecordedPlan;
-import dev.drover.daemon.recording.Recording;
-import dev.drover.daemon.recording.RecordingFolder;
-import dev.drover.daemon.recording.RecordingFormat;
-import dev.drover.daemon.recording.RecordingList;
-import dev.drover.daemon.recording.RecordingMask;
-import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.InputException;
+import dev.drover.recording.RecordedPlan;
+import dev.drover.recording.Recording;
+import dev.drover.recording.RecordingFolder;
+import dev.drover.recording.RecordingFormat;
+import dev.drover.recording.RecordingList;
+import dev.drover.recording.RecordingMask;
+import dev.drover.recording.RecordingSummary;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

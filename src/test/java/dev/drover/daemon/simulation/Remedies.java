@@ -1,6 +1,5 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.daemon.simulation.Step.Trigger;
@@ -9,6 +8,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -3,9 +3,9 @@ package dev.drover.daemon.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.virtual.VirtualTime;
 import java.util.HashMap;

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.execution.OperationExecutor;
 import dev.drover.daemon.execution.TestExecutors;
@@ -17,6 +15,8 @@ import dev.drover.executor.RecurringMonitors;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.ManualTimer;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.LeaderToken;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package dev.drover.daemon.watchdog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.fencing.ManualTimer;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.LeaderToken;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

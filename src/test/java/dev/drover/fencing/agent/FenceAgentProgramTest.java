@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.devices.FencingDeviceReader;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.fencing.device.FencingDeviceReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,12 +2,13 @@ package dev.drover.fencing.device;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.fencing.FakeFenceAgents;
 import dev.drover.fencing.FencingTestSetup;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.fencing.device.DeviceRunner.DeviceQueues;
 import java.time.Duration;

@@ -2,9 +2,10 @@ package dev.drover.fencing.device;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.devices.FenceAgentAction;
+import dev.drover.devices.FencingDevice;
 import dev.drover.fencing.FencingTestSetup;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Flag;

@@ -2,6 +2,7 @@ package dev.drover.fencing.device;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.devices.FencingDevice;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.fencing.FakeFenceAgents;
 import dev.drover.fencing.FencingTestSetup;

@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.state.StatusDraft;
-import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.TaskName;
+import dev.drover.state.NodeDraft;
+import dev.drover.state.OperationHistoryWriter;
+import dev.drover.state.StatusDraft;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.regex.Pattern;

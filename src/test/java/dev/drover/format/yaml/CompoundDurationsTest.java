@@ -3,12 +3,12 @@ package dev.drover.format.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.drover.controller.protocol.ClusterMessage.LogStatus;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.model.DurationParser;
 import dev.drover.model.fact.Operation;
+import dev.drover.protocol.ClusterMessage.LogStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

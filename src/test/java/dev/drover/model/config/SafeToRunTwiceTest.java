@@ -3,13 +3,13 @@ package dev.drover.model.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.drover.controller.protocol.ClusterMessage.LogStatus;
 import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.LogStatus;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

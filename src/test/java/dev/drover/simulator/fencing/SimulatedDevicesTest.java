@@ -2,12 +2,12 @@ package dev.drover.simulator.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.fencing.FencingRequest;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
 import dev.drover.simulator.fencing.SimulatedDevices.Health;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;

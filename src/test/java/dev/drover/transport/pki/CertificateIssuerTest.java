@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Overrides;
-import dev.drover.controller.state.OperatorRevocation;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Overrides;
+import dev.drover.state.OperatorRevocation;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.pki.CertificateIssuer.Credential;

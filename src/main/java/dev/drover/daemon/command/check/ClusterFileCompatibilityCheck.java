@@ -1,7 +1,6 @@
 package dev.drover.daemon.command.check;
 
 import dev.drover.change.ConfigurationTextReader;
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.configuration.CheckMistake;
@@ -18,6 +17,7 @@ import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.StatedWitnesses;
+import dev.drover.state.ClusterStateSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

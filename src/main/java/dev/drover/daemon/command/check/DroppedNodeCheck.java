@@ -1,6 +1,5 @@
 package dev.drover.daemon.command.check;
 
-import dev.drover.controller.state.ListedNodes;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
@@ -8,6 +7,7 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.state.ListedNodes;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,13 +1,13 @@
 package dev.drover.daemon.command.check;
 
-import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
-import dev.drover.fencing.FencingTopology;
+import dev.drover.devices.FencingTopology;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.FencingLevel;
+import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import java.util.ArrayList;

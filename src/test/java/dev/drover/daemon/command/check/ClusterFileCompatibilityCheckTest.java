@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage.LogStatus;
-import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
+import dev.drover.protocol.ClusterMessage.LogStatus;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.state.ClusterStateSnapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,9 +3,9 @@ package dev.drover.daemon.command.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.controller.protocol.NameCheck;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.protocol.NameCheck;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Set;

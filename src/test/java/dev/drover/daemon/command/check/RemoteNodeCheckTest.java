@@ -3,12 +3,12 @@ package dev.drover.daemon.command.check;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.drover.controller.protocol.ClusterMessage.NodeReportMessage;
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.NodeReportMessage;
+import dev.drover.protocol.NodeReport;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

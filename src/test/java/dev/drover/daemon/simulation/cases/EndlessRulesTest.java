@@ -3,8 +3,8 @@ package dev.drover.daemon.simulation.cases;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.rules.AddedRules;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.simulation.DaemonProcess;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

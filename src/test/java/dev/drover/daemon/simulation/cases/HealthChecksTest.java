@@ -2,13 +2,13 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.JsonResponse;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedRequests;
 import dev.drover.executor.check.CheckTrial;
 import dev.drover.policy.RecipePolicies;
+import dev.drover.protocol.JsonResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.ChangingNodes;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.OperatorRequest;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.NodeList;

@@ -2,9 +2,6 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
@@ -14,6 +11,9 @@ import dev.drover.daemon.simulation.SimulatedServices;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Overrides;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;

@@ -2,17 +2,17 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.rules.upgrade.FirstReleaseCopy;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Kind;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;

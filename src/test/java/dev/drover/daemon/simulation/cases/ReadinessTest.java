@@ -2,17 +2,17 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.OperatorRequest;
-import dev.drover.controller.protocol.OperatorRequest.FenceNode;
-import dev.drover.controller.protocol.OperatorRequest.PredictOutages;
-import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.model.status.ClusterReadiness;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.OperatorRequest.FenceNode;
+import dev.drover.protocol.OperatorRequest.PredictOutages;
+import dev.drover.protocol.OperatorRequest.StopNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package dev.drover.daemon.simulation.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.policy.RecipePolicies;
+import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.rules.source.Policy;
 import dev.drover.scheduler.Scheduler;
 import java.io.IOException;

@@ -2,17 +2,17 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.daemon.recording.Decider;
-import dev.drover.daemon.recording.RecordedRules;
-import dev.drover.daemon.recording.Recording;
-import dev.drover.daemon.recording.RecordingFormat;
-import dev.drover.daemon.recording.RecordingList;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.DaemonProcess;
 import dev.drover.daemon.simulation.RecordingCheck;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedCluster;
+import dev.drover.recording.Decider;
+import dev.drover.recording.RecordedRules;
+import dev.drover.recording.Recording;
+import dev.drover.recording.RecordingFormat;
+import dev.drover.recording.RecordingList;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.SimulatedServices;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,6 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.simulation.ClusterFile;
@@ -15,6 +13,8 @@ import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.LeaderToken;
-import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.daemon.simulation.DaemonProcess;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;

@@ -1,0 +1,134 @@
+package dev.drover.client;
+
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.transport.Connection;
+import dev.drover.transport.Connection.ConnectionListener;
+import dev.drover.transport.Disconnection;
+import dev.drover.transport.Frame;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps an operator's open connections, and matches each response to its request. Thread-safe. */
+final class CommandClientConnections implements ConnectionListener {
+  static final String NO_MEMBER_RESPONDS = "no member responds: ";
+
+  private record PendingRequest(
+      Connection connection, CompletableFuture<ClusterMessage.CommandResponse> response) {}
+
+  private final List<Connection> connections = new ArrayList<>();
+  private final Map<Long, PendingRequest> pendingRequests = new HashMap<>();
+  private final Map<String, String> connectProblems = new TreeMap<>();
+  private long lastNumber;
+
+  /**
+   * Returns the oldest open connection, and waits until there is one.
+   *
+   * @throws IOException if there is none in time
+   */
+  synchronized Connection awaitConnection(Duration timeout) throws IOException {
+    long end = System.nanoTime() + timeout.toNanos();
+    while (connections.isEmpty()) {
+      long left = (end - System.nanoTime()) / 1_000_000;
+      if (left <= 0) {
+        throw new IOException(
+            NO_MEMBER_RESPONDS
+                + (connectProblems.isEmpty()
+                    ? "none is reachable"
+                    : String.join("; ", connectProblems.values()))
+                + "\nhint: check that the daemons are running, and that `--site` names the right cluster");
+      }
+      try {
+        wait(left);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IOException("interrupted", e);
+      }
+    }
+    return connections.get(0);
+  }
+
+  /** Registers a request, and returns the number that the request must contain. */
+  synchronized long register(
+      Connection connection, CompletableFuture<ClusterMessage.CommandResponse> response) {
+    lastNumber++;
+    pendingRequests.put(lastNumber, new PendingRequest(connection, response));
+    if (!connections.contains(connection)) {
+      // The connection was closed after it was chosen, so {@link #closed} did not see this request.
+      response.completeExceptionally(
+          new IOException(connection.peer().name() + " has disconnected"));
+    }
+    return lastNumber;
+  }
+
+  synchronized void forget(long number) {
+    pendingRequests.remove(number);
+  }
+
+  @Override
+  public synchronized void opened(Connection connection) {
+    connections.add(connection);
+    notifyAll();
+  }
+
+  @Override
+  public void received(Connection connection, Frame frame) {
+    if (frame.kind() == Frame.HEARTBEAT) {
+      // A command may take longer than the idle timeout of the member's connection.
+      connection.send(Frame.heartbeat());
+      return;
+    }
+    try {
+      if (MessageCodec.decodeMessage(frame.kind(), frame.payload())
+          instanceof ClusterMessage.CommandResponse answer) {
+        PendingRequest request = pendingRequest(answer.requestId());
+        if (request != null) {
+          request.response.complete(answer);
+        }
+      }
+    } catch (IOException e) {
+      fail(connection, e);
+      connection.close();
+    }
+  }
+
+  private synchronized @Nullable PendingRequest pendingRequest(long number) {
+    return pendingRequests.get(number);
+  }
+
+  @Override
+  public void closed(Connection connection, Disconnection disconnection) {
+    synchronized (this) {
+      connections.remove(connection);
+    }
+    fail(
+        connection,
+        new IOException(
+            connection.peer().name() + " closed the connection: " + disconnection.detail()));
+  }
+
+  private void fail(Connection connection, IOException disconnection) {
+    List<PendingRequest> lost;
+    synchronized (this) {
+      lost =
+          pendingRequests.values().stream()
+              .filter(request -> request.connection.equals(connection))
+              .toList();
+    }
+    lost.forEach(request -> request.response.completeExceptionally(disconnection));
+  }
+
+  @Override
+  public synchronized void connectFailed(Disconnection disconnection) {
+    connectProblems.put(
+        disconnection.remoteAddress(),
+        disconnection.remoteAddress() + ": " + disconnection.detail());
+  }
+}

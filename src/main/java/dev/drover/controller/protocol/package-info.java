@@ -1,5 +1,0 @@
-/** Defines the messages between nodes, and encodes messages and log entries as JSON. */
-@NullMarked
-package dev.drover.controller.protocol;
-
-import org.jspecify.annotations.NullMarked;

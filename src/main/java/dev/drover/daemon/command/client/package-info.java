@@ -1,5 +1,0 @@
-/** Sends commands to a cluster, and waits for the responses. */
-@NullMarked
-package dev.drover.daemon.command.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package dev.drover.protocol;
+
+import dev.drover.model.StoredName;
+import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.state.PlannedOperation;
+
+/**
+ * An operation that the leader assigns to a node.
+ *
+ * @param token the leader's decision
+ * @param number unique for this leader, from 1; a leader that is restarted within its term counts
+ *     from 1 again
+ * @param operation the operation, and what is needed to record its result
+ * @param call what to call the resource agent with
+ */
+public record OperationAssignment(
+    LeaderToken token,
+    long number,
+    @StoredName("order") PlannedOperation operation,
+    PlannedAgentCall call) {
+  /** Returns the same assignment under a later token of the same leader. */
+  public OperationAssignment withToken(LeaderToken newToken) {
+    return new OperationAssignment(newToken, number, operation, call);
+  }
+
+  /** Whether a result of one assignment answers the other. */
+  public boolean isSameAssignment(OperationAssignment other) {
+    return number == other.number && token.isSameTerm(other.token) && isSameOperation(other);
+  }
+
+  /** Whether one run of the agent is enough for both assignments. */
+  public boolean isSameOperation(OperationAssignment other) {
+    return operation.node().equals(other.operation.node())
+        && operation.entry().equals(other.operation.entry())
+        && call.digest().equals(other.call.digest());
+  }
+}

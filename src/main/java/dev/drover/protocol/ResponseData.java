@@ -1,0 +1,129 @@
+package dev.drover.protocol;
+
+import dev.drover.format.report.ChangeSummary;
+import dev.drover.format.report.transition.ChangeReport;
+import dev.drover.model.StoredName;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.PlannedChange;
+import dev.drover.model.plan.PlannedChange.NodeChange;
+import dev.drover.model.plan.PlannedChange.NodeChangeKind;
+import dev.drover.model.plan.PlannedChange.ResourceChange;
+import dev.drover.model.plan.PlannedChange.ResourceChangeKind;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.transport.peer.NodeList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a response that programs read; the text of a response is for people. It contains no
+ * secrets. Members of older releases send none, and drop it when they forward a response.
+ *
+ * @param configuration describes the configuration that the text shows
+ * @param preview what a change would cause; null if that is unknown
+ * @param change the change that was committed
+ * @param isUnknownCommand whether the leader does not know the verb
+ * @param nodes the nodes of the cluster, which clients follow; null if site files list them
+ * @param release the version of the daemon that reports its condition
+ */
+public record ResponseData(
+    @Nullable ConfigurationState configuration,
+    @Nullable ChangePreview preview,
+    @Nullable CommittedChange change,
+    @StoredName("unknownCommand") boolean isUnknownCommand,
+    @Nullable NodeList nodes,
+    @Nullable String release) {
+
+  /** Returns the data with a list of nodes. */
+  public ResponseData withNodes(NodeList list) {
+    return new ResponseData(configuration, preview, change, isUnknownCommand, list, release);
+  }
+
+  /** Says only that the leader has understood all arguments of this release. */
+  public static final ResponseData EMPTY = new ResponseData(null, null, null, false, null, null);
+
+  public static final ResponseData UNKNOWN_COMMAND =
+      new ResponseData(null, null, null, true, null, null);
+
+  /**
+   * Describes a shown configuration.
+   *
+   * @param index the log index of its last change
+   * @param commentLength the length of the comment on overrides that follows the file in the text
+   * @param overrides the overridden settings, without their values
+   */
+  public record ConfigurationState(
+      long index, int commentLength, List<ConfigurationOverride> overrides) {
+    /** Creates a successful response with this data. */
+    public CommandResponse toResponse(String text) {
+      return CommandResponse.ok(text)
+          .withData(new ResponseData(this, null, null, false, null, null));
+    }
+  }
+
+  /**
+   * Describes what a change would cause.
+   *
+   * @param hasActions whether any resource or node would change; a blocked start does not count
+   * @param disturbed the resources that would stop, restart, move or be demoted, and the nodes that
+   *     would be fenced
+   * @param warnings for people
+   */
+  public record ChangePreview(boolean hasActions, List<String> disturbed, List<String> warnings) {
+    /** Returns the preview of a decision, with further warnings. */
+    public static ChangePreview of(Decision decision, List<String> otherWarnings) {
+      List<PlannedChange> changes = ChangeSummary.of(decision);
+      return new ChangePreview(
+          !changes.stream().allMatch(ChangePreview::isBlockedStart),
+          changes.stream().flatMap(ChangePreview::disturbedBy).distinct().toList(),
+          Stream.concat(ChangeReport.warnings(decision), otherWarnings.stream()).toList());
+    }
+
+    private static boolean isBlockedStart(PlannedChange change) {
+      return change instanceof ResourceChange resource
+          && resource.blocked()
+          && resource.kind() == ResourceChangeKind.START;
+    }
+
+    private static Stream<String> disturbedBy(PlannedChange change) {
+      if (change instanceof ResourceChange resource) {
+        return switch (resource.kind()) {
+          case START, RELOAD, PROMOTE -> Stream.empty();
+          case STOP, MOVE, MIGRATE, RECOVER, RESTART, DEMOTE, REPROMOTE ->
+              Stream.of(resource.resource());
+        };
+      }
+      return change instanceof NodeChange node && node.kind() == NodeChangeKind.FENCE
+          ? Stream.of(node.node())
+          : Stream.empty();
+    }
+
+    /** Returns the response that shows a decision, followed by further warnings. */
+    public static CommandResponse responseFor(Decision decision, List<String> otherWarnings) {
+      String appendix = otherWarnings.isEmpty() ? "" : "\n\n" + String.join("\n", otherWarnings);
+      return of(decision, otherWarnings).toResponse(ChangeReport.withWarnings(decision) + appendix);
+    }
+
+    /** Creates a successful response with this data. */
+    public CommandResponse toResponse(String text) {
+      return CommandResponse.ok(text)
+          .withData(new ResponseData(null, this, null, false, null, null));
+    }
+  }
+
+  /**
+   * Describes a committed change.
+   *
+   * @param index its log index
+   * @param explanation why it does not have the expected effect; empty if it has
+   */
+  public record CommittedChange(long index, String explanation) {
+    /** Creates the response, whose text is the index and the explanation on the following lines. */
+    public CommandResponse toResponse() {
+      return CommandResponse.ok(
+              explanation.isEmpty() ? Long.toString(index) : index + "\n" + explanation)
+          .withData(new ResponseData(null, null, this, false, null, null));
+    }
+  }
+}

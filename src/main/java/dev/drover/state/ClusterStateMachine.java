@@ -1,0 +1,238 @@
+package dev.drover.state;
+
+import dev.drover.model.StoredName;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterState;
+import dev.drover.state.ClusterStateSnapshot.ClusterEvent;
+import dev.drover.state.ClusterStateSnapshot.ClusterEvent.Change;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.state.ClusterStateSnapshot.LastChange;
+import dev.drover.state.ConfigurationOverride.Overrides;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies log entries in order, so that every member computes the same cluster state. Not
+ * thread-safe.
+ */
+public final class ClusterStateMachine {
+  /**
+   * The result of applying a log entry.
+   *
+   * @param applied false if the entry was rejected
+   * @param index of the entry in the log
+   * @param message why the entry was rejected; otherwise empty
+   */
+  public record EntryResult(@StoredName("done") boolean applied, long index, String message) {
+    static EntryResult applied(long index) {
+      return new EntryResult(true, index, "");
+    }
+
+    static EntryResult rejected(long index, String reason) {
+      return new EntryResult(false, index, reason);
+    }
+  }
+
+  /** The number of fencing records that are kept. */
+  static final int MAX_FENCING_RECORDS = 100;
+
+  /** Port: parses configuration files. */
+  @FunctionalInterface
+  public interface ConfigurationReader {
+    /**
+     * Parses a configuration.
+     *
+     * @param name the name of the file; its extension determines the format
+     * @throws IllegalArgumentException if the text is invalid; the message explains why
+     */
+    Configuration read(String name, String text);
+  }
+
+  private final ConfigurationReader reader;
+  private ClusterStateSnapshot snapshot = ClusterStateSnapshot.empty();
+  private Configuration fileConfiguration = Configuration.EMPTY;
+  private ClusterState state = new ClusterState(fileConfiguration, snapshot.status());
+
+  /** Creates the state of a new cluster. */
+  public ClusterStateMachine(ConfigurationReader reader) {
+    this.reader = reader;
+  }
+
+  /** Returns the complete replicated state. */
+  public ClusterStateSnapshot snapshot() {
+    return snapshot;
+  }
+
+  /** Returns the configuration, with overrides applied, and the reported status. */
+  public ClusterState state() {
+    return state;
+  }
+
+  /** Replaces the whole state by a snapshot. */
+  public void restore(ClusterStateSnapshot newSnapshot) {
+    fileConfiguration =
+        newSnapshot.configurationText().isEmpty()
+            ? Configuration.EMPTY
+            : reader.read(newSnapshot.configurationName(), newSnapshot.configurationText());
+    replaceSnapshot(newSnapshot);
+  }
+
+  /**
+   * Applies the next log entry.
+   *
+   * @param index the entry's index in the log; higher than all before
+   */
+  public EntryResult apply(long index, LogEntry entry) {
+    if (entry instanceof LogEntry.ConfigurationChange change) {
+      return applyConfiguration(index, change);
+    }
+    if (entry instanceof LogEntry.RulesChange change) {
+      return applyRules(index, change);
+    }
+    if (entry instanceof LogEntry.NodeListChange change) {
+      return applyNodes(index, change);
+    }
+    if (entry instanceof LogEntry.OverrideChange change) {
+      applyOverrides(index, change);
+    } else if (entry instanceof LogEntry.StatusChange change) {
+      applyStatus(index, change);
+    }
+    return EntryResult.applied(index);
+  }
+
+  private EntryResult applyConfiguration(long index, LogEntry.ConfigurationChange change) {
+    if (isOutdated(change.expectedIndex(), snapshot.configurationIndex())) {
+      return EntryResult.rejected(
+          index,
+          outdatedIndexMessage(
+              "configuration", snapshot.configurationIndex(), change.expectedIndex()));
+    }
+    Configuration configuration;
+    try {
+      configuration = reader.read(change.name(), change.text());
+    } catch (IllegalArgumentException invalid) {
+      return EntryResult.rejected(index, String.valueOf(invalid.getMessage()));
+    }
+    fileConfiguration = configuration;
+    String event = "%s: applied the configuration `%s`".formatted(change.author(), change.name());
+    replaceSnapshot(
+        snapshot.withConfiguration(
+            index,
+            change.name(),
+            change.text(),
+            snapshot.overrides(),
+            new LastChange(change.author(), change.time()),
+            appendEvents(
+                index, change.time(), change.author(), Change.CONFIGURATION, List.of(event))));
+    if (change.removals() != null) {
+      applyOverrides(
+          index, new LogEntry.OverrideChange(change.removals(), change.author(), change.time()));
+    }
+    return EntryResult.applied(index);
+  }
+
+  private EntryResult applyRules(long index, LogEntry.RulesChange change) {
+    if (isOutdated(change.expectedIndex(), snapshot.rulesIndex())) {
+      return EntryResult.rejected(
+          index, outdatedIndexMessage("policy", snapshot.rulesIndex(), change.expectedIndex()));
+    }
+    String event =
+        "%s: applied %s"
+            .formatted(
+                change.author(), change.files().isEmpty() ? "the built-in rules" : "custom rules");
+    replaceSnapshot(
+        snapshot.withRules(
+            index,
+            change.files(),
+            new LastChange(change.author(), change.time()),
+            appendEvents(
+                index, change.time(), change.author(), Change.CONFIGURATION, List.of(event))));
+    return EntryResult.applied(index);
+  }
+
+  private EntryResult applyNodes(long index, LogEntry.NodeListChange change) {
+    if (change.expectedVersion() != snapshot.nodesVersion()) {
+      return EntryResult.rejected(
+          index, "the nodes were changed concurrently\nhint: run the command again");
+    }
+    var running = change.nodes().change();
+    String author = running == null ? null : running.author();
+    replaceSnapshot(
+        snapshot.withNodes(
+            index,
+            change.nodes(),
+            ListedNodes.retain(snapshot.overrides(), change.nodes()),
+            appendEvents(index, change.time(), author, Change.NODES, List.of(change.event()))));
+    return EntryResult.applied(index);
+  }
+
+  private static boolean isOutdated(long expectedIndex, long currentIndex) {
+    return expectedIndex >= 0 && expectedIndex != currentIndex;
+  }
+
+  private static String outdatedIndexMessage(String subject, long current, long expected) {
+    return "the %s has index `%d`, expected `%d`%nhint: another operator may have changed it; read it again and retry"
+        .formatted(subject, current, expected);
+  }
+
+  private void applyOverrides(long index, LogEntry.OverrideChange change) {
+    List<String> events =
+        change.overrides().stream()
+            .map(override -> change.author() + ": " + override.describe())
+            .toList();
+    replaceSnapshot(
+        snapshot.withConfiguration(
+            index,
+            snapshot.configurationName(),
+            snapshot.configurationText(),
+            Overrides.change(snapshot.overrides(), change.overrides(), change.time()),
+            new LastChange(change.author(), change.time()),
+            appendEvents(index, change.time(), change.author(), Change.OVERRIDE, events)));
+  }
+
+  private void applyStatus(long index, LogEntry.StatusChange change) {
+    replaceSnapshot(
+        snapshot.withStatus(
+            index,
+            change.patch().applyTo(snapshot.status()),
+            append(events(index, change)),
+            appendFencingRecords(change.fencingRecords())));
+  }
+
+  private static Stream<ClusterEvent> events(long index, LogEntry.StatusChange change) {
+    List<Integer> problems = change.problems();
+    List<ClusterEvent> events = new ArrayList<>();
+    for (String text : change.events()) {
+      Boolean isProblem = problems == null ? null : problems.contains(events.size());
+      String author = change.authors() == null ? null : change.authors().get(text);
+      events.add(new ClusterEvent(index, change.time(), text, isProblem, null, null, author));
+    }
+    return events.stream();
+  }
+
+  private List<ClusterEvent> appendEvents(
+      long index, long time, @Nullable String by, Change kind, List<String> lines) {
+    return append(
+        lines.stream().map(line -> new ClusterEvent(index, time, line, false, kind, null, by)));
+  }
+
+  private List<ClusterEvent> append(Stream<ClusterEvent> added) {
+    return EventRetention.retain(Stream.concat(snapshot.events().stream(), added).toList());
+  }
+
+  private List<FencingRecord> appendFencingRecords(List<FencingRecord> added) {
+    List<FencingRecord> all =
+        Stream.concat(snapshot.fencingRecords().stream(), added.stream()).toList();
+    return List.copyOf(all.subList(Math.max(0, all.size() - MAX_FENCING_RECORDS), all.size()));
+  }
+
+  private void replaceSnapshot(ClusterStateSnapshot newSnapshot) {
+    snapshot = newSnapshot;
+    state =
+        new ClusterState(
+            new Overrides(snapshot.overrides()).apply(fileConfiguration, snapshot.nodes()),
+            snapshot.status());
+  }
+}

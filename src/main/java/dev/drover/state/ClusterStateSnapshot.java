@@ -1,0 +1,223 @@
+package dev.drover.state;
+
+import dev.drover.model.StoredName;
+import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.transport.peer.NodeList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The complete replicated state, as a snapshot stores it.
+ *
+ * @param index of the last applied log entry
+ * @param configurationIndex index of the entry that last changed the configuration; 0 if none did
+ * @param configurationName name of the configuration file
+ * @param configurationText text of the configuration file; empty if none was applied
+ * @param overrides in the order in which they were made
+ * @param rulesIndex index of the entry that last changed the rules; 0 if none did
+ * @param rules text of each rule file by path; empty for the built-in rules
+ * @param events the latest events, oldest first
+ * @param fencingRecords the latest completed fencings, oldest first
+ * @param lastChange the last change of configuration or rules; null if there was none
+ * @param nodes the list of nodes; null if it was never changed
+ */
+public record ClusterStateSnapshot(
+    long index,
+    @StoredName("configuredAt") long configurationIndex,
+    @StoredName("name") String configurationName,
+    @StoredName("text") String configurationText,
+    @StoredName("amendments") List<ConfigurationOverride> overrides,
+    @StoredName("ruledAt") long rulesIndex,
+    Map<String, String> rules,
+    ReportedClusterStatus status,
+    @StoredName("news") List<ClusterEvent> events,
+    @StoredName("fencings") List<FencingRecord> fencingRecords,
+    @StoredName("changed") @Nullable LastChange lastChange,
+    @Nullable NodeList nodes) {
+
+  /** Returns when the list of nodes changed last, in milliseconds since 1970; null if unknown. */
+  public @Nullable Long findLastChangeOfNodes() {
+    var changes = events.stream().filter(event -> event.change == ClusterEvent.Change.NODES);
+    return changes.map(ClusterEvent::time).max(Long::compare).orElse(null);
+  }
+
+  /** Returns the version of the list of nodes; 0 if it was never changed. */
+  public long nodesVersion() {
+    return nodes == null ? 0 : nodes.version();
+  }
+
+  ClusterStateSnapshot withNodes(
+      long newIndex,
+      NodeList newNodes,
+      List<ConfigurationOverride> newOverrides,
+      List<ClusterEvent> newEvents) {
+    return new ClusterStateSnapshot(
+        newIndex,
+        configurationIndex,
+        configurationName,
+        configurationText,
+        newOverrides,
+        rulesIndex,
+        rules,
+        status,
+        newEvents,
+        fencingRecords,
+        lastChange,
+        newNodes);
+  }
+
+  /** Returns the state of a new cluster. */
+  public static ClusterStateSnapshot empty() {
+    return new ClusterStateSnapshot(
+        0,
+        0,
+        "cluster.yaml",
+        "",
+        List.of(),
+        0,
+        Map.of(),
+        new ReportedClusterStatus(true, null, null, List.of(), List.of()),
+        List.of(),
+        List.of(),
+        null,
+        null);
+  }
+
+  /** Returns the error of each node whose latest fencing has failed, by the name of the node. */
+  public Map<String, String> findFencingErrors() {
+    Map<String, String> errors = new HashMap<>();
+    for (FencingRecord fencing : fencingRecords) {
+      errors.compute(
+          fencing.target(), (node, earlier) -> fencing.succeeded() ? null : fencing.reason());
+    }
+    return errors;
+  }
+
+  ClusterStateSnapshot withConfiguration(
+      long newIndex,
+      String newName,
+      String newText,
+      List<ConfigurationOverride> newOverrides,
+      LastChange newChange,
+      List<ClusterEvent> newEvents) {
+    return new ClusterStateSnapshot(
+        newIndex,
+        newIndex,
+        newName,
+        newText,
+        newOverrides,
+        rulesIndex,
+        rules,
+        status,
+        newEvents,
+        fencingRecords,
+        newChange,
+        nodes);
+  }
+
+  ClusterStateSnapshot withRules(
+      long newIndex,
+      Map<String, String> newRules,
+      LastChange newChange,
+      List<ClusterEvent> newEvents) {
+    return new ClusterStateSnapshot(
+        newIndex,
+        configurationIndex,
+        configurationName,
+        configurationText,
+        overrides,
+        newIndex,
+        newRules,
+        status,
+        newEvents,
+        fencingRecords,
+        newChange,
+        nodes);
+  }
+
+  ClusterStateSnapshot withStatus(
+      long newIndex,
+      ReportedClusterStatus newStatus,
+      List<ClusterEvent> newEvents,
+      List<FencingRecord> newFencingRecords) {
+    return new ClusterStateSnapshot(
+        newIndex,
+        configurationIndex,
+        configurationName,
+        configurationText,
+        overrides,
+        rulesIndex,
+        rules,
+        newStatus,
+        newEvents,
+        newFencingRecords,
+        lastChange,
+        nodes);
+  }
+
+  /**
+   * A line that describes an event in the cluster.
+   *
+   * @param index of the log entry that contains the event; several events may share it
+   * @param time in milliseconds since 1970
+   * @param problem whether an operator should look at it; null if a member of an older release
+   *     recorded the event
+   * @param change what a command has changed; null for other events
+   * @param repetition the events that this one stands for; null among the latest events
+   * @param author who has sent the command; null for other events, and those of older releases
+   */
+  public record ClusterEvent(
+      long index,
+      @StoredName("at") long time,
+      @StoredName("line") String text,
+      @Nullable Boolean problem,
+      @Nullable Change change,
+      @Nullable Repetition repetition,
+      @Nullable String author) {
+
+    ClusterEvent with(Repetition folded) {
+      return new ClusterEvent(index, time, text, problem, change, folded, author);
+    }
+
+    /** Counts the events with the same {@link EventRetention#patternOf pattern} since a time. */
+    public record Repetition(String pattern, long count, long since) {
+      Repetition plus(Repetition later) {
+        return new Repetition(pattern, count + later.count, since);
+      }
+    }
+
+    /** The kinds of change. Agents set overrides too, which must not displace the others. */
+    public enum Change {
+      /** A new configuration file or policy. */
+      CONFIGURATION,
+      NODES,
+      OVERRIDE
+    }
+  }
+
+  /**
+   * A completed fencing with its result.
+   *
+   * @param target the name of the fenced node
+   * @param action {@code off}, {@code reboot} or {@code on}
+   * @param requester the member or operator that requested it
+   * @param reason the device that fenced the node, or why fencing failed
+   * @param finishedAt in milliseconds since 1970
+   */
+  public record FencingRecord(
+      String target,
+      String action,
+      @StoredName("done") boolean succeeded,
+      @StoredName("by") String requester,
+      @StoredName("how") String reason,
+      @StoredName("at") long finishedAt) {}
+
+  /**
+   * The author and time of the last change of configuration or rules.
+   *
+   * @param time in milliseconds since 1970
+   */
+  public record LastChange(@StoredName("by") String author, @StoredName("at") long time) {}
+}

@@ -1,0 +1,131 @@
+package dev.drover.state;
+
+import dev.drover.model.StoredName;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.transport.peer.NodeList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** An entry of the replicated log that changes the {@link ClusterStateMachine}. */
+public sealed interface LogEntry {
+  /**
+   * Replaces the configuration file.
+   *
+   * @param expectedIndex rejects the entry unless the current configuration has this index; below 0
+   *     accepts any
+   * @param name the name of the file; its extension determines the format
+   * @param author the operator who changed it
+   * @param time in milliseconds since 1970
+   * @param removals of the overrides that end with the file; members before protocol version 3
+   *     would ignore them
+   */
+  record ConfigurationChange(
+      @StoredName("expected") long expectedIndex,
+      String name,
+      String text,
+      @StoredName("by") String author,
+      @StoredName("at") long time,
+      @Nullable List<ConfigurationOverride> removals)
+      implements LogEntry {}
+
+  /**
+   * Adds, replaces or removes configuration overrides.
+   *
+   * @param author the operator who changed them
+   * @param time in milliseconds since 1970
+   */
+  record OverrideChange(
+      @StoredName("amendments") List<ConfigurationOverride> overrides,
+      @StoredName("by") String author,
+      @StoredName("at") long time)
+      implements LogEntry {}
+
+  /**
+   * Changes the reported status.
+   *
+   * @param events descriptions of what happened, one line each
+   * @param fencingRecords the fencings that have completed
+   * @param time in milliseconds since 1970
+   * @param problems the positions of events that an operator should look at, from 0; null from a
+   *     leader of an older release
+   * @param authors the operators of commands, by the text of their events; null if there is none
+   */
+  record StatusChange(
+      StatusPatch patch,
+      @StoredName("news") List<String> events,
+      @StoredName("fencings") List<FencingRecord> fencingRecords,
+      @StoredName("at") long time,
+      @Nullable List<Integer> problems,
+      @Nullable Map<String, String> authors)
+      implements LogEntry {
+
+    /** Creates a change without fencing records and problems. */
+    public StatusChange(StatusPatch patch, List<String> events, long time) {
+      this(patch, events, List.of(), time, List.of(), null);
+    }
+
+    /**
+     * Splits the change into two entries to apply in order; returns an empty list if it cannot be
+     * split.
+     */
+    public List<StatusChange> split() {
+      List<StatusPatch> patches = patch.split();
+      if (!patches.isEmpty()) {
+        return List.of(
+            new StatusChange(patches.get(0), List.of(), time),
+            new StatusChange(patches.get(1), events, fencingRecords, time, problems, authors));
+      }
+      if (events.size() < 2) {
+        return List.of();
+      }
+      int middle = events.size() / 2;
+      return List.of(
+          new StatusChange(
+              patch, events.subList(0, middle), List.of(), time, problemsIn(0, middle), authors),
+          new StatusChange(
+              patch.withoutNodes(),
+              events.subList(middle, events.size()),
+              fencingRecords,
+              time,
+              problemsIn(middle, events.size()),
+              authors));
+    }
+
+    /** Returns the positions of problems in a part of the events. */
+    private @Nullable List<Integer> problemsIn(int from, int to) {
+      return problems == null
+          ? null
+          : problems.stream()
+              .filter(position -> position >= from && position < to)
+              .map(position -> position - from)
+              .toList();
+    }
+  }
+
+  /**
+   * Replaces the rules.
+   *
+   * @param expectedIndex rejects the entry unless the current rules have this index; below 0
+   *     accepts any
+   * @param files text of each rule file by its path; empty for the built-in rules
+   * @param author the operator who changed them
+   * @param time in milliseconds since 1970
+   */
+  record RulesChange(
+      @StoredName("expected") long expectedIndex,
+      Map<String, String> files,
+      @StoredName("by") String author,
+      @StoredName("at") long time)
+      implements LogEntry {}
+
+  /**
+   * Replaces the list of nodes. Members before protocol version 2 cannot read this entry.
+   *
+   * @param expectedVersion rejects the entry unless the current list has this version
+   * @param event describes the step of the change
+   * @param time in milliseconds since 1970
+   */
+  record NodeListChange(long expectedVersion, NodeList nodes, String event, long time)
+      implements LogEntry {}
+}

@@ -1,0 +1,53 @@
+package dev.drover.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.client.LegacyResponseAdapter;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.protocol.ResponseData.ChangePreview;
+import dev.drover.scheduler.Scheduler;
+import dev.drover.simulator.scenario.InitialStatus;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ChangePreviewTest {
+  private static final Scheduler SCHEDULER = DefaultScheduler.create();
+
+  /** Otherwise {@code --wait} would never end after {@code db} was disabled. */
+  @ParameterizedTest
+  @CsvSource({"Started, true", "Stopped, false"})
+  void blockedStartIsNoAction(String role, boolean hasActions) throws Exception {
+    String cluster =
+        """
+        nodes: [a]
+        options: {fencing-enabled: false}
+        resources:
+          - {primitive: db, agent: "systemd:db", options: {target-role: %s}}
+          - {primitive: web, agent: "systemd:web"}
+        constraints:
+          - {order: [db, web]}
+        """
+            .formatted(role);
+    CommandResponse response =
+        ChangePreview.responseFor(
+            SCHEDULER.decide(
+                InitialStatus.allOnline(ClusterFileReader.read(cluster, "c.yaml")),
+                Instant.parse("2026-01-01T00:00:00Z")),
+            List.of());
+    CommandResponse ofOlderLeader =
+        LegacyResponseAdapter.exchange(
+            new PreviewConfiguration(
+                new ConfigurationFile("c.yaml", cluster, false, false), List.of(), false),
+            request -> CommandResponse.ok(response.text()));
+
+    assertThat(response.text()).containsPattern("Start +web");
+    assertThat(response.result().preview().hasActions()).isEqualTo(hasActions);
+    assertThat(ofOlderLeader.result().preview().hasActions()).isEqualTo(hasActions);
+  }
+}
