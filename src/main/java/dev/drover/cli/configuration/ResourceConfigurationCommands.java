@@ -75,9 +75,7 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       })
   public int create(
       @Mixin ChangeOptions change,
-      @Option(names = "--group", paramLabel = "GROUP", description = "Add it to this group.")
-          @Nullable String group,
-      @Mixin GroupPlaceOptions placeOptions,
+      @Mixin GroupOptions group,
       @Option(names = "--disabled", description = "Do not start it until it is enabled.")
           boolean isDisabled,
       @Option(
@@ -111,7 +109,7 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
                   NewResource.divide(words),
                   hasNoDefaultOperations ? advice.onlyMonitors() : advice,
                   isDisabled,
-                  placeOptions.in(group))
+                  group.place())
               .apply(document);
         });
   }
@@ -123,17 +121,9 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
           "Change parameters, operations and options, or the options of a clone. `NAME=` removes a value; all others stay.",
       footer = "  drover resource update ip ip=192.0.2.3 op monitor interval=20s")
   public int update(
-      @Mixin ChangeOptions change,
-      @Mixin ResourceName name,
-      @Parameters(
-              index = "1..*",
-              arity = "1..*",
-              paramLabel = "WORD",
-              description =
-                  "Parameters as NAME=VALUE, then `op` NAME with settings, and `meta` with options.")
-          List<String> words)
+      @Mixin ChangeOptions change, @Mixin ResourceName name, @Mixin UpdatedSettings settings)
       throws IOException, InputException {
-    WordSections sections = new WordSections(words, "op", "meta");
+    WordSections sections = settings.sections();
     return change.apply(document -> new ResourceChanges(document).update(name.get(), sections));
   }
 

@@ -69,9 +69,7 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       })
   public int create(
       @Mixin ChangeOptions change,
-      @Option(names = "--group", paramLabel = "GROUP", description = "Add it to this group.")
-          @Nullable String group,
-      @Mixin GroupPlaceOptions placeOptions,
+      @Mixin GroupOptions group,
       @Option(names = "--disabled", description = "Do not use it until it is enabled.")
           boolean isDisabled,
       @Parameters(index = "0", paramLabel = "DEVICE", description = "The name of the device.")
@@ -98,7 +96,7 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
                     new WordSections(words, "op", "meta"),
                     advice,
                     isDisabled,
-                    placeOptions.in(group))
+                    group.place())
                 .apply(document));
   }
 
@@ -111,18 +109,12 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       @Mixin ChangeOptions change,
       @Parameters(index = "0", paramLabel = "DEVICE", description = "The name of the device.")
           String name,
-      @Parameters(
-              index = "1..*",
-              arity = "1..*",
-              paramLabel = "WORD",
-              description =
-                  "Parameters as NAME=VALUE, then `op` NAME with settings, and `meta` with options.")
-          List<String> words)
+      @Mixin UpdatedSettings settings)
       throws IOException, InputException {
     return change.apply(
         document -> {
           requireDevices(document, List.of(name));
-          new ResourceChanges(document).update(name, new WordSections(words, "op", "meta"));
+          new ResourceChanges(document).update(name, settings.sections());
         });
   }
 
@@ -132,13 +124,10 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       aliases = "remove",
       description = "Delete fencing devices, and remove them from fencing levels.",
       footer = "  drover stonith delete fence-node1")
-  public int delete(
-      @Mixin ChangeOptions change,
-      @Parameters(arity = "1..*", paramLabel = "DEVICE", description = "The names of the devices.")
-          List<String> names)
+  public int delete(@Mixin ChangeOptions change, @Mixin DeviceNames names)
       throws IOException, InputException {
     return change.apply(
-        document -> new ResourceChanges(document).delete(requireDevices(document, names)));
+        document -> new ResourceChanges(document).delete(requireDevices(document, names.get())));
   }
 
   /** Enables fencing devices. */
@@ -146,13 +135,11 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       name = "enable",
       description = "Allow the cluster to use disabled fencing devices again.",
       footer = "  drover stonith enable fence-node1")
-  public int enable(
-      @Mixin ChangeOptions change,
-      @Parameters(arity = "1..*", paramLabel = "DEVICE", description = "The names of the devices.")
-          List<String> names)
+  public int enable(@Mixin ChangeOptions change, @Mixin DeviceNames names)
       throws IOException, InputException {
     return change.apply(
-        document -> new ResourceModeChanges(document).enable(requireDevices(document, names)));
+        document ->
+            new ResourceModeChanges(document).enable(requireDevices(document, names.get())));
   }
 
   /** Disables fencing devices. */
@@ -160,13 +147,11 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       name = "disable",
       description = "Keep the cluster from using fencing devices until they are enabled.",
       footer = "  drover stonith disable fence-node1")
-  public int disable(
-      @Mixin ChangeOptions change,
-      @Parameters(arity = "1..*", paramLabel = "DEVICE", description = "The names of the devices.")
-          List<String> names)
+  public int disable(@Mixin ChangeOptions change, @Mixin DeviceNames names)
       throws IOException, InputException {
     return change.apply(
-        document -> new ResourceModeChanges(document).disable(requireDevices(document, names)));
+        document ->
+            new ResourceModeChanges(document).disable(requireDevices(document, names.get())));
   }
 
   /** Returns names after checking that they are those of fencing devices. */
