@@ -183,7 +183,6 @@ record ConfigurationCommandHandler(
       NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
     }
     checkLevels(file, configuration);
-    compatibilityCheck.checkAddedAliases(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedBodies(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedDurations(
         file.name(),

@@ -20,7 +20,6 @@ import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.protocol.ResponseData.CommittedChange;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;
-import dev.drover.transport.peer.SiteConfiguration;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,9 +34,6 @@ record LocationCommandHandler(
     ClusterRules rules,
     VerificationHandler verification) {
 
-  /** Members keep the role of an override since this version of the protocol. */
-  private static final int VERSION_WITH_ROLE = 2;
-
   /** Carries out or simulates an operator's request. */
   void change(ChangeLocation command, LeaderCommandContext request) {
     LocationRequest location = command.request();
@@ -45,11 +41,8 @@ record LocationCommandHandler(
       clear(location, command.isSimulation(), request);
       return;
     }
-    if (location.duration() != null) {
+    if (location.duration() != null || location.role() != null) {
       stored.versions().requireSupported(context.site().memberNames());
-    }
-    if (location.role() != null) {
-      requireVersion(VERSION_WITH_ROLE, "--promoted");
     }
     ConfigurationOverride override =
         location.toOverride(
@@ -63,16 +56,6 @@ record LocationCommandHandler(
           request);
     } else {
       set(List.of(override), request);
-    }
-  }
-
-  private void requireVersion(int version, String option) {
-    for (SiteConfiguration.Member member : context.site().members()) {
-      if (!stored.versions().isUnderstoodBy(member.name(), version)) {
-        throw new IllegalArgumentException(
-            "`%s` runs an older release, which does not support `%s`, or has not reported its release yet%nhint: start or upgrade that member first"
-                .formatted(member.name(), option));
-      }
     }
   }
 

@@ -16,11 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which version of {@link MessageCodec} each node understands. A node that has sent none
- * counts as {@link #OLDEST_VERSION}. On the event loop only.
+ * counts as {@link #UNREPORTED_VERSION}. On the event loop only.
  */
 public final class NodeProtocolVersions {
-  /** The oldest version that running nodes may have, which is that of release 0.2.0. */
-  public static final int OLDEST_VERSION = 1;
+  /** The oldest version that running nodes may have, which is that of release 0.3.0. */
+  public static final int OLDEST_VERSION = 2;
+
+  /** The version that is assumed until a node reports its own. */
+  private static final int UNREPORTED_VERSION = 1;
 
   /** The version since which the list of nodes can be replicated. */
   public static final int NODE_LIST_VERSION = 2;
@@ -68,9 +71,9 @@ public final class NodeProtocolVersions {
   }
 
   private void recordVersion(String sender, @Nullable Integer version) {
-    boolean wasSupported = isUnderstoodBy(sender, OLDEST_VERSION);
+    boolean wasSupported = !hasReportedOlder(sender, OLDEST_VERSION);
     versions.put(sender, version == null ? 0 : version);
-    if (wasSupported && !isUnderstoodBy(sender, OLDEST_VERSION)) {
+    if (wasSupported && hasReportedOlder(sender, OLDEST_VERSION)) {
       warnings.accept(describeUnsupported(sender));
     }
   }
@@ -81,7 +84,7 @@ public final class NodeProtocolVersions {
         ? version <= MessageCodec.VERSION
         : version
             <= versions.getOrDefault(
-                node, isNodeListReplicated.getAsBoolean() ? NODE_LIST_VERSION : OLDEST_VERSION);
+                node, isNodeListReplicated.getAsBoolean() ? NODE_LIST_VERSION : UNREPORTED_VERSION);
   }
 
   /** Returns whether an older node would start or monitor a service without its checks or roles. */
@@ -113,7 +116,8 @@ public final class NodeProtocolVersions {
    * @throws IllegalArgumentException if a member has a version before {@link #OLDEST_VERSION}
    */
   public void requireSupported(List<String> members) {
-    List<String> unsupported = nodesBefore(OLDEST_VERSION, members);
+    List<String> unsupported =
+        members.stream().filter(member -> hasReportedOlder(member, OLDEST_VERSION)).toList();
     if (!unsupported.isEmpty()) {
       throw new IllegalArgumentException(
           describeUnsupported(String.join(", ", unsupported)) + "\nhint: upgrade it first");
@@ -121,6 +125,6 @@ public final class NodeProtocolVersions {
   }
 
   private static String describeUnsupported(String nodes) {
-    return nodes + " runs an older release than 0.2.0, which is no longer supported";
+    return nodes + " runs an older release than 0.3.0, which is no longer supported";
   }
 }

@@ -421,22 +421,4 @@ public final class YamlTreeReader {
   private static TextPosition position(Mark mark) {
     return new TextPosition(mark.getLine() + 1, mark.getColumn() + 1);
   }
-
-  /** Returns the position of the first alias of a single value, which older releases reject. */
-  public static Optional<TextPosition> findScalarAlias(String text, String source)
-      throws InputException {
-    List<TextPosition> positions = new ArrayList<>();
-    parse(
-        text,
-        ProblemCollector.forStoredText(source),
-        new NodeListener() {
-          @Override
-          public void aliasRead(YamlNode copy, AliasEvent event) {
-            if (copy instanceof YamlNode.Scalar) {
-              positions.add(position(event.getStartMark()));
-            }
-          }
-        });
-    return positions.stream().findFirst();
-  }
 }

@@ -23,7 +23,7 @@ class NodeProtocolVersionsTest {
       new NodeProtocolVersions("quay", () -> false, warnings::add);
 
   @Test
-  void nodeWithoutVersionHasTheOldestSupportedOne() {
+  void nodeWithoutVersionCountsAsVersionOne() {
     assertTrue(versions.isUnderstoodBy("dock", 1));
     assertFalse(versions.isUnderstoodBy("dock", 2));
     assertTrue(versions.isUnderstoodBy("quay", MessageCodec.VERSION));
@@ -35,7 +35,7 @@ class NodeProtocolVersionsTest {
     versions.recordVersion("dock", logStatus("dock", null));
     versions.recordVersion("dock", logStatus("dock", null));
     assertEquals(
-        List.of("dock runs an older release than 0.2.0, which is no longer supported"), warnings);
+        List.of("dock runs an older release than 0.3.0, which is no longer supported"), warnings);
     assertFalse(versions.isUnderstoodBy("dock", 1));
   }
 

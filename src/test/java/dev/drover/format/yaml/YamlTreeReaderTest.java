@@ -8,7 +8,6 @@ import dev.drover.format.Prose;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,8 +79,6 @@ class YamlTreeReaderTest {
     String text = "- &a 10s\n- *a";
 
     assertEquals("[10s, 10s]", YamlNodes.toLine(parse(text)));
-    assertEquals(Optional.of(new TextPosition(2, 3)), YamlTreeReader.findScalarAlias(text, "t"));
-    assertEquals(Optional.empty(), YamlTreeReader.findScalarAlias("[&a [x], *a]", "t"));
   }
 
   @Test

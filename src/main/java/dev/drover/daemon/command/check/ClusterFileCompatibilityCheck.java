@@ -8,21 +8,17 @@ import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.SimplifiedDuration;
 import dev.drover.format.yaml.YamlNode;
-import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
-import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.state.ClusterStateSnapshot;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -37,18 +33,7 @@ import java.util.stream.Stream;
 public record ClusterFileCompatibilityCheck(
     Supplier<List<String>> members, NodeProtocolVersions protocolVersions) {
 
-  /** The versions since which members read options from a cluster file. */
-  private static final Map<String, Integer> NEW_OPTIONS =
-      new TreeMap<>(
-          Map.of(
-              "priority-fencing-power-check",
-              2,
-              MigrationPhase.OPTION,
-              2,
-              Configuration.NODE_TIMEOUT,
-              4));
-
-  private static final int SCALAR_ALIAS_PROTOCOL_VERSION = 2;
+  private static final int NODE_TIMEOUT_PROTOCOL_VERSION = 4;
 
   private static final int WITNESSES_PROTOCOL_VERSION = 5;
   private static final int INFINITE_ATTEMPTS_PROTOCOL_VERSION = 3;
@@ -77,13 +62,10 @@ public record ClusterFileCompatibilityCheck(
     checkHealthChecks(name, configuration, present);
     checkNewCheckSettings(name, configuration, present);
     checkSecretFiles(name, configuration, present);
-    for (var since : NEW_OPTIONS.entrySet()) {
-      String option = since.getKey();
-      if (isClusterFileWith(option, name, configuration)
-          && !isClusterFileWith(option, presentName, present)) {
-        String found = name + ": found the option `" + option + "`";
-        rejectOlder(membersBefore(since.getValue()), found, UPGRADE);
-      }
+    if (isClusterFileWith(Configuration.NODE_TIMEOUT, name, configuration)
+        && !isClusterFileWith(Configuration.NODE_TIMEOUT, presentName, present)) {
+      String found = name + ": found the option `" + Configuration.NODE_TIMEOUT + "`";
+      rejectOlder(membersBefore(NODE_TIMEOUT_PROTOCOL_VERSION), found, UPGRADE);
     }
     if (isClusterFileWith(StatedWitnesses.OPTION, name, configuration)
         && !isClusterFileWith(StatedWitnesses.OPTION, presentName, present)) {
@@ -93,24 +75,6 @@ public record ClusterFileCompatibilityCheck(
     if (hasInfiniteAttempts(name, configuration) && !hasInfiniteAttempts(presentName, present)) {
       String found = name + ": found an infinite `fencing-max-attempts`";
       rejectOlder(membersBefore(INFINITE_ATTEMPTS_PROTOCOL_VERSION), found, "use 1000000");
-    }
-  }
-
-  /**
-   * Checks aliases of single values, unless the present file has one.
-   *
-   * @throws IllegalArgumentException if a member may not be able to read them
-   */
-  public void checkAddedAliases(String name, String text, ClusterStateSnapshot present) {
-    List<String> formerMembers = membersBefore(SCALAR_ALIAS_PROTOCOL_VERSION);
-    if (formerMembers.isEmpty()) {
-      return;
-    }
-    Optional<TextPosition> alias = findScalarAlias(name, text);
-    if (alias.isPresent()
-        && findScalarAlias(present.configurationName(), present.configurationText()).isEmpty()) {
-      String found = "%s:%d: found an alias of a single value".formatted(name, alias.get().line());
-      rejectOlder(formerMembers, found, "repeat the value, or " + UPGRADE);
     }
   }
 
@@ -276,16 +240,6 @@ public record ClusterFileCompatibilityCheck(
             "%s: found `memory`, which only simulations read%nhint: remove it; a running cluster keeps its own memory"
                 .formatted(name));
       }
-    } catch (InputException invalid) {
-      throw new IllegalArgumentException(invalid.getMessage(), invalid);
-    }
-  }
-
-  private static Optional<TextPosition> findScalarAlias(String name, String text) {
-    try {
-      return ConfigurationTextReader.isCibName(name) || text.isBlank()
-          ? Optional.empty()
-          : YamlTreeReader.findScalarAlias(text, name);
     } catch (InputException invalid) {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }

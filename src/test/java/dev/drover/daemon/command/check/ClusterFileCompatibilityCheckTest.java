@@ -54,16 +54,14 @@ class ClusterFileCompatibilityCheckTest {
   }
 
   @Test
-  void rejectsAddingThePowerCheckUntilAllMembersKnowIt() throws Exception {
+  void rejectsAddingTheNodeTimeoutUntilAllMembersKnowIt() throws Exception {
     Configuration without = ClusterFileReader.read("{nodes: [a]}", "test").configuration();
     Configuration with =
-        ClusterFileReader.read(
-                "{nodes: [a], options: {priority-fencing-power-check: false}}", "test")
-            .configuration();
+        ClusterFileReader.read("{nodes: [a], options: {node-timeout: 5s}}", "test").configuration();
     NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
     ClusterFileCompatibilityCheck check =
         new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
-    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 1, true));
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 3, true));
     String rejection =
         assertThrows(
                 IllegalArgumentException.class,
@@ -71,7 +69,7 @@ class ClusterFileCompatibilityCheckTest {
             .getMessage();
     assertTrue(
         rejection.startsWith(
-            "c.yaml: found the option `priority-fencing-power-check`, but b runs an older release"),
+            "c.yaml: found the option `node-timeout`, but b runs an older release"),
         rejection);
     assertThrows(
         IllegalArgumentException.class,
@@ -85,17 +83,19 @@ class ClusterFileCompatibilityCheckTest {
   }
 
   @Test
-  void rejectsEveryFileWhileAMemberRunsTheFirstRelease() {
+  void rejectsEveryFileWhileAMemberRunsAnUnsupportedRelease() {
     NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
     ClusterFileCompatibilityCheck check =
         new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
     check.check("c.yaml", "nodes: [a]");
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, null, null));
     assertEquals(
-        "b runs an older release than 0.2.0, which is no longer supported\nhint: upgrade it first",
+        "b runs an older release than 0.3.0, which is no longer supported\nhint: upgrade it first",
         assertThrows(IllegalArgumentException.class, () -> check.check("c.yaml", "nodes: [a]"))
             .getMessage());
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 1, true));
+    assertThrows(IllegalArgumentException.class, () -> check.check("c.yaml", "nodes: [a]"));
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 2, true));
     check.check("c.yaml", "nodes: [a]");
   }
 
