@@ -23,7 +23,7 @@ class OptionNamesTest {
   private static final List<String> READERS =
       List.of(
           "format/",
-          "devices/FencingDevice",
+          "devices/FencingDeviceReader.java",
           "fencing/device/",
           "simulator/reader/",
           "model/config/",

@@ -121,9 +121,17 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
           "Change parameters, operations and options, or the options of a clone. `NAME=` removes a value; all others stay.",
       footer = "  drover resource update ip ip=192.0.2.3 op monitor interval=20s")
   public int update(
-      @Mixin ChangeOptions change, @Mixin ResourceName name, @Mixin UpdatedSettings settings)
+      @Mixin ChangeOptions change,
+      @Mixin ResourceName name,
+      @Parameters(
+              index = "1..*",
+              arity = "1..*",
+              paramLabel = "WORD",
+              description =
+                  "Parameters as NAME=VALUE, then `op` NAME with settings, and `meta` with options.")
+          List<String> words)
       throws IOException, InputException {
-    WordSections sections = settings.sections();
+    WordSections sections = new WordSections(words, "op", "meta");
     return change.apply(document -> new ResourceChanges(document).update(name.get(), sections));
   }
 

@@ -109,12 +109,18 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       @Mixin ChangeOptions change,
       @Parameters(index = "0", paramLabel = "DEVICE", description = "The name of the device.")
           String name,
-      @Mixin UpdatedSettings settings)
+      @Parameters(
+              index = "1..*",
+              arity = "1..*",
+              paramLabel = "WORD",
+              description =
+                  "Parameters as NAME=VALUE, then `op` NAME with settings, and `meta` with options.")
+          List<String> words)
       throws IOException, InputException {
     return change.apply(
         document -> {
           requireDevices(document, List.of(name));
-          new ResourceChanges(document).update(name, settings.sections());
+          new ResourceChanges(document).update(name, new WordSections(words, "op", "meta"));
         });
   }
 
