@@ -6,7 +6,13 @@ import java.util.List;
 import java.util.Objects;
 
 /** Puts the reasons about health checks into words. */
-record CheckWording(Wording wording) {
+final class CheckWording {
+  private final Wording wording;
+
+  CheckWording(Wording wording) {
+    this.wording = wording;
+  }
+
   String of(CheckFailed failure) {
     String resource = failure.resource();
     String checks =

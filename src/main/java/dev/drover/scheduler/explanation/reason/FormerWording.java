@@ -55,18 +55,7 @@ public enum FormerWording {
   /** The first row that has words for a reason counts. */
   private static final List<Row<?>> CLAUSES =
       List.of(
-          new Row<>(
-              RELEASE_0_2,
-              NeedsFencing.class,
-              (it, words) ->
-                  words.say("%s {has|have} to be fenced", it.node())
-                      + (!it.isAwaited()
-                          ? ", because " + it.reported()
-                          : " first"
-                              + (it.failures() == 0
-                                  ? ""
-                                  : ", which has failed "
-                                      + (it.failures() == 1 ? "once" : it.failures() + " times")))),
+          new Row<>(RELEASE_0_2, NeedsFencing.class, FormerWording::describeFencing),
           new Row<>(
               RELEASE_0_2, WasFenced.class, (it, words) -> words.of(Topic.OFFLINE.of(it.node()))),
           new Row<>(
@@ -86,10 +75,11 @@ public enum FormerWording {
                       : words.of(it.reason())),
           new Row<>(RELEASE_0_2, OwnRule.class, (it, words) -> words.of(it.conclusion())),
           new Row<>(
-              RELEASE_0_2, LocationBan.class, (it, words) -> words.locationBan(it, it.ruleId())),
-          new Row<>(RELEASE_0_2, Colocated.class, (it, words) -> words.byNode(it)),
-          new Row<>(
-              RELEASE_0_2, NegativeScore.class, (it, words) -> new ScoreWording(words).claim(it)),
+              RELEASE_0_2,
+              LocationBan.class,
+              (it, words) -> words.obstacles().locationBan(it, it.ruleId())),
+          new Row<>(RELEASE_0_2, Colocated.class, (it, words) -> words.obstacles().byNode(it)),
+          new Row<>(RELEASE_0_2, NegativeScore.class, (it, words) -> words.scores().claim(it)),
           new Row<>(
               RELEASE_0_4,
               CheckFailed.class,
@@ -97,18 +87,19 @@ public enum FormerWording {
           new Row<>(RELEASE_0_3, AfterEvent.class, (it, words) -> words.of(it.reason())),
           new Row<>(RELEASE_0_3, HeldAfterStop.class, (it, words) -> words.of(it.reason())),
           new Row<>(RELEASE_0_3, Occupied.class, (it, words) -> words.of(it.separation())),
-          new Row<>(RELEASE_0_3, Shortage.class, (it, words) -> words.shortage(it)),
+          new Row<>(RELEASE_0_3, Shortage.class, (it, words) -> words.obstacles().shortage(it)),
           new Row<>(RELEASE_0_3, FatalFailure.class, (it, words) -> words.of(it.consequence())),
           new Row<>(
               RELEASE_0_3,
               OwnRule.class,
-              (it, words) -> it.effect() == Effect.REPELS ? words.ownRule(it, Effect.BANS) : null),
+              (it, words) ->
+                  it.effect() == Effect.REPELS ? words.obstacles().ownRule(it, Effect.BANS) : null),
           new Row<>(
               RELEASE_0_3,
               Colocated.class,
               (it, words) ->
                   it.further() == null || it.further().link() == Link.PRIMARY_HELD
-                      ? words.colocation(it)
+                      ? words.obstacles().colocation(it)
                       : null),
           new Row<>(RELEASE_0_3, Outscored.class, (it, words) -> compare(it, "there", words)),
           new Row<>(
@@ -242,26 +233,44 @@ public enum FormerWording {
         .orElse(null);
   }
 
+  private static String describeFencing(NeedsFencing fencing, Wording words) {
+    String need = words.say("%s {has|have} to be fenced", fencing.node());
+    if (!fencing.isAwaited()) {
+      return need + ", because " + fencing.reported();
+    }
+    return switch (fencing.failures()) {
+      case 0 -> need + " first";
+      case 1 -> need + " first, which has failed once";
+      default -> need + " first, which has failed " + fencing.failures() + " times";
+    };
+  }
+
   private static @Nullable String describeNode(Via via, Wording words) {
     return switch (via.link()) {
       case FAILED_INTO_STANDBY -> words.of(Topic.STANDBY_AFTER_FAILURE.of(via.name()));
       case LOST_UNFENCED -> words.of(Topic.OFFLINE.of(via.name()));
       case MAY_STILL_RUN ->
           "it may still run on %s, which is lost".formatted(via.name())
-              + (via.reason() == Condition.NO_FENCING_DEVICE
-                  ? ": " + words.of(Condition.HELD_WITHOUT_FENCING)
-                  : via.all().anyMatch(Condition.NO_QUORUM::equals)
-                      ? ": " + words.of(Condition.NO_QUORUM)
-                      : " and is not fenced");
+              + describeMissingFencing(via, words);
       default -> null;
     };
+  }
+
+  private static String describeMissingFencing(Via via, Wording words) {
+    if (via.reason() == Condition.NO_FENCING_DEVICE) {
+      return ": " + words.of(Condition.HELD_WITHOUT_FENCING);
+    }
+    if (via.all().anyMatch(Condition.NO_QUORUM::equals)) {
+      return ": " + words.of(Condition.NO_QUORUM);
+    }
+    return " and is not fenced";
   }
 
   /** The move was that of the primary, if there is one. */
   private static String describeArrival(Arrived arrived, Wording words) {
     Reason present = arrived.reason().bare();
-    return (present instanceof Together together ? together.reason() : present)
-            instanceof Via primary
+    Reason cause = present instanceof Together together ? together.reason() : present;
+    return cause instanceof Via primary
         ? words.of(
             primary.link().to(primary.name(), new Arrived(arrived.moved(), primary.reason())))
         : words.of(arrived.moved()) + "; it stays, because " + words.of(present);
@@ -269,27 +278,23 @@ public enum FormerWording {
 
   private static String compare(Outscored scores, String place, Wording words) {
     NodeScore higher = scores.higher();
+    String kind = scores.contest() == Contest.PROMOTION ? "promotion " : "";
     String claim =
         scores.contest() == Contest.WAITING
             ? "it waits for other resources to move first, although its score on %s is higher"
                 .formatted(higher.node())
             : "its %sscore %s is the highest, %s compared with %s on %s"
                 .formatted(
-                    scores.contest() == Contest.PROMOTION ? "promotion " : "",
-                    place,
-                    higher.total(),
-                    scores.lower().total(),
-                    scores.lower().node());
+                    kind, place, higher.total(), scores.lower().total(), scores.lower().node());
     Factor against = scores.against();
-    return scores.decisive().isEmpty()
-        ? claim
-        : claim
-            + ", because of "
-            + words.list(
-                scores.decisive().stream()
-                    .map(factor -> withAmounts(factor, scores, words))
-                    .toList())
-            + (against == null ? "" : ", despite " + withAmounts(against, scores, words));
+    if (scores.decisive().isEmpty()) {
+      return claim;
+    }
+    return claim
+        + ", because of "
+        + words.list(
+            scores.decisive().stream().map(factor -> withAmounts(factor, scores, words)).toList())
+        + (against == null ? "" : ", despite " + withAmounts(against, scores, words));
   }
 
   private static String withAmounts(Factor factor, Outscored scores, Wording words) {
@@ -313,7 +318,7 @@ public enum FormerWording {
                 "; ",
                 (factor.isStickiness() && !factor.owners().isEmpty()
                         ? "the `resource-stickiness` of " + words.list(factor.owners())
-                        : new ScoreWording(words).describe(factor, factor.owners()))
+                        : words.scores().describe(factor, factor.owners()))
                     + " (",
                 ")"));
   }

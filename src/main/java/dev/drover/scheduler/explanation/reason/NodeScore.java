@@ -53,7 +53,8 @@ public record NodeScore(String unit, String node, Score total, List<Part> parts)
           origin == Origin.CONSTRAINT
               || origin == Origin.OWN_RULE
               || (isColocation() && !name.isEmpty());
-      return (origin == that.origin || (isColocation() && that.isColocation()))
+      boolean hasSameOrigin = origin == that.origin || (isColocation() && that.isColocation());
+      return hasSameOrigin
           && name.equals(that.name)
           && (isNamedSetting || (unit.equals(that.unit) && other.equals(that.other)));
     }

@@ -23,6 +23,14 @@ import org.jspecify.annotations.Nullable;
  * them. Nodes are given by name, and times in milliseconds since 1970.
  */
 public sealed interface Reason {
+  /** Selects today's words for this kind of reason. Only {@link Wording} calls this method. */
+  String clause(Wording wording);
+
+  /** Selects the noun phrase for the setting or rule that decided; empty if there is none. */
+  default Optional<String> decider(Wording wording) {
+    return wording.summaries().deciderOfCause(this);
+  }
+
   /** Returns the reasons that this one consists of or follows from. */
   default List<Reason> causes() {
     return List.of();
@@ -81,13 +89,33 @@ public sealed interface Reason {
   /** A reason with its evidence. */
   record Cited(
       Reason reason, List<Object> facts, List<StateReference> references, List<Remedy> remedies)
-      implements Derived {}
+      implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.clauses().of(this);
+    }
+  }
 
   /** A reason with the options behind it, each as {@code name=value}. */
-  record Configured(Reason reason, List<String> options) implements Derived {}
+  record Configured(Reason reason, List<String> options) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.clauses().of(this);
+    }
+  }
 
   /** A reason with details, such as the values that meet a condition. */
-  record Noted(Reason reason, List<Reason> notes) implements Derived {}
+  record Noted(Reason reason, List<Reason> notes) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.clauses().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.summaries().decider(this);
+    }
+  }
 
   /** A reason that needs no names. */
   enum Condition implements Reason {
@@ -136,11 +164,31 @@ public sealed interface Reason {
     SHUT_DOWN_OR_FENCED,
     NOT_STOPPED,
     MOVE_OUTWEIGHED,
-    PROMOTION_OUTWEIGHED
+    PROMOTION_OUTWEIGHED;
+
+    @Override
+    public String clause(Wording wording) {
+      return wording.clauses().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.summaries().decider(this);
+    }
   }
 
   /** A statement about nodes, resources or tickets, or a text that a rule has given. */
-  record About(Topic topic, List<String> names) implements Reason {}
+  record About(Topic topic, List<String> names) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.clauses().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.summaries().decider(this);
+    }
+  }
 
   /** Lists what an {@link About} can state. */
   enum Topic {
@@ -193,7 +241,12 @@ public sealed interface Reason {
   }
 
   /** A relation of nodes or resources to something else that has a name. */
-  record Between(Relation relation, List<String> names, String other) implements Reason {}
+  record Between(Relation relation, List<String> names, String other) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.clauses().of(this);
+    }
+  }
 
   /** Lists what a {@link Between} can state. */
   enum Relation {
@@ -247,6 +300,11 @@ public sealed interface Reason {
           && colocated.further() != null
           && colocated.further().link == Link.DEPENDENT_BANNED;
     }
+
+    @Override
+    public String clause(Wording wording) {
+      return wording.clauses().of(this);
+    }
   }
 
   /** Lists how a {@link Via} leads to the other resource or node. */
@@ -285,6 +343,11 @@ public sealed interface Reason {
     public List<Reason> causes() {
       return List.of(first, second);
     }
+
+    @Override
+    public String clause(Wording wording) {
+      return wording.clauses().of(this);
+    }
   }
 
   /** Lists how the second reason of a {@link Pair} relates to the first. */
@@ -310,6 +373,11 @@ public sealed interface Reason {
     public List<Reason> causes() {
       return List.copyOf(byName.values());
     }
+
+    @Override
+    public String clause(Wording wording) {
+      return wording.clauses().of(this);
+    }
   }
 
   /**
@@ -318,7 +386,12 @@ public sealed interface Reason {
    * @param resource null for the resource that is being explained
    */
   record Failure(@Nullable String resource, String task, String node, String error)
-      implements Reason {}
+      implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+  }
 
   /**
    * One of some health checks has failed on some nodes.
@@ -326,7 +399,12 @@ public sealed interface Reason {
    * @param resource null for the resource that is being explained
    */
   record CheckFailed(@Nullable String resource, List<String> checks, List<String> nodes)
-      implements Reason {}
+      implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.checks().of(this);
+    }
+  }
 
   /**
    * A resource was restarted after a failed check, and has not passed its checks since.
@@ -336,20 +414,45 @@ public sealed interface Reason {
    * @param isLoop whether the checks have failed more than once without a pass in between
    */
   record RestartedByCheck(CheckFailed failure, String error, long time, boolean isLoop)
-      implements Reason {}
+      implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.checks().of(this);
+    }
+  }
 
   /** A reason that ends at a colocation, and the user's rule that has placed its other resource. */
-  record RelatedRule(Reason reason, String other, String rule) implements Derived {}
+  record RelatedRule(Reason reason, String other, String rule) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.clauses().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.summaries().decider(this);
+    }
+  }
 
   /** The failures on a node. The last one is null if the history lacks it. */
-  record FailureCount(String node, int count, @Nullable Failure last) implements Reason {}
+  record FailureCount(String node, int count, @Nullable Failure last) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+  }
 
   /**
    * A single failure that decides by itself, whatever the threshold.
    *
    * @param consequence the ban or block that follows from it
    */
-  record FatalFailure(Reason reason, Reason consequence) implements Derived {}
+  record FatalFailure(Reason reason, Reason consequence) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+  }
 
   /** Lists what a conclusion does to a resource. */
   enum Effect {
@@ -364,7 +467,12 @@ public sealed interface Reason {
   }
 
   /** A reason that does not name the node from which it bans a resource or its promotion. */
-  record Banned(Reason reason, Effect effect, String node) implements Derived {}
+  record Banned(Reason reason, Effect effect, String node) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+  }
 
   /**
    * A conclusion of a user's rule.
@@ -383,40 +491,104 @@ public sealed interface Reason {
       @Nullable Long until,
       @Nullable Reason event,
       Reason conclusion)
-      implements Reason {}
+      implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.summaries().decider(this);
+    }
+  }
 
   /**
    * A location constraint that bans a resource or its promotion from a node.
    *
    * @param ruleId the id of the constraint's rule that holds, or else of the constraint
    */
-  record LocationBan(String id, String ruleId, Effect effect, String node) implements Reason {}
+  record LocationBan(String id, String ruleId, Effect effect, String node) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.summaries().decider(this);
+    }
+  }
 
   /** A command or constraint that contradicts a move. */
-  record Contradiction(String id, String resource, String node, boolean isBan) implements Reason {}
+  record Contradiction(String id, String resource, String node, boolean isBan) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+  }
 
   /** A part of a constraint's condition that holds. The value is that of the node's attribute. */
-  record ConditionMet(ConditionExpression test, @Nullable String value) implements Reason {}
+  record ConditionMet(ConditionExpression test, @Nullable String value) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+  }
 
   /** A node lacks these amounts of capacity, of which the given resources use some. */
-  record Shortage(String node, Map<String, Integer> missing, List<String> users)
-      implements Reason {}
+  record Shortage(String node, Map<String, Integer> missing, List<String> users) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.summaries().decider(this);
+    }
+  }
 
   /** An anti-colocated resource occupies a node, because a rule or option holds it there. */
   record Occupied(String node, String other, Reason hold) implements Reason {
     Reason separation() {
       return Relation.SEPARATED.of(node, other);
     }
+
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
   }
 
   /** Actions wait for each other. The rule is a user's that orders two of them, or empty. */
-  record Deadlock(List<Action> cycle, String rule) implements Reason {}
+  record Deadlock(List<Action> cycle, String rule) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+  }
 
   /** A resource restarts with a provider, which starts again after an event. */
-  record AfterEvent(Reason reason, Reason event) implements Derived {}
+  record AfterEvent(Reason reason, Reason event) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.events().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.summaries().decider(this);
+    }
+  }
 
   /** A resource has stopped for one reason, and a hold keeps it from starting again. */
-  record HeldAfterStop(Moved stop, Reason reason) implements Derived {}
+  record HeldAfterStop(Moved stop, Reason reason) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.events().of(this);
+    }
+  }
 
   /**
    * A mandatory colocation rules out a node.
@@ -442,21 +614,56 @@ public sealed interface Reason {
     public boolean leadsTo(Set<String> names) {
       return further == null ? names.contains(other) : further.leadsTo(names);
     }
+
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.summaries().decider(this);
+    }
   }
 
   /** A member of a cloned group cannot run on a node, so the group is not promoted there. */
-  record MemberBanned(String member, String node, Reason reason) implements Derived {}
+  record MemberBanned(String member, String node, Reason reason) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+  }
 
   /** An optional colocation with a promoted instance that is not met. */
-  record MissedPromotion(Colocation colocation, boolean hasInstance) implements Reason {}
+  record MissedPromotion(Colocation colocation, boolean hasInstance) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+  }
 
   /** A clone has fewer instances than an order requires. */
   record TooFewInstances(String name, int minimum, long running, List<Reason> causes)
-      implements Reason {}
+      implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+  }
 
   /** The action of another resource that comes first. The node is null if it has none. */
   record OtherAction(Progress progress, String task, String resource, @Nullable String node)
-      implements Reason {}
+      implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.obstacles().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.summaries().decider(this);
+    }
+  }
 
   /** Lists how far an {@link OtherAction} is. */
   enum Progress {
@@ -502,6 +709,16 @@ public sealed interface Reason {
       return Stream.concat(higher.parts().stream(), lower.parts().stream())
           .filter(part -> part.factor().equals(factor));
     }
+
+    @Override
+    public String clause(Wording wording) {
+      return wording.scores().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.scores().decider(this);
+    }
   }
 
   /** Lists what scores compete for. A resource that is waiting stays on the lower one. */
@@ -521,16 +738,41 @@ public sealed interface Reason {
     public boolean leadsTo(Set<String> names) {
       return names.contains(reason.end().name);
     }
+
+    @Override
+    public String clause(Wording wording) {
+      return wording.scores().of(this);
+    }
+
+    @Override
+    public Optional<String> decider(Wording wording) {
+      return wording.scores().decider(this);
+    }
   }
 
   /** The agent has set no promotion score on any of the nodes. */
-  record NoPromotionScore(String attribute, Each reason) implements Derived {}
+  record NoPromotionScore(String attribute, Each reason) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.scores().of(this);
+    }
+  }
 
   /** A score is negative. */
-  record NegativeScore(Contest contest, NodeScore score) implements Reason {}
+  record NegativeScore(Contest contest, NodeScore score) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.scores().of(this);
+    }
+  }
 
   /** The agent has set a negative promotion score. */
-  record NegativeAgentScore(String node, String attribute, Score score) implements Reason {}
+  record NegativeAgentScore(String node, String attribute, Score score) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.scores().of(this);
+    }
+  }
 
   /**
    * Two nodes have the same score.
@@ -539,10 +781,20 @@ public sealed interface Reason {
    * @param lacksStickiness whether the resource leaves the other node for that reason
    */
   record Tie(Contest contest, String other, Score score, boolean lacksStickiness, Reason reason)
-      implements Derived {}
+      implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.scores().of(this);
+    }
+  }
 
   /** A node wins a tie. */
-  record Wins(TieBreak tieBreak, String node) implements Reason {}
+  record Wins(TieBreak tieBreak, String node) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.scores().of(this);
+    }
+  }
 
   /** Lists what breaks ties. */
   enum TieBreak {
@@ -569,27 +821,60 @@ public sealed interface Reason {
       String reported,
       int failures,
       @Nullable Reason obstacle)
-      implements Derived {}
+      implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.events().of(this);
+    }
+  }
+
+  /** An obstacle that is worded only as a part of its {@link NeedsFencing}. */
+  sealed interface FencingObstacle extends Reason {
+    @Override
+    default String clause(Wording wording) {
+      throw new IllegalArgumentException("no words for " + this);
+    }
+  }
 
   /** Fencing fails. Without devices, it relies on the watchdog. The error may be empty. */
-  record FailedAttempts(List<String> devices, String error) implements Reason {}
+  record FailedAttempts(List<String> devices, String error) implements FencingObstacle {}
 
   /** No device can fence a node, for these reasons. */
-  record NoUsableDevice(List<Reason> causes) implements Reason {}
+  record NoUsableDevice(List<Reason> causes) implements FencingObstacle {}
 
   /** A node was fenced. */
-  record WasFenced(String node, Fencing fencing) implements Reason {}
+  record WasFenced(String node, Fencing fencing) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.events().of(this);
+    }
+  }
 
   /**
    * A past move or restart.
    *
    * @param event what preceded it; null if the move has its own reason, or if none is known
    */
-  record Moved(Move move, @Nullable Reason event) implements Reason {}
+  record Moved(Move move, @Nullable Reason event) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.events().of(this);
+    }
+  }
 
   /** A resource has moved or restarted, and stays for a reason of the present. */
-  record Arrived(Moved moved, Reason reason) implements Derived {}
+  record Arrived(Moved moved, Reason reason) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.events().of(this);
+    }
+  }
 
   /** A resource had its node before the others became unavailable. */
-  record ThereSince(long time, Reason reason) implements Derived {}
+  record ThereSince(long time, Reason reason) implements Derived {
+    @Override
+    public String clause(Wording wording) {
+      return wording.events().of(this);
+    }
+  }
 }

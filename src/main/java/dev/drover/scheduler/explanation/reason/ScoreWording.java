@@ -20,66 +20,80 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Puts the reasons about scores into words. Amounts are left to the table of scores. */
-record ScoreWording(Wording wording) {
-  String of(Reason reason) {
-    if (reason instanceof Outscored scores) {
-      String claim =
-          switch (scores.contest()) {
-            case PLACEMENT -> "its score there is the highest";
-            case PROMOTION -> "its promotion score there is the highest";
-            case WAITING ->
-                "it waits for other resources to move first, although its score on %s is higher"
-                    .formatted(scores.higher().node());
-          };
-      return claim + factors(scores, scores.higher().unit());
-    } else if (reason instanceof Together together) {
-      Outscored scores = together.find(Outscored.class).orElseThrow();
-      Via primary = together.reason().end();
-      String claim =
-          scores.higher().unit().equals(together.unit())
-              ? together.unit() + " as a whole scores highest there"
-              : "it scores highest there together with "
-                  + (primary.link() == Link.PROMOTED_THERE ? "the promoted instance of " : "")
-                  + primary.name();
-      String comparison = claim + factors(scores, together.unit());
-      return together
-          .find(Each.class)
-          .map(obstacles -> afterObstacles(primary, obstacles, comparison))
-          .orElse(comparison);
-    } else if (reason instanceof NegativeScore negative) {
-      NodeScore score = negative.score();
-      List<String> parts =
-          score.parts().stream()
-              .filter(part -> part.score().isNegative())
-              .map(
-                  part ->
-                      separationOf(part)
-                          .map(Phrases::of)
-                          .orElseGet(() -> describe(part, score.unit(), List.of())))
-              .distinct()
-              .limit(wording.length().maxClauses)
-              .toList();
-      return claim(negative) + (parts.isEmpty() ? "" : ", because of " + wording.list(parts));
-    } else if (reason instanceof NegativeAgentScore agent) {
-      return wording.say(
-          "its agent has set a negative promotion score on %s (%s=%s)",
-          agent.node(), agent.attribute(), agent.score());
-    } else if (reason instanceof NoPromotionScore missing) {
-      return "no node has a promotion score, because its agent has not set `%s` on %s"
-          .formatted(
-              missing.attribute(), wording.list(List.copyOf(missing.reason().byName().keySet())));
-    } else if (reason instanceof Tie tie) {
-      return "%s has the same %sscore of %s, %sand %s"
-          .formatted(
-              tie.other(),
-              tie.contest() == Contest.PROMOTION ? "promotion " : "",
-              tie.score(),
-              tie.lacksStickiness() ? "no `resource-stickiness` keeps it there, " : "",
-              wording.of(tie.reason()));
-    } else if (reason instanceof Wins wins) {
-      return Phrases.of(wins.tieBreak()).formatted(wins.node());
-    }
-    throw new IllegalArgumentException("no words for " + reason);
+final class ScoreWording {
+  private final Wording wording;
+
+  ScoreWording(Wording wording) {
+    this.wording = wording;
+  }
+
+  String of(Outscored scores) {
+    String claim =
+        switch (scores.contest()) {
+          case PLACEMENT -> "its score there is the highest";
+          case PROMOTION -> "its promotion score there is the highest";
+          case WAITING ->
+              "it waits for other resources to move first, although its score on %s is higher"
+                  .formatted(scores.higher().node());
+        };
+    return claim + factors(scores, scores.higher().unit());
+  }
+
+  String of(Together together) {
+    Outscored scores = together.find(Outscored.class).orElseThrow();
+    Via primary = together.reason().end();
+    String role = primary.link() == Link.PROMOTED_THERE ? "the promoted instance of " : "";
+    String claim =
+        scores.higher().unit().equals(together.unit())
+            ? together.unit() + " as a whole scores highest there"
+            : "it scores highest there together with " + role + primary.name();
+    String comparison = claim + factors(scores, together.unit());
+    return together
+        .find(Each.class)
+        .map(obstacles -> afterObstacles(primary, obstacles, comparison))
+        .orElse(comparison);
+  }
+
+  String of(NegativeScore negative) {
+    NodeScore score = negative.score();
+    List<String> parts =
+        score.parts().stream()
+            .filter(part -> part.score().isNegative())
+            .map(
+                part ->
+                    separationOf(part)
+                        .map(Phrases::of)
+                        .orElseGet(() -> describe(part, score.unit(), List.of())))
+            .distinct()
+            .limit(wording.length().maxClauses)
+            .toList();
+    return claim(negative) + (parts.isEmpty() ? "" : ", because of " + wording.list(parts));
+  }
+
+  String of(NegativeAgentScore agent) {
+    return wording.say(
+        "its agent has set a negative promotion score on %s (%s=%s)",
+        agent.node(), agent.attribute(), agent.score());
+  }
+
+  String of(NoPromotionScore missing) {
+    return "no node has a promotion score, because its agent has not set `%s` on %s"
+        .formatted(
+            missing.attribute(), wording.list(List.copyOf(missing.reason().byName().keySet())));
+  }
+
+  String of(Tie tie) {
+    return "%s has the same %sscore of %s, %sand %s"
+        .formatted(
+            tie.other(),
+            tie.contest() == Contest.PROMOTION ? "promotion " : "",
+            tie.score(),
+            tie.lacksStickiness() ? "no `resource-stickiness` keeps it there, " : "",
+            wording.of(tie.reason()));
+  }
+
+  String of(Wins wins) {
+    return Phrases.of(wins.tieBreak()).formatted(wins.node());
   }
 
   /**
@@ -169,42 +183,51 @@ record ScoreWording(Wording wording) {
         factors.stream().filter(Factor::isStickiness).map(Factor::unit).distinct().toList();
     List<String> others = sticky.stream().filter(each -> !each.equals(unit)).toList();
     Factor first = factors.stream().filter(Factor::isStickiness).findFirst().orElse(factors.get(0));
-    String stickiness =
-        !sticky.contains(unit)
-            ? stickinessOf(first, wording.list(others))
-            : Phrases.of(first) + (others.isEmpty() ? "" : " and that of " + wording.list(others));
+    String stickiness;
+    if (!sticky.contains(unit)) {
+      stickiness = stickinessOf(first, wording.list(others));
+    } else if (others.isEmpty()) {
+      stickiness = Phrases.of(first);
+    } else {
+      stickiness = Phrases.of(first) + " and that of " + wording.list(others);
+    }
     return Wording.join(
         factors.stream()
-            .map(
-                factor ->
-                    factor.isStickiness()
-                        ? stickiness
-                        : Phrases.of(factor)
-                            + (factor.unit().equals(unit) || factor.origin() == Origin.AGENT
-                                ? ""
-                                : " for " + factor.unit()))
+            .map(factor -> factor.isStickiness() ? stickiness : withOwner(factor, unit))
             .distinct()
             .limit(wording.length().maxClauses)
             .toList(),
         " and ");
   }
 
+  /** Names a factor, and the resource that it belongs to unless that is obvious. */
+  private static String withOwner(Factor factor, String unit) {
+    boolean isObvious = factor.unit().equals(unit) || factor.origin() == Origin.AGENT;
+    return isObvious ? Phrases.of(factor) : Phrases.of(factor) + " for " + factor.unit();
+  }
+
   /** Returns a row of the table of a unit's scores. Its own members are named one by one. */
   String describe(Part part, String unit, List<String> scored) {
     Factor factor = part.factor();
-    List<String> owners =
-        factor.owners().isEmpty()
-            ? scored
-            : factor.unit().equals(unit) ? factor.owners() : List.of(factor.unit());
+    List<String> owners;
+    if (factor.owners().isEmpty()) {
+      owners = scored;
+    } else if (factor.unit().equals(unit)) {
+      owners = factor.owners();
+    } else {
+      owners = List.of(factor.unit());
+    }
     return Wording.note(describe(factor, owners), wording.notes(part.notes()));
   }
 
   String describe(Factor factor, List<String> owners) {
-    return owners.isEmpty()
-        ? Phrases.of(factor)
-        : factor.isStickiness()
-            ? stickinessOf(factor, wording.list(owners))
-            : Phrases.of(factor) + " for " + wording.list(owners);
+    if (owners.isEmpty()) {
+      return Phrases.of(factor);
+    }
+    if (factor.isStickiness()) {
+      return stickinessOf(factor, wording.list(owners));
+    }
+    return Phrases.of(factor) + " for " + wording.list(owners);
   }
 
   private static String stickinessOf(Factor factor, String owners) {

@@ -58,7 +58,7 @@ public final class Sentences {
 
   /** Returns only the setting, rule or event that decided, for a cell of a table. */
   public static String brief(Reason reason) {
-    return fit(wording -> wording.brief(reason), MAX_BRIEF_WORDS);
+    return fit(wording -> wording.summaries().brief(reason), MAX_BRIEF_WORDS);
   }
 
   /** Returns a line with the reason for a resource's place. */
@@ -68,7 +68,7 @@ public final class Sentences {
 
   /** Returns a sentence about a past move or restart. */
   public static String past(String subject, Moved moved) {
-    return Wording.FULL.past(subject, moved);
+    return Wording.FULL.events().past(subject, moved);
   }
 
   /** Returns a sentence about the last fencing of a node, with its result. */
@@ -79,7 +79,14 @@ public final class Sentences {
   /** Returns why a move or ban has no effect. */
   public static String ineffectiveMove(
       String resource, String node, boolean hasRole, boolean isPlaced, Reason reason) {
-    String verb = hasRole ? "stays on" : isPlaced ? "is not promoted on" : "does not move to";
+    String verb;
+    if (hasRole) {
+      verb = "stays on";
+    } else if (isPlaced) {
+      verb = "is not promoted on";
+    } else {
+      verb = "does not move to";
+    }
     return "`%s` %s `%s` for now: %s".formatted(resource, verb, node, clause(reason));
   }
 
@@ -87,7 +94,7 @@ public final class Sentences {
    * Returns words such as {@code because of the rule "…"}, which stay true when the reason is gone.
    */
   public static String toRemember(Reason reason) {
-    return fit(wording -> wording.toRemember(reason), MAX_REMEMBERED_WORDS);
+    return fit(wording -> wording.summaries().toRemember(reason), MAX_REMEMBERED_WORDS);
   }
 
   /**
