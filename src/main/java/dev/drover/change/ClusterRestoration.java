@@ -37,7 +37,7 @@ import java.util.function.Consumer;
  * Makes the changes that a restore needs. Meanwhile the cluster is in maintenance, because a part
  * of them could start a resource that the rest keeps stopped.
  */
-public record ClusterRestoration(ClusterStore store, ClusterBackup backup, Consumer<String> warn) {
+public final class ClusterRestoration {
   private static final ConfigurationOverride MAINTENANCE =
       new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "maintenance-mode", "true");
 
@@ -46,6 +46,16 @@ public record ClusterRestoration(ClusterStore store, ClusterBackup backup, Consu
 
   /** The shortest time for which an override can be made. */
   private static final long MIN_OVERRIDE_MS = 1000;
+
+  private final ClusterStore store;
+  private final ClusterBackup backup;
+  private final Consumer<String> warn;
+
+  public ClusterRestoration(ClusterStore store, ClusterBackup backup, Consumer<String> warn) {
+    this.store = store;
+    this.backup = backup;
+    this.warn = warn;
+  }
 
   /** Previews, judges and restores the backup. The notes of the result describe what differs. */
   public Outcome send(Mode mode) throws IOException, InputException {

@@ -20,7 +20,15 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /** Waits until a running cluster has carried out a change, and reports where resources run. */
-public record ClusterWait(ClusterStore store) {
+public final class ClusterWait {
+  private static final String MONITORING = "Monitoring";
+
+  private final ClusterStore store;
+
+  public ClusterWait(ClusterStore store) {
+    this.store = store;
+  }
+
   /**
    * Where the resources of a change run.
    *
@@ -31,8 +39,6 @@ public record ClusterWait(ClusterStore store) {
    */
   public record Outcome(
       List<String> lines, boolean isAsConfigured, boolean isCertain, Map<String, Role> roles) {}
-
-  private static final String MONITORING = "Monitoring";
 
   /**
    * Waits until nothing is left to do.

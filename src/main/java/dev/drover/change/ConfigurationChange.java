@@ -17,7 +17,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Applies an edit to the configuration of a file or cluster. */
-public record ConfigurationChange(ConfigurationStore store, Mode mode) {
+public final class ConfigurationChange {
+  static final String SIMULATED = "nothing was changed: this is a simulation";
+
+  public static final String UNCHANGED = "nothing to change";
+
+  private static final int MAX_ATTEMPTS = 5;
+
+  private final ConfigurationStore store;
+  private final Mode mode;
+
+  public ConfigurationChange(ConfigurationStore store, Mode mode) {
+    this.store = store;
+    this.mode = mode;
+  }
+
   /**
    * How to apply an edit.
    *
@@ -29,11 +43,22 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
     public static final Mode PLAIN = new Mode(false, false, false);
   }
 
+  /** Lists how a change can end. */
+  public enum Status {
+    /** The change was made. */
+    APPLIED,
+    /** The change is possible, but was only simulated. */
+    SIMULATED,
+    /** There was nothing to change. */
+    UNCHANGED,
+    /** The change was rejected, or the cluster did not confirm it. */
+    FAILED
+  }
+
   /**
    * The outcome of a change.
    *
    * @param exitCode 0 if the change succeeded, or is possible
-   * @param isApplied whether the configuration was replaced
    * @param message the result in one line, or why the change was rejected
    * @param effect what the cluster does because of the change; empty if unknown
    * @param preview the same for programs; null if unknown
@@ -43,29 +68,34 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
    */
   public record Result(
       int exitCode,
-      boolean isApplied,
+      Status status,
       String message,
       String effect,
       @Nullable ChangePreview preview,
       List<String> notes,
       Set<String> subjects,
       ConfigurationText configuration) {
+    /** Returns whether the configuration was replaced. */
+    public boolean isApplied() {
+      return status == Status.APPLIED;
+    }
+
     /** Returns whether something was changed, or would be without the simulation. */
     public boolean isChange() {
-      return isApplied || message.equals(SIMULATED);
+      return status == Status.APPLIED || status == Status.SIMULATED;
     }
 
     Result with(Set<String> resources, ConfigurationText after) {
-      return new Result(exitCode, isApplied, message, effect, preview, notes, resources, after);
+      return new Result(exitCode, status, message, effect, preview, notes, resources, after);
     }
   }
 
   /** The parts of a {@link Result} that are known before the change is tried. */
   record Target(ConfigurationText configuration, Set<String> subjects, List<String> notes) {
-    private Result toResult(CommandResponse response, boolean isApplied, CommandResponse preview) {
+    private Result toResult(CommandResponse response, Status status, CommandResponse preview) {
       return new Result(
           response.exitCode(),
-          isApplied,
+          status,
           FailedCommandException.describe(response),
           preview.succeeded() ? preview.text().stripTrailing() : "",
           preview.result().preview(),
@@ -82,12 +112,6 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
 
   private record EditedText(
       ConfigurationText configuration, ClusterDocument document, boolean isForAdministrators) {}
-
-  static final String SIMULATED = "nothing was changed: this is a simulation";
-
-  public static final String UNCHANGED = "nothing to change";
-
-  private static final int MAX_ATTEMPTS = 5;
 
   /** Applies an edit. Starts again if the configuration changes concurrently. */
   public Result run(ConfigurationEdit edit) throws IOException, InputException {
@@ -163,12 +187,12 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
     if (!mode.isSimulation) {
       store.requireCurrent();
     }
-    return target.toResult(CommandResponse.ok(UNCHANGED), false, effect);
+    return target.toResult(CommandResponse.ok(UNCHANGED), Status.UNCHANGED, effect);
   }
 
   /** Reports that a change was rejected before its preview. */
   Result rejected(Target target, CommandResponse rejection) {
-    return target.toResult(rejection, false, CommandResponse.ok(""));
+    return target.toResult(rejection, Status.FAILED, CommandResponse.ok(""));
   }
 
   /**
@@ -190,12 +214,14 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
       verdict = checks.findRejection().filter(rejection -> mode.isSafe).orElse(verdict);
     }
     if (!verdict.succeeded()) {
-      return target.toResult(verdict, false, effect);
+      return target.toResult(verdict, Status.FAILED, effect);
     } else if (commit == null) {
       return unchanged(target, effect);
+    } else if (mode.isSimulation) {
+      return target.toResult(CommandResponse.ok(SIMULATED), Status.SIMULATED, effect);
     }
-    CommandResponse response = mode.isSimulation ? CommandResponse.ok(SIMULATED) : commit.run();
-    return target.toResult(response, response.succeeded() && !mode.isSimulation, effect);
+    CommandResponse response = commit.run();
+    return target.toResult(response, response.succeeded() ? Status.APPLIED : Status.FAILED, effect);
   }
 
   private static EditedText edit(ConfigurationText before, ConfigurationEdit edit)

@@ -28,13 +28,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Implements {@code --safe}: rejects a change unless it is known to disturb no other resource.
- *
- * @param subjects the resources that the command names, with their members
- */
-public record DisturbanceCheck(Set<String> subjects) {
+/** Implements {@code --safe}: rejects a change unless it is known to disturb no other resource. */
+public final class DisturbanceCheck {
   private static final int MAX_TRANSITIONS = 10;
+
+  /** The resources that the command names, with their members. */
+  private final Set<String> subjects;
+
+  public DisturbanceCheck(Set<String> subjects) {
+    this.subjects = subjects;
+  }
 
   /**
    * A state in which nothing is left to do.

@@ -16,13 +16,24 @@ import org.jspecify.annotations.Nullable;
  * earliest request in the log wins. Only the winner marks the others as outdated, so simultaneous
  * calls never ban both. Requests and marks are overrides of node attributes, which outlast a move,
  * {@code resource clear} and a new file. An interrupted call can be repeated.
- *
- * @param site of the node that calls the handler
- * @param resource the name in DRBD's configuration
  */
-public record DrbdFencing(ClusterStore store, SiteConfiguration site, String resource) {
+public final class DrbdFencing {
   private static final String REQUEST = "drbd-writer-";
   private static final String OUTDATED = "drbd-outdated-";
+
+  private final ClusterStore store;
+
+  /** The site configuration of the node that calls the handler. */
+  private final SiteConfiguration site;
+
+  /** The name in DRBD's configuration. */
+  private final String resource;
+
+  public DrbdFencing(ClusterStore store, SiteConfiguration site, String resource) {
+    this.store = store;
+    this.site = site;
+    this.resource = resource;
+  }
 
   /** Returns whether an override is a request or a mark, and so describes the present disks. */
   static boolean isMark(ConfigurationOverride override) {

@@ -19,7 +19,12 @@ import java.util.Set;
  * Checks the parameters in a changed file with the metadata of the agents on this machine. An agent
  * that is not installed here may still be on the nodes of the cluster.
  */
-public record LocalParameterCheck(AgentCatalogue agents) {
+public final class LocalParameterCheck {
+  private final AgentCatalogue agents;
+
+  public LocalParameterCheck(AgentCatalogue agents) {
+    this.agents = agents;
+  }
 
   /**
    * What a check has found.

@@ -110,11 +110,14 @@ public record LocationChange(LocationRequest request) {
                       String.valueOf(request.score()))
                   .withRole(request.role()));
     }
-    return request.role() == null
-        && (node == null || configuration.findNode(node).isPresent())
-        && // A leader of an older release does not name the nodes.
+    if (request.role() != null || (node != null && configuration.findNode(node).isEmpty())) {
+      return false;
+    }
+    // A leader of an older release does not name the nodes.
+    boolean mayClearLocation =
         locations.stream()
-            .noneMatch(each -> each.name().isEmpty() || request.clears(each.name(), each.role()))
+            .anyMatch(each -> each.name().isEmpty() || request.clears(each.name(), each.role()));
+    return !mayClearLocation
         && PacemakerMoves.findIds(configuration, request.resource(), request::clears).isEmpty();
   }
 

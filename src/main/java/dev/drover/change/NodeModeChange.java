@@ -33,7 +33,8 @@ public record NodeModeChange(NodeMode nodeMode, boolean isOn, List<String> nodes
   @Override
   public void apply(ClusterDocument document) throws InputException {
     NodeChanges changes = new NodeChanges(document);
-    for (String node : nodes.isEmpty() ? changes.names() : nodes) {
+    List<String> selected = nodes.isEmpty() ? changes.names() : nodes;
+    for (String node : selected) {
       changes.changeAttributes(node, Map.of(nodeMode.attribute(), isOn ? "on" : ""));
     }
   }

@@ -80,9 +80,10 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
    * user has called it.
    */
   public static String withExtension(String name, String text) {
-    return InputFile.isXml(text) == ConfigurationTextReader.isCibName(name)
-        ? name
-        : name + (InputFile.isXml(text) ? ".xml" : ".yaml");
+    if (InputFile.isXml(text) == ConfigurationTextReader.isCibName(name)) {
+      return name;
+    }
+    return name + (InputFile.isXml(text) ? ".xml" : ".yaml");
   }
 
   /** Returns the name of a file with this text. */

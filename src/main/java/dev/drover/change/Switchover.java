@@ -1,6 +1,7 @@
 package dev.drover.change;
 
 import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.ConfigurationChange.Status;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.JsonResponse;
@@ -118,20 +119,21 @@ public final class Switchover {
   public Result toUnchangedResult() throws IOException, InputException {
     String message =
         progress.hasEnded() ? ConfigurationChange.UNCHANGED : ConfigurationChange.SIMULATED;
-    return toResult(CommandResponse.OK, false, message, List.of(progress.text()), report.effect());
+    Status status = progress.hasEnded() ? Status.UNCHANGED : Status.SIMULATED;
+    return toResult(CommandResponse.OK, status, message, List.of(progress.text()), report.effect());
   }
 
   /** Returns the result of a switchover that has ended. */
   public Result toResult(int exitCode, String message) throws IOException, InputException {
-    return toResult(exitCode, true, message, List.of(), "");
+    return toResult(exitCode, Status.APPLIED, message, List.of(), "");
   }
 
   private Result toResult(
-      int exitCode, boolean isApplied, String message, List<String> notes, String effect)
+      int exitCode, Status status, String message, List<String> notes, String effect)
       throws IOException, InputException {
     return new Result(
         exitCode,
-        isApplied,
+        status,
         message,
         effect.stripTrailing(),
         report.preview(),

@@ -42,10 +42,14 @@ public final class InputException extends Exception {
 
     @Override
     public String toString() {
-      String where =
-          line == 0
-              ? source
-              : column == 0 ? source + ":" + line : source + ":" + line + ":" + column;
+      String where;
+      if (line == 0) {
+        where = source;
+      } else if (column == 0) {
+        where = source + ":" + line;
+      } else {
+        where = source + ":" + line + ":" + column;
+      }
       String shown = shorten(found.toString());
       // A description that quotes words itself needs no further quotes.
       String quotedFound =

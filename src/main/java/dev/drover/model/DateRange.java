@@ -25,10 +25,14 @@ public record DateRange(int low, int high) {
     }
     int low = matcher.group(1) == null ? 0 : Integer.parseInt(matcher.group(1));
     boolean isOpenEnded = matcher.group(2) != null;
-    int high =
-        matcher.group(3) != null
-            ? Integer.parseInt(matcher.group(3))
-            : isOpenEnded ? Integer.MAX_VALUE : low;
+    int high;
+    if (matcher.group(3) != null) {
+      high = Integer.parseInt(matcher.group(3));
+    } else if (isOpenEnded) {
+      high = Integer.MAX_VALUE;
+    } else {
+      high = low;
+    }
     return Optional.of(new DateRange(low, high));
   }
 

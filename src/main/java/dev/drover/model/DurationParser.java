@@ -47,9 +47,10 @@ public final class DurationParser {
       return ZERO;
     }
     Duration duration = text.isEmpty() ? null : parse(text).orElse(null);
-    return duration == null
-        ? OptionalLong.empty()
-        : OptionalLong.of(duration.compareTo(MAXIMUM) > 0 ? MAXIMUM_MILLIS : duration.toMillis());
+    if (duration == null) {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(duration.compareTo(MAXIMUM) > 0 ? MAXIMUM_MILLIS : duration.toMillis());
   }
 
   /**

@@ -78,7 +78,10 @@ public record Score(int value) implements Comparable<Score> {
    * −INFINITY outweighs +INFINITY, and that any number of finite scores.
    */
   public long wide() {
-    return isMinusInfinity() ? -1_000_000_000_000_000L : isInfinity() ? 1_000_000_000_000L : value;
+    if (isMinusInfinity()) {
+      return -1_000_000_000_000_000L;
+    }
+    return isInfinity() ? 1_000_000_000_000L : value;
   }
 
   /** The same strength in the other direction. */
@@ -114,6 +117,9 @@ public record Score(int value) implements Comparable<Score> {
 
   @Override
   public String toString() {
-    return isInfinity() ? "INFINITY" : isMinusInfinity() ? "-INFINITY" : Integer.toString(value);
+    if (isInfinity()) {
+      return "INFINITY";
+    }
+    return isMinusInfinity() ? "-INFINITY" : Integer.toString(value);
   }
 }

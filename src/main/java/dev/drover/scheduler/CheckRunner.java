@@ -13,16 +13,21 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the rules of the stage {@code 8-verify} on all facts of a decision.
- *
- * @param allFacts decides again, and adds the facts of that decision to the reported ones
- */
-record CheckRunner(RuleEngine rules, UnaryOperator<List<Object>> allFacts)
-    implements ConfigurationChecks {
+/** Runs the rules of the stage {@code 8-verify} on all facts of a decision. */
+final class CheckRunner implements ConfigurationChecks {
   private static final Pattern REPORTED_FACT =
       Pattern.compile(
           "\\b(?:AdvisedTimeout|MigratedAgent|MissingAgent|MissingSecretFile|ParameterMistake|ReportedUnit|StartedByOtherUnit|StartsAtBoot|WithoutReach)\\s*\\(");
+
+  private final RuleEngine rules;
+
+  /** Decides again, and adds the facts of that decision to the reported ones. */
+  private final UnaryOperator<List<Object>> allFacts;
+
+  CheckRunner(RuleEngine rules, UnaryOperator<List<Object>> allFacts) {
+    this.rules = rules;
+    this.allFacts = allFacts;
+  }
 
   @Override
   public Result run(List<Object> reportedFacts) {

@@ -20,8 +20,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Inserts the facts that keep resources from starting while their policy fails. */
-record PolicyGuard(RuleSession session, GuardedResources guarded) {
+final class PolicyGuard {
   static final String REASON = "the failed policy";
+
+  private final RuleSession session;
+  private final GuardedResources guarded;
+
+  PolicyGuard(RuleSession session, GuardedResources guarded) {
+    this.session = session;
+    this.guarded = guarded;
+  }
 
   /** Returns the guarded resources. A name that does not exist may mean any service. */
   Stream<Resource> select() {

@@ -147,7 +147,15 @@ public final class Scheduler {
   }
 
   /** Decides with the rules of a scheduler, and records what explains the decision. */
-  private record TracerAtTime(Scheduler scheduler, Instant now) implements DecisionTracer {
+  private static final class TracerAtTime implements DecisionTracer {
+    private final Scheduler scheduler;
+    private final Instant now;
+
+    TracerAtTime(Scheduler scheduler, Instant now) {
+      this.scheduler = scheduler;
+      this.now = now;
+    }
+
     @Override
     public DecisionTrace trace(ClusterState state) {
       FinishedDecision finished =

@@ -30,17 +30,30 @@ final class ConnectionModel {
     boolean isNew =
         scenario.cluster().status().nodes().stream().allMatch(node -> node.history().isEmpty());
     return !names.isEmpty()
-        && start.assessment().nodes().stream()
+        && startsSettled(start, names, isNew)
+        && !involvesConnections(scenario, names);
+  }
+
+  /** Returns whether nothing stops at first, and each node that is no member can be a worker. */
+  private static boolean startsSettled(Decision start, Set<String> names, boolean isNew) {
+    return start.assessment().nodes().stream()
             .filter(node -> node.kind() != NodeKind.MEMBER)
             .allMatch(node -> names.contains(node.name()) && (isNew || node.online()))
-        && start.transition().executedActions().stream().noneMatch(each -> each.task() == Task.STOP)
-        && scenario
+        && start.transition().executedActions().stream()
+            .noneMatch(each -> each.task() == Task.STOP);
+  }
+
+  /** Returns whether a scenario expects an action of a connection, or has an event for one. */
+  private static boolean involvesConnections(Scenario scenario, Set<String> names) {
+    boolean expectsAction =
+        scenario
             .allExpectations()
             .flatMap(ConnectionModel::expectedActions)
-            .noneMatch(each -> each.type() != ActionType.FENCE && names.contains(each.target()))
-        && scenario.steps().stream()
+            .anyMatch(each -> each.type() != ActionType.FENCE && names.contains(each.target()));
+    return expectsAction
+        || scenario.steps().stream()
             .flatMap(step -> step.events().stream())
-            .noneMatch(event -> affects(event, names));
+            .anyMatch(event -> affects(event, names));
   }
 
   private static Stream<ActionPattern> expectedActions(Expectation expectation) {

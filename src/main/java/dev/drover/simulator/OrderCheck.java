@@ -175,8 +175,10 @@ final class OrderCheck {
   /** An operation whose result is lost has ended with its node, or was cancelled. */
   private static boolean isTooEarly(Operation first, Operation next) {
     boolean isSameTransition = first.round == next.round;
-    return (isSameTransition || !first.performed.isResultLost())
-        && (next.performed.startTime().isBefore(first.performed.endTime())
-            || (isSameTransition && !first.performed.succeeded()));
+    if (!isSameTransition && first.performed.isResultLost()) {
+      return false;
+    }
+    boolean startsBeforeEnd = next.performed.startTime().isBefore(first.performed.endTime());
+    return startsBeforeEnd || (isSameTransition && !first.performed.succeeded());
   }
 }

@@ -74,11 +74,15 @@ final class PerformedActionLog {
       return action.kind() == ExecutorKind.FENCE && actionPattern.target().equals(action.node());
     }
     String resource = action.resource();
-    return resource != null
-        && (actionPattern.target().equals(serviceName)
-            || services.stream().anyMatch(service -> ServiceNames.isInstanceOf(resource, service)))
-        && (actionPattern.node() == null || actionPattern.node().equals(action.node()))
-        && matchesTask(actionPattern.type(), action);
+    if (resource == null) {
+      return false;
+    }
+    boolean matchesResource =
+        actionPattern.target().equals(serviceName)
+            || services.stream().anyMatch(service -> ServiceNames.isInstanceOf(resource, service));
+    boolean matchesNode =
+        actionPattern.node() == null || actionPattern.node().equals(action.node());
+    return matchesResource && matchesNode && matchesTask(actionPattern.type(), action);
   }
 
   private static boolean matchesTask(ActionPattern.ActionType type, Action action) {

@@ -17,13 +17,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Checks which services run on the same node, or on nodes that have something in common.
- *
- * @param time the time for which conditional node attributes are read
- * @param reportedNodes the nodes with the attributes that were reported for them
- */
-record SharedNodeChecks(Configuration configuration, Instant time, List<NodeState> reportedNodes) {
+/** Checks which services run on the same node, or on nodes that have something in common. */
+final class SharedNodeChecks {
+  private final Configuration configuration;
+
+  /** The time for which conditional node attributes are read. */
+  private final Instant time;
+
+  /** The nodes with the attributes that were reported for them. */
+  private final List<NodeState> reportedNodes;
+
+  SharedNodeChecks(Configuration configuration, Instant time, List<NodeState> reportedNodes) {
+    this.configuration = configuration;
+    this.time = time;
+    this.reportedNodes = reportedNodes;
+  }
 
   /** Describes two parts of the resources that run together; empty if there are none. */
   Optional<String> findTogether(

@@ -86,8 +86,7 @@ final class SplitGroupCheck {
             .filter(host -> host.uncleanReason() == null)
             .filter(host -> host.online() || !member.activeOn().contains(node))
             .isEmpty();
-    return !isLost
-        && ((placement != null && node.equals(placement.node()))
-            || (member.activeOn().contains(node) && !isStopped));
+    boolean isPlacedThere = placement != null && node.equals(placement.node());
+    return !isLost && (isPlacedThere || (member.activeOn().contains(node) && !isStopped));
   }
 }

@@ -17,17 +17,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Writes the output of {@code cluster verify}.
- *
- * @param mistakes the parts of the configuration that its reader found to have no effect
- */
-public record VerificationReport(
-    Verification verification, List<String> mistakes, StatePositionFinder positions) {
+/** Writes the output of {@code cluster verify}. */
+public final class VerificationReport {
   private static final int FORMAT = 1;
 
   /** The most findings that are listed; the others are counted. */
   private static final int MAX_FINDINGS = 500;
+
+  private final Verification verification;
+
+  /** The parts of the configuration that its reader found to have no effect. */
+  private final List<String> mistakes;
+
+  private final StatePositionFinder positions;
+
+  public VerificationReport(
+      Verification verification, List<String> mistakes, StatePositionFinder positions) {
+    this.verification = verification;
+    this.mistakes = mistakes;
+    this.positions = positions;
+  }
 
   /** Returns the text of each warning that is listed. */
   public List<String> warnings() {

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Adds, changes and removes the alerts of a cluster file, and their recipients. */
-public record AlertChanges(ClusterDocument document) {
+public final class AlertChanges {
   /** The words that begin a part of the settings of an alert. */
   public static final List<String> KEYWORDS =
       List.of("options", "meta", "select", "attributes", "recipients");
@@ -26,6 +26,12 @@ public record AlertChanges(ClusterDocument document) {
   private static final String RECIPIENT = "recipient";
   private static final List<String> KEYS =
       List.of(NAME, RECIPIENT, PATH, OPTIONS, PARAMETERS, "select", "attributes", RECIPIENTS);
+
+  private final ClusterDocument document;
+
+  public AlertChanges(ClusterDocument document) {
+    this.document = document;
+  }
 
   /**
    * Adds an alert.

@@ -10,7 +10,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Turns resources into clones, and back. */
-public record CloneChanges(ClusterDocument document) {
+public final class CloneChanges {
+  private final ClusterDocument document;
+
+  public CloneChanges(ClusterDocument document) {
+    this.document = document;
+  }
+
   /** The words that ask for a clone. */
   public enum Style {
     CLONE("-clone"),

@@ -262,8 +262,7 @@ public final class ClusterDocument {
   public List<String> expandTags(List<String> names) throws InputException {
     Set<String> expanded = new LinkedHashSet<>();
     for (String each : names) {
-      List<String> tagged = configuration().tags().get(each);
-      for (String resource : tagged == null ? List.of(each) : tagged) {
+      for (String resource : configuration().tags().getOrDefault(each, List.of(each))) {
         expanded.add(ResourceTree.name(resource(resource)));
       }
     }

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * Adds and removes the constraints of a cluster file by the words of {@code pcs constraint}. {@link
  * LocationChanges} does so for locations.
  */
-public record ConstraintChanges(ClusterDocument document) {
+public final class ConstraintChanges {
   private static final String SECTION = "constraints";
   private static final Set<String> ACTIONS = Set.copyOf(ConstraintWords.ACTIONS);
   private static final Set<String> ROLES =
@@ -53,6 +53,12 @@ public record ConstraintChanges(ClusterDocument document) {
           "influence",
           "loss-policy");
 
+  private final ClusterDocument document;
+
+  public ConstraintChanges(ClusterDocument document) {
+    this.document = document;
+  }
+
   /**
    * Adds an order.
    *
@@ -68,9 +74,8 @@ public record ConstraintChanges(ClusterDocument document) {
     }
     List<String> first = words.subList(0, Math.max(0, then));
     List<String> rest = words.subList(then + 1, words.size());
-    int thenLength = rest.isEmpty() ? 0 : ACTIONS.contains(rest.get(0)) ? 2 : 1;
-    boolean isValid =
-        then > 0 && first.size() == (ACTIONS.contains(first.get(0)) ? 2 : 1) && thenLength > 0;
+    int thenLength = lengthOfOrderSide(rest);
+    boolean isValid = then > 0 && first.size() == lengthOfOrderSide(first) && thenLength > 0;
     if (!isValid || rest.size() < thenLength) {
       throw new InvalidWordsException(words, "two actions such as `start db then start web`");
     }
@@ -90,6 +95,14 @@ public record ConstraintChanges(ClusterDocument document) {
                             ? "symmetrical=" + !word.startsWith("non")
                             : word)
                 .toList()));
+  }
+
+  /** Returns how many of the leading words name a resource and its optional action. */
+  private static int lengthOfOrderSide(List<String> words) {
+    if (words.isEmpty()) {
+      return 0;
+    }
+    return ACTIONS.contains(words.get(0)) ? 2 : 1;
   }
 
   /**

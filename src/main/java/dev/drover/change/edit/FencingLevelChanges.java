@@ -14,9 +14,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Adds and removes the fencing levels of a cluster file by the words of {@code pcs}. */
-public record FencingLevelChanges(ClusterDocument document) {
+public final class FencingLevelChanges {
   private static final String SECTION = "fencing";
   private static final String DEVICES = "devices";
+
+  private final ClusterDocument document;
+
+  public FencingLevelChanges(ClusterDocument document) {
+    this.document = document;
+  }
 
   /**
    * What a level is for: the keys of the cluster file that say so, with their values.
@@ -55,11 +61,13 @@ public record FencingLevelChanges(ClusterDocument document) {
   public static String targetOf(YamlNode.Mapping level) {
     String pattern = YamlNodes.getText(level, "pattern");
     String attribute = YamlNodes.getText(level, "attribute");
-    return pattern != null
-        ? Target.PATTERN_PREFIX + pattern
-        : attribute != null
-            ? Target.ATTRIBUTE_PREFIX + attribute + "=" + YamlNodes.getText(level, "value")
-            : String.valueOf(YamlNodes.getText(level, "node"));
+    if (pattern != null) {
+      return Target.PATTERN_PREFIX + pattern;
+    }
+    if (attribute != null) {
+      return Target.ATTRIBUTE_PREFIX + attribute + "=" + YamlNodes.getText(level, "value");
+    }
+    return String.valueOf(YamlNodes.getText(level, "node"));
   }
 
   /** Returns the names of the devices of a level. */

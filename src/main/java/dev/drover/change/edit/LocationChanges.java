@@ -21,8 +21,14 @@ import java.util.stream.IntStream;
  * Changes where the resources of a cluster file run, by scores for nodes. {@link
  * LocationRuleChanges} does so by rules.
  */
-public record LocationChanges(ClusterDocument document) {
+public final class LocationChanges {
   private static final String SECTION = "constraints";
+
+  private final ClusterDocument document;
+
+  public LocationChanges(ClusterDocument document) {
+    this.document = document;
+  }
 
   /**
    * The resources of a location constraint.

@@ -10,12 +10,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Changes the nodes in a cluster file, and their attributes and capacities. */
-public record NodeChanges(ClusterDocument document) {
+public final class NodeChanges {
   public static final String ATTRIBUTES = "attributes";
   public static final String UTILIZATION = "utilization";
   private static final String SECTION = "nodes";
   private static final List<String> KEYS =
       List.of("id", "kind", ATTRIBUTES, UTILIZATION, "state", "reports", "watchdog");
+
+  private final ClusterDocument document;
+
+  public NodeChanges(ClusterDocument document) {
+    this.document = document;
+  }
 
   /** Adds a node without settings, unless the file has it. */
   public void add(String node) {

@@ -117,9 +117,10 @@ final class PcsAliases {
 
   /** Returns the kind of an order, and the usual score that means this kind. */
   private static List<String> orderEndings(@Nullable String kind) {
-    return kind == null
-        ? List.of("mandatory")
-        : List.of(kind, kind.equals("Optional") ? "0" : "INFINITY");
+    if (kind == null) {
+      return List.of("mandatory");
+    }
+    return List.of(kind, kind.equals("Optional") ? "0" : "INFINITY");
   }
 
   private static String join(@Nullable String... parts) {

@@ -77,10 +77,10 @@ final class ReferenceRenamer {
     List<YamlNode> kept = new ArrayList<>();
     List<YamlNode> items = YamlNodes.items(content);
     for (int i = 0; i < items.size(); i++) {
-      YamlNode.Mapping rewritten =
-          items.get(i) instanceof YamlNode.Mapping map
-              ? (isMeant.test(map) ? rewrite(map) : map)
-              : null;
+      YamlNode.Mapping rewritten = null;
+      if (items.get(i) instanceof YamlNode.Mapping map) {
+        rewritten = isMeant.test(map) ? rewrite(map) : map;
+      }
       if (rewritten != null) {
         kept.add(rewritten);
       } else if (section.equals("constraints")) {

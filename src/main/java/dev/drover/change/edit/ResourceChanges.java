@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Changes, groups and removes the resources of a cluster file. */
-public record ResourceChanges(ClusterDocument document) {
+public final class ResourceChanges {
   private static final List<String> KEYS =
       List.of(
           "primitive",
@@ -38,6 +38,12 @@ public record ResourceChanges(ClusterDocument document) {
           "of");
   private static final String OPTIONS = "options";
   private static final String OPERATIONS = "operations";
+
+  private final ClusterDocument document;
+
+  public ResourceChanges(ClusterDocument document) {
+    this.document = document;
+  }
 
   /** Returns the scopes of the options that a resource may have. */
   static OptionScope[] optionScopes() {
@@ -322,7 +328,8 @@ public record ResourceChanges(ClusterDocument document) {
         YamlNodes.with(YamlNodes.texts(Map.of("group", group)), "members", YamlNodes.list(members));
     String first = ResourceTree.name(members.get(0));
     boolean isAtTop = document.resourceNames().contains(first) && document.parent(first) == null;
-    for (YamlNode member : isAtTop ? members.subList(1, members.size()) : members) {
+    List<YamlNode> toRemove = isAtTop ? members.subList(1, members.size()) : members;
+    for (YamlNode member : toRemove) {
       document.replaceResource(ResourceTree.name(member), List.of());
     }
     if (isAtTop) {
@@ -365,7 +372,8 @@ public record ResourceChanges(ClusterDocument document) {
     List<YamlNode> kept = new ArrayList<>(ResourceTree.members(old));
     List<String> known = kept.stream().map(ResourceTree::name).toList();
     List<YamlNode> removed = new ArrayList<>();
-    for (String name : new LinkedHashSet<>(members.isEmpty() ? known : members)) {
+    List<String> selected = members.isEmpty() ? known : members;
+    for (String name : new LinkedHashSet<>(selected)) {
       if (known.contains(name)) {
         removed.add(kept.remove(kept.stream().map(ResourceTree::name).toList().indexOf(name)));
       } else if (document.resourceNames().contains(name) && document.parent(name) == null) {

@@ -19,8 +19,11 @@ public final class WordSections {
    * @param keywords each begins a section, and may occur several times
    */
   public WordSections(@Nullable List<String> words, String... keywords) {
+    if (words == null) {
+      return;
+    }
     List<String> current = first;
-    for (String word : words == null ? List.<String>of() : words) {
+    for (String word : words) {
       if (List.of(keywords).contains(word)) {
         current = new ArrayList<>();
         sections.computeIfAbsent(word, unseen -> new ArrayList<>()).add(current);

@@ -3,6 +3,7 @@ package dev.drover.cli.configuration;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ClusterWait;
 import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.ConfigurationChange.Status;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.edit.ClusterDocument;
 import dev.drover.change.edit.ResourceTree;
@@ -172,7 +173,14 @@ public final class CleanupCommands {
             .waitAndPrint(
                 new ClusterWait(store),
                 new Result(
-                    0, true, message, "", null, List.of(), document.subjects(), configuration),
+                    0,
+                    Status.APPLIED,
+                    message,
+                    "",
+                    null,
+                    List.of(),
+                    document.subjects(),
+                    configuration),
                 timeout);
       }
     }

@@ -17,7 +17,14 @@ import java.util.Set;
  * Reads the programs that are called for events. Faulty ones are left out, because clusters have
  * stored them that began with a release that read none.
  */
-record AlertReader(CibDocument document, SettingReader settingReader) {
+final class AlertReader {
+  private final CibDocument document;
+  private final SettingReader settingReader;
+
+  AlertReader(CibDocument document, SettingReader settingReader) {
+    this.document = document;
+    this.settingReader = settingReader;
+  }
 
   static List<AlertConfig> read(CibDocument document, XmlElement configuration) {
     CibDocument strict = document.strict();

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Reads {@code <rule>} elements of a CIB into conditions. */
-record ConditionReader(CibDocument document) {
+final class ConditionReader {
   private static final List<String> COMPARISONS =
       List.of("lt", "gt", "lte", "gte", "eq", "ne", "defined", "not_defined");
   private static final List<String> TYPES = List.of("string", "integer", "number", "version");
@@ -19,6 +19,12 @@ record ConditionReader(CibDocument document) {
   private static final List<String> DATE_OPERATIONS = List.of("gt", "lt", "in_range", "date_spec");
   private static final List<String> CONDITIONS =
       List.of("rule", "expression", "date_expression", "rsc_expression", "op_expression");
+
+  private final CibDocument document;
+
+  ConditionReader(CibDocument document) {
+    this.document = document;
+  }
 
   /**
    * Reads the condition of a rule and follows references. A rule without expressions always holds.

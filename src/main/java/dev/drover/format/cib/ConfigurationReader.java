@@ -30,12 +30,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code <configuration>} section of a CIB. */
-record ConfigurationReader(CibDocument document, SettingReader settingReader) {
+final class ConfigurationReader {
   /** Pacemaker ignores higher levels. */
   private static final int MAX_FENCING_LEVEL = 9;
 
   private static final List<String> CONSTRAINTS =
       List.of("rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket");
+
+  private final CibDocument document;
+  private final SettingReader settingReader;
+
+  ConfigurationReader(CibDocument document, SettingReader settingReader) {
+    this.document = document;
+    this.settingReader = settingReader;
+  }
 
   Configuration read(XmlElement configuration) throws InputException {
     CibVocabulary.check(configuration, document);
@@ -115,8 +123,14 @@ record ConfigurationReader(CibDocument document, SettingReader settingReader) {
   }
 
   /** Reports mistakes as warnings, because Pacemaker accepts them. */
-  private record MistakeReporter(CibDocument document)
+  private static final class MistakeReporter
       implements ConfigurationBuilder.MistakeListener<XmlElement> {
+    private final CibDocument document;
+
+    MistakeReporter(CibDocument document) {
+      this.document = document;
+    }
+
     @Override
     public void add(@Nullable XmlElement position, String found, String expected) {
       document.addWarning(position == null ? document.root() : position, found, expected, null);

@@ -18,17 +18,27 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the constraints of a CIB.
- *
- * @param constraintTargets the names of all resources, templates and tags
- * @param bundles the names of all bundles
- */
-record ConstraintReader(
-    CibDocument document,
-    ConditionReader conditionReader,
-    Set<String> constraintTargets,
-    Set<String> bundles) {
+/** Reads the constraints of a CIB. */
+final class ConstraintReader {
+  private final CibDocument document;
+  private final ConditionReader conditionReader;
+
+  /** The names of all resources, templates and tags. */
+  private final Set<String> constraintTargets;
+
+  /** The names of all bundles. */
+  private final Set<String> bundles;
+
+  ConstraintReader(
+      CibDocument document,
+      ConditionReader conditionReader,
+      Set<String> constraintTargets,
+      Set<String> bundles) {
+    this.document = document;
+    this.conditionReader = conditionReader;
+    this.constraintTargets = constraintTargets;
+    this.bundles = bundles;
+  }
 
   LocationConstraint readLocation(XmlElement element) throws InputException {
     List<LocationRule> locationRules = new ArrayList<>();

@@ -22,7 +22,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads setting sets of a CIB, and translates former names. */
-record SettingReader(CibDocument document) {
+final class SettingReader {
+  private final CibDocument document;
+
+  SettingReader(CibDocument document) {
+    this.document = document;
+  }
+
   /** The purpose of a set, which determines how former names are translated. */
   enum SettingKind {
     OPTIONS,
@@ -121,15 +127,19 @@ record SettingReader(CibDocument document) {
       String name = kind.currentName(pair.get("name", ""));
       boolean isFree = kind == SettingKind.OTHER && !name.startsWith("pcmk_");
       boolean isKnown = catalogue.find(name, scopes).isPresent();
-      if (isKnown
-          || !name.isEmpty()
-              && !OptionCatalogue.isCustom(name)
-              && !CheckConfig.isCheckOrRoleOption(name)
-              && !isFree
-              && (!mayBelongToAgent || OptionMistake.ofName(name, scopes).hasSuggestion())) {
+      if (isKnown || (!isFree && isMeantAsOption(name, scopes, mayBelongToAgent))) {
         warnIfIneffective(pair, name, kind.currentValue(name, pair.get("value", "")), scopes);
       }
     }
+  }
+
+  /** Returns whether an unknown name is probably a mistake for one of the cluster's options. */
+  private static boolean isMeantAsOption(
+      String name, OptionScope[] scopes, boolean mayBelongToAgent) {
+    if (name.isEmpty() || OptionCatalogue.isCustom(name) || CheckConfig.isCheckOrRoleOption(name)) {
+      return false;
+    }
+    return !mayBelongToAgent || OptionMistake.ofName(name, scopes).hasSuggestion();
   }
 
   /**

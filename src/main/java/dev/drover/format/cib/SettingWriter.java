@@ -64,10 +64,7 @@ final class SettingWriter {
     if (isAny) {
       rule.attributes().put("boolean-op", "or");
     }
-    List<ConditionExpression> parts =
-        condition instanceof All all
-            ? all.parts()
-            : isAny ? ((Any) condition).parts() : List.of(condition);
+    List<ConditionExpression> parts = partsOf(condition);
     if (isAny && parts.isEmpty()) {
       // An empty rule would always hold.
       parts = List.of(NEVER);
@@ -77,6 +74,13 @@ final class SettingWriter {
           conditionElement(validId(rule.id(), Integer.toString(rule.children().size() + 1)), part));
     }
     return rule;
+  }
+
+  private static List<ConditionExpression> partsOf(ConditionExpression condition) {
+    if (condition instanceof All all) {
+      return all.parts();
+    }
+    return condition instanceof Any any ? any.parts() : List.of(condition);
   }
 
   private static XmlElement conditionElement(String id, ConditionExpression part) {

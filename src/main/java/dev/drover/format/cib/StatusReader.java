@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the status section of a CIB, and the attributes of its root element. */
-record StatusReader(CibDocument document, SettingReader settingReader) {
+final class StatusReader {
   /** Action number, transition number, expected exit code and id of the leader. */
   private static final Pattern TRANSITION_KEY =
       Pattern.compile("\\s*[+-]?\\d+:\\s*[+-]?\\d+:\\s*([+-]?\\d{1,9}):.+");
@@ -51,6 +51,14 @@ record StatusReader(CibDocument document, SettingReader settingReader) {
   private static final Set<String> AGENT_ATTRIBUTES = Set.of("id", "class", "provider", "type");
   private static final Set<String> TICKET_ATTRIBUTES =
       Set.of("id", "granted", "standby", "last-granted");
+
+  private final CibDocument document;
+  private final SettingReader settingReader;
+
+  StatusReader(CibDocument document, SettingReader settingReader) {
+    this.document = document;
+    this.settingReader = settingReader;
+  }
 
   ReportedClusterStatus read(XmlElement cib) throws InputException {
     List<NodeState> nodes = new ArrayList<>();

@@ -156,9 +156,10 @@ final class OrderCycleFinder {
 
   /** Returns null for an action that does not start anything. */
   private static @Nullable Phase taskOf(@Nullable String action) {
-    return action == null || Task.START.matches(action)
-        ? Phase.START
-        : Task.PROMOTE.matches(action) ? Phase.PROMOTE : null;
+    if (action == null || Task.START.matches(action)) {
+      return Phase.START;
+    }
+    return Task.PROMOTE.matches(action) ? Phase.PROMOTE : null;
   }
 
   /** Searches in depth, without recursion, because a chain of constraints may be long. */

@@ -13,7 +13,14 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes an assessment as JSON. */
-record AssessmentJson(JsonObjectWriter json, AssessmentQueries queries) {
+final class AssessmentJson {
+  private final JsonObjectWriter json;
+  private final AssessmentQueries queries;
+
+  AssessmentJson(JsonObjectWriter json, AssessmentQueries queries) {
+    this.json = json;
+    this.queries = queries;
+  }
 
   void write() throws IOException {
     ClusterAssessment assessment = queries.assessment();

@@ -71,15 +71,19 @@ final class NodeSection {
   }
 
   private static String kindPrefix(NodeAssessment node) {
-    return node.kind() == NodeKind.MEMBER
-        ? ""
-        : node.kind() == NodeKind.REMOTE ? "Remote" : "Guest";
+    if (node.kind() == NodeKind.MEMBER) {
+      return "";
+    }
+    return node.kind() == NodeKind.REMOTE ? "Remote" : "Guest";
   }
 
   /** Describes the state of a node. */
   static String stateText(AssessmentQueries queries, NodeAssessment node) {
     if (node.uncleanReason() != null) {
-      return "UNCLEAN " + (node.online() ? "(online)" : node.pending() ? "(pending)" : "(offline)");
+      if (node.online()) {
+        return "UNCLEAN (online)";
+      }
+      return node.pending() ? "UNCLEAN (pending)" : "UNCLEAN (offline)";
     }
     if (node.pending()) {
       return "pending";
@@ -88,9 +92,10 @@ final class NodeSection {
       return "standby (on-fail)";
     }
     if (node.standby()) {
-      return !node.online()
-          ? "OFFLINE (standby)"
-          : queries.hasActiveResources(node) ? "standby (with active resources)" : "standby";
+      if (!node.online()) {
+        return "OFFLINE (standby)";
+      }
+      return queries.hasActiveResources(node) ? "standby (with active resources)" : "standby";
     }
     if (node.maintenance()) {
       return node.online() ? "maintenance" : "OFFLINE (maintenance)";

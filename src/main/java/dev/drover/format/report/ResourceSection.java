@@ -14,7 +14,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the list of resources with their members. */
-record ResourceSection(AssessmentQueries queries, InheritedProperties inherited) {
+final class ResourceSection {
+  private final AssessmentQueries queries;
+  private final InheritedProperties inherited;
+
+  ResourceSection(AssessmentQueries queries, InheritedProperties inherited) {
+    this.queries = queries;
+    this.inherited = inherited;
+  }
 
   /** Writes the complete list with its heading. */
   static void write(AssessmentQueries queries, BulletList out) {
@@ -99,8 +106,14 @@ record ResourceSection(AssessmentQueries queries, InheritedProperties inherited)
     }
     String set = bundle.replicas().size() > 1 ? " set" : "";
     String unique = resource.unique() ? " (unique)" : "";
-    String management =
-        resource.maintenance() ? " (maintenance)" : resource.managed() ? "" : " (unmanaged)";
+    String management;
+    if (resource.maintenance()) {
+      management = " (maintenance)";
+    } else if (resource.managed()) {
+      management = "";
+    } else {
+      management = " (unmanaged)";
+    }
     out.openList(
         "Container bundle%s: %s [%s]%s%s"
             .formatted(set, resource.id(), bundle.image(), unique, management));
@@ -123,8 +136,16 @@ record ResourceSection(AssessmentQueries queries, InheritedProperties inherited)
   }
 
   /** Writes the line of one primitive with its agent, state, node and flags. */
-  private record PrimitiveLine(AssessmentQueries queries, InheritedProperties inherited) {
+  private static final class PrimitiveLine {
     private static final String MONITORING = "Monitoring";
+
+    private final AssessmentQueries queries;
+    private final InheritedProperties inherited;
+
+    PrimitiveLine(AssessmentQueries queries, InheritedProperties inherited) {
+      this.queries = queries;
+      this.inherited = inherited;
+    }
 
     /** Writes a primitive with its own name and node. */
     String format(ResourceAssessment resource) {

@@ -32,12 +32,14 @@ public final class StateReferenceCommands {
     return Optional.ofNullable(
             switch (reference.kind()) {
               case CLUSTER_OPTION -> "property unset " + name;
-              case RESOURCE_OPTION ->
-                  reference.owner().isEmpty()
-                      ? "resource defaults %s=".formatted(name)
-                      : name.equals("target-role")
-                          ? "resource enable " + owner
-                          : "resource meta %s %s=".formatted(owner, name);
+              case RESOURCE_OPTION -> {
+                if (reference.owner().isEmpty()) {
+                  yield "resource defaults %s=".formatted(name);
+                }
+                yield name.equals("target-role")
+                    ? "resource enable " + owner
+                    : "resource meta %s %s=".formatted(owner, name);
+              }
               case NODE_ATTRIBUTE ->
                   switch (name) {
                     case "standby" -> "node unstandby " + owner;

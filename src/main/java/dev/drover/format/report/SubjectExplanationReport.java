@@ -246,7 +246,15 @@ public final class SubjectExplanationReport {
   }
 
   /** Writes an explanation as JSON, as docs/reference/json-output.md describes it. */
-  private record JsonExplanation(JsonObjectWriter json, StatePositionFinder positions) {
+  private static final class JsonExplanation {
+    private final JsonObjectWriter json;
+    private final StatePositionFinder positions;
+
+    JsonExplanation(JsonObjectWriter json, StatePositionFinder positions) {
+      this.json = json;
+      this.positions = positions;
+    }
+
     void write(SubjectExplanation explanation) throws IOException {
       json.writeNumber("format", DecisionJson.FORMAT);
       json.writeText("subject", explanation.subject());

@@ -195,10 +195,12 @@ public final class EditableElement {
       child.parent.children.remove(child);
     }
     String lineStart = lineStart();
-    String childLineStart =
-        children.isEmpty()
-            ? lineStart.isEmpty() ? "" : lineStart + indentation()
-            : children.get(children.size() - 1).lineStart();
+    String childLineStart;
+    if (children.isEmpty()) {
+      childLineStart = lineStart.isEmpty() ? "" : lineStart + indentation();
+    } else {
+      childLineStart = children.get(children.size() - 1).lineStart();
+    }
     if (children.isEmpty() && !closingText.contains("\n")) {
       closingText += lineStart;
     }

@@ -10,7 +10,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the programs that are called for events, as {@link AlertReader} reads them. */
-record AlertWriter(SettingWriter settingWriter) {
+final class AlertWriter {
+  private final SettingWriter settingWriter;
+
+  AlertWriter(SettingWriter settingWriter) {
+    this.settingWriter = settingWriter;
+  }
 
   List<YamlNode> write(List<AlertConfig> alerts) {
     return alerts.stream().map(this::write).toList();

@@ -171,13 +171,15 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
   }
 
   private static Stream<YamlNode.Mapping> mappings(YamlNode node) {
-    return node instanceof YamlNode.Mapping map
-        ? Stream.concat(
-            Stream.of(map),
-            map.entries().values().stream().flatMap(entry -> mappings(entry.value())))
-        : node instanceof YamlNode.Sequence list
-            ? list.items().stream().flatMap(ClusterFilePositionFinder::mappings)
-            : Stream.empty();
+    if (node instanceof YamlNode.Mapping map) {
+      return Stream.concat(
+          Stream.of(map),
+          map.entries().values().stream().flatMap(entry -> mappings(entry.value())));
+    }
+    if (node instanceof YamlNode.Sequence list) {
+      return list.items().stream().flatMap(ClusterFilePositionFinder::mappings);
+    }
+    return Stream.empty();
   }
 
   @Override

@@ -208,8 +208,14 @@ public final class ClusterFileReader {
   }
 
   /** Reports mistakes that the first release accepted. */
-  private record MistakeReporter(ProblemCollector problems)
+  private static final class MistakeReporter
       implements ConfigurationBuilder.MistakeListener<TextPosition> {
+    private final ProblemCollector problems;
+
+    MistakeReporter(ProblemCollector problems) {
+      this.problems = problems;
+    }
+
     @Override
     public void add(@Nullable TextPosition position, String found, String expected) {
       problems.addUnlessStored(

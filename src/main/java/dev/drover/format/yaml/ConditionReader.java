@@ -133,8 +133,16 @@ public final class ConditionReader {
         || (mapReader.hasKey("lasting") && (after == null || before != null))) {
       problems.add(inner, "`after`, `before` or both, `after` with `lasting`, or `during` alone");
     }
-    String operation =
-        hasSpecification ? "date_spec" : hasRange ? "in_range" : after != null ? "gt" : "lt";
+    String operation;
+    if (hasSpecification) {
+      operation = "date_spec";
+    } else if (hasRange) {
+      operation = "in_range";
+    } else if (after != null) {
+      operation = "gt";
+    } else {
+      operation = "lt";
+    }
     ConditionExpression.DateTest test =
         new ConditionExpression.DateTest(operation, after, before, lasting, during);
     for (DateMistake mistake : DateMistake.find(test)) {

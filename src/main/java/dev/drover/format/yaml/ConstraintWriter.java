@@ -210,9 +210,7 @@ final class ConstraintWriter {
           new MapBuilder()
               // An order that needs only one member of a set is known by the id of that set.
               .put("id", set.requireAll() ? null : idUnlessDefault(set.id(), defaultId))
-              .put(
-                  "sequential",
-                  set.orderedAtEndsOnly() ? "true" : set.sequential() ? null : "false")
+              .put("sequential", sequentialOption(set))
               .put("require-all", set.requireAll() ? null : "false")
               .put("action", set.action())
               .put("role", role(set.role()))
@@ -225,6 +223,14 @@ final class ConstraintWriter {
               : new MapBuilder().put("resources", resources).putAll(options).build());
     }
     return YamlNodes.list(nodes);
+  }
+
+  /** Returns the value of {@code sequential}; null if the default applies. */
+  private static @Nullable String sequentialOption(ResourceSet set) {
+    if (set.orderedAtEndsOnly()) {
+      return "true";
+    }
+    return set.sequential() ? null : "false";
   }
 
   /** Returns the kind that counts: an unknown one is mandatory. */

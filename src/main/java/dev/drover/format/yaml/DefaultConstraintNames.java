@@ -14,7 +14,14 @@ final class DefaultConstraintNames {
    */
   static String location(
       @Nullable String resource, @Nullable String pattern, @Nullable String node) {
-    String target = resource != null ? resource : pattern != null ? "pattern" : "sets";
+    String target;
+    if (resource != null) {
+      target = resource;
+    } else if (pattern != null) {
+      target = "pattern";
+    } else {
+      target = "sets";
+    }
     return target + (node == null ? "-by-rule" : "-on-" + node);
   }
 

@@ -131,10 +131,12 @@ final class NamedItems {
   }
 
   private static String nameText(YamlNode node) {
-    return node instanceof YamlNode.Sequence list
-        ? list.items().stream().map(NamedItems::nameText).collect(Collectors.joining(" then "))
-        : node instanceof YamlNode.Scalar text && !text.value().isEmpty()
-            ? text.value()
-            : node.displayText().toString();
+    if (node instanceof YamlNode.Sequence list) {
+      return list.items().stream().map(NamedItems::nameText).collect(Collectors.joining(" then "));
+    }
+    if (node instanceof YamlNode.Scalar text && !text.value().isEmpty()) {
+      return text.value();
+    }
+    return node.displayText().toString();
   }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
  * Reads the resource sets of a constraint. A set is a list of names, or a map with the key {@code
  * resources} and settings.
  */
-record ResourceSetReader(ProblemCollector problems, KnownNames names) {
+final class ResourceSetReader {
   private static final List<String> KEYS =
       List.of(
           "id",
@@ -22,6 +22,14 @@ record ResourceSetReader(ProblemCollector problems, KnownNames names) {
           "score",
           "ordering",
           "kind");
+
+  private final ProblemCollector problems;
+  private final KnownNames names;
+
+  ResourceSetReader(ProblemCollector problems, KnownNames names) {
+    this.problems = problems;
+    this.names = names;
+  }
 
   /**
    * Reads the sets of a constraint.

@@ -69,10 +69,14 @@ public final class SettingReader {
           MapReader.open(
               each, "a set of values", List.of("id", "score", "when", "values"), problems);
       YamlNode condition = mapReader.node("when");
-      String name =
-          mapReader.hasKey("id")
-              ? mapReader.newName("id")
-              : sets.isEmpty() ? id : id + "-" + (sets.size() + 1);
+      String name;
+      if (mapReader.hasKey("id")) {
+        name = mapReader.newName("id");
+      } else if (sets.isEmpty()) {
+        name = id;
+      } else {
+        name = id + "-" + (sets.size() + 1);
+      }
       sets.add(
           new SettingSet(
               name,

@@ -251,9 +251,10 @@ public final class YamlEditor {
   /** Adds the comment of an old value to the first line, unless a text begins there. */
   private String withComment(String value, String comment) {
     boolean hasOneLine = !value.contains("\n");
-    return hasOneLine
-        ? value + comment
-        : value.startsWith(source.lineBreak()) ? comment + value : value;
+    if (hasOneLine) {
+      return value + comment;
+    }
+    return value.startsWith(source.lineBreak()) ? comment + value : value;
   }
 
   private boolean compareItems(YamlNode.Sequence old, YamlNode.Sequence edited, Form form) {

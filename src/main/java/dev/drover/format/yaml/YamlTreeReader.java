@@ -160,11 +160,8 @@ public final class YamlTreeReader {
           new Prose("more than " + MAX_SIZE + " bytes"),
           "a file of at most " + MAX_SIZE + " bytes");
     }
-    boolean isUtf16 =
-        bytes.length >= 2
-            && (bytes[0] == (byte) 0xff && bytes[1] == (byte) 0xfe
-                || bytes[0] == (byte) 0xfe && bytes[1] == (byte) 0xff);
-    Charset charset = isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+    Charset charset =
+        hasUtf16ByteOrderMark(bytes) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     ByteBuffer undecoded = ByteBuffer.wrap(bytes);
     CharBuffer text = CharBuffer.allocate(bytes.length);
     if (charset.newDecoder().decode(undecoded, text, true).isError()) {
@@ -175,6 +172,15 @@ public final class YamlTreeReader {
     }
     String decoded = text.flip().toString();
     return decoded.startsWith(BYTE_ORDER_MARK) ? decoded.substring(1) : decoded;
+  }
+
+  private static boolean hasUtf16ByteOrderMark(byte[] bytes) {
+    if (bytes.length < 2) {
+      return false;
+    }
+    boolean isLittleEndian = bytes[0] == (byte) 0xff && bytes[1] == (byte) 0xfe;
+    boolean isBigEndian = bytes[0] == (byte) 0xfe && bytes[1] == (byte) 0xff;
+    return isLittleEndian || isBigEndian;
   }
 
   /** Returns the position after a text. */

@@ -35,20 +35,24 @@ public record AntiColocation(
   /** Lists the actions by which the first resource gives up its role. */
   @FormerName("leaving")
   public List<String> actionsLeavingRole() {
-    return firstRole == Role.PROMOTED
-        ? Task.texts(Task.DEMOTE)
-        : firstRole == Role.UNPROMOTED
-            ? Task.texts(Task.STOP, Task.PROMOTE)
-            : Task.texts(Task.STOP);
+    if (firstRole == Role.PROMOTED) {
+      return Task.texts(Task.DEMOTE);
+    }
+    if (firstRole == Role.UNPROMOTED) {
+      return Task.texts(Task.STOP, Task.PROMOTE);
+    }
+    return Task.texts(Task.STOP);
   }
 
   /** Lists the actions by which the other resource takes its role. */
   @FormerName("entering")
   public List<String> actionsTakingRole() {
-    return nextRole == Role.PROMOTED
-        ? Task.texts(Task.PROMOTE)
-        : nextRole == Role.UNPROMOTED
-            ? Task.texts(Task.START, Task.DEMOTE)
-            : Task.texts(Task.START);
+    if (nextRole == Role.PROMOTED) {
+      return Task.texts(Task.PROMOTE);
+    }
+    if (nextRole == Role.UNPROMOTED) {
+      return Task.texts(Task.START, Task.DEMOTE);
+    }
+    return Task.texts(Task.START);
   }
 }

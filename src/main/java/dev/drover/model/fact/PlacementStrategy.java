@@ -92,18 +92,26 @@ public record PlacementStrategy(
         capacityCounts || other.capacityCounts,
         capacityScope.compareTo(other.capacityScope) >= 0 ? capacityScope : other.capacityScope,
         combine(nodeCriteria, other.nodeCriteria),
-        resourceCriteria == null
-            ? other.resourceCriteria
-            : other.resourceCriteria == null
-                ? resourceCriteria
-                : combine(resourceCriteria, other.resourceCriteria));
+        combineResourceCriteria(other));
+  }
+
+  private @Nullable List<ResourceCriterion> combineResourceCriteria(PlacementStrategy other) {
+    if (resourceCriteria == null) {
+      return other.resourceCriteria;
+    }
+    if (other.resourceCriteria == null) {
+      return resourceCriteria;
+    }
+    return combine(resourceCriteria, other.resourceCriteria);
   }
 
   private static <T extends Comparable<? super T>> List<T> combine(List<T> one, List<T> other) {
-    return other.isEmpty() || one.equals(other)
-        ? one
-        : one.isEmpty()
-            ? other
-            : Stream.concat(one.stream(), other.stream()).distinct().sorted().toList();
+    if (other.isEmpty() || one.equals(other)) {
+      return one;
+    }
+    if (one.isEmpty()) {
+      return other;
+    }
+    return Stream.concat(one.stream(), other.stream()).distinct().sorted().toList();
   }
 }

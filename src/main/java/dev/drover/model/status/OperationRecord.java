@@ -97,7 +97,10 @@ public record OperationRecord(
    */
   public @Nullable TaskName runningTask() {
     String next = attributes.get(FOLLOWED_BY);
-    return next != null ? TaskName.of(next) : awaitsResult() ? operation : null;
+    if (next != null) {
+      return TaskName.of(next);
+    }
+    return awaitsResult() ? operation : null;
   }
 
   /** Returns this record with the stop or demotion that has begun after it; null removes that. */
@@ -145,10 +148,12 @@ public record OperationRecord(
 
   /** Returns the words of the agent for a failure, or else the meaning of its result. */
   public String describeError() {
-    return !exitReason.isEmpty()
-        ? exitReason.replaceFirst("[.\\s]+$", "")
-        : status == OperationResult.TIMEOUT
-            ? "timeout"
-            : OcfExitCode.describe(exitCode).toLowerCase(Locale.ROOT);
+    if (!exitReason.isEmpty()) {
+      return exitReason.replaceFirst("[.\\s]+$", "");
+    }
+    if (status == OperationResult.TIMEOUT) {
+      return "timeout";
+    }
+    return OcfExitCode.describe(exitCode).toLowerCase(Locale.ROOT);
   }
 }

@@ -47,6 +47,10 @@ public final class ActionPlanner {
    */
   public record Plan(TransitionGraph transition, Supplier<ActionOrder> order) {}
 
+  /** The steps of a transition and their order, from which the rules conclude nothing new. */
+  private record Graph(
+      List<Step> steps, CollectiveSteps collectives, StepGraph.Resolved resolved) {}
+
   private final PlanningInput input;
   private final RuleSession session;
   private final Runnable fireRules;
@@ -73,6 +77,13 @@ public final class ActionPlanner {
 
   /** Plans the transition. The session is no longer needed for the result. */
   public Supplier<Plan> plan() {
+    insertRelations();
+    Graph graph = buildFinalGraph();
+    ActionParameters parameters = new ActionParameters(input.decisionInput(), session);
+    return () -> toPlan(graph, parameters);
+  }
+
+  private void insertRelations() {
     session.insertAll(formerOrders.translate());
     fireRules.run();
     // Consequences pass from one resource to another only through these facts. They come last, so
@@ -91,14 +102,6 @@ public final class ActionPlanner {
                         each.nodeAttribute()))
             .toList());
     session.insertAll(probes.findDelayed(primitives));
-    while (true) {
-      fireRules.run();
-      Outcomes outcomes = new Outcomes(session);
-      Supplier<Plan> plan = report(outcomes.findLostRoles()) ? null : build(outcomes);
-      if (plan != null) {
-        return plan;
-      }
-    }
   }
 
   private static Role promotedOrStarted(@Nullable Role role) {
@@ -136,8 +139,21 @@ public final class ActionPlanner {
     return !unreported.isEmpty();
   }
 
+  /** Fires the rules and builds the graph, until the graph reveals no further facts. */
+  private Graph buildFinalGraph() {
+    Graph graph;
+    do {
+      fireRules.run();
+      graph = tryBuildGraph(new Outcomes(session));
+    } while (graph == null);
+    return graph;
+  }
+
   /** Builds the graph; returns null if the rules have to draw further consequences first. */
-  private @Nullable Supplier<Plan> build(Outcomes outcomes) {
+  private @Nullable Graph tryBuildGraph(Outcomes outcomes) {
+    if (report(outcomes.findLostRoles())) {
+      return null;
+    }
     Steps steps = new Steps();
     FencingSteps fencing = new FencingSteps(input, steps, session);
     fencing.addFencings(outcomes);
@@ -172,18 +188,22 @@ public final class ActionPlanner {
     if (report(capacityOrders.findObstructions(resolved))) {
       return null;
     }
-    ActionParameters parameters = new ActionParameters(input.decisionInput(), session);
-    return () -> {
-      List<Action> actions =
-          steps.graph.steps().stream()
-              .map(step -> toAction(step, parameters.of(step, collectives.withVariables(step))))
-              .toList();
-      List<ActionDependency> dependencies = resolved.toDependencies();
-      return new Plan(
-          new TransitionGraph(
-              actions, dependencies, resources.stream().map(ScheduledResource::id).toList()),
-          () -> resolved.toOrder(dependencies));
-    };
+    return new Graph(steps.graph.steps(), collectives, resolved);
+  }
+
+  private Plan toPlan(Graph graph, ActionParameters parameters) {
+    List<Action> actions =
+        graph.steps().stream()
+            .map(
+                step ->
+                    toAction(step, parameters.of(step, graph.collectives().withVariables(step))))
+            .toList();
+    StepGraph.Resolved resolved = graph.resolved();
+    List<ActionDependency> dependencies = resolved.toDependencies();
+    return new Plan(
+        new TransitionGraph(
+            actions, dependencies, resources.stream().map(ScheduledResource::id).toList()),
+        () -> resolved.toOrder(dependencies));
   }
 
   /**

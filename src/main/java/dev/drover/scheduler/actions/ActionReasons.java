@@ -37,8 +37,9 @@ final class ActionReasons {
   private static String describeTask(Cause cause, PlanningInput input) {
     ScheduledResource provider = input.find(cause.subject());
     TaskName task = TaskName.of(cause.task());
-    return provider == null
-        ? cause.subject()
-        : cause.subject() + " " + (provider.isPrimitive() ? task : task.end());
+    if (provider == null) {
+      return cause.subject();
+    }
+    return cause.subject() + " " + (provider.isPrimitive() ? task : task.end());
   }
 }

@@ -21,13 +21,21 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Finds the effects of former orders that depend on which steps are due or possible.
- *
- * @param mustNotRun the primitives that may not run, whose stop no former order may hold up
- */
-record FormerOrderEffects(
-    PlanningInput input, Steps steps, Outcomes outcomes, Set<String> mustNotRun) {
+/** Finds the effects of former orders that depend on which steps are due or possible. */
+final class FormerOrderEffects {
+  private final PlanningInput input;
+  private final Steps steps;
+  private final Outcomes outcomes;
+
+  /** The primitives that may not run, whose stop no former order may hold up. */
+  private final Set<String> mustNotRun;
+
+  FormerOrderEffects(PlanningInput input, Steps steps, Outcomes outcomes, Set<String> mustNotRun) {
+    this.input = input;
+    this.steps = steps;
+    this.outcomes = outcomes;
+    this.mustNotRun = mustNotRun;
+  }
 
   /** Returns the facts that prevent tasks. */
   List<Object> findPrevented(Order order) {

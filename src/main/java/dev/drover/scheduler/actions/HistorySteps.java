@@ -16,7 +16,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Adds the steps that clear fail counts and delete operation histories. */
-record HistorySteps(PlanningInput input, Outcomes outcomes, Steps steps) {
+final class HistorySteps {
+  private final PlanningInput input;
+  private final Outcomes outcomes;
+  private final Steps steps;
+
+  HistorySteps(PlanningInput input, Outcomes outcomes, Steps steps) {
+    this.input = input;
+    this.outcomes = outcomes;
+    this.steps = steps;
+  }
 
   /** Adds the steps once the stops and starts exist. A history is deleted between them. */
   void add(RuleSession session) {

@@ -29,8 +29,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds what concerns a node as a whole: unfencing, its connection, its maintenance. */
-record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
+final class NodeSteps {
   private static final String UNFENCE = "on";
+
+  private final PlanningInput input;
+  private final Steps steps;
+  private final RuleSession session;
+
+  NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
+    this.input = input;
+    this.steps = steps;
+    this.session = session;
+  }
 
   /** Adds the steps and edges, once those of the resources exist. */
   void add() {
@@ -42,13 +52,8 @@ record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
     Stream.of(unfenced.keySet(), neverUnfenced, orders.keySet())
         .flatMap(Set::stream)
         .forEach(node -> byNode.put(node, new ArrayList<>()));
-    for (Step step : byNode.isEmpty() ? List.<Step>of() : steps.graph.steps()) {
-      if (step.isExecuted() && step.resource() != null && step.kind() != ExecutorKind.CLUSTER) {
-        addTo(byNode, step.node(), step);
-        if (step.task() == Task.MIGRATE_TO) {
-          addTo(byNode, input.placementOf(step.resource()).node(), step);
-        }
-      }
+    if (!byNode.isEmpty()) {
+      collectSteps(byNode);
     }
     for (NodeEntry node : input.decisionInput().nodes().entries()) {
       List<Step> onNode = byNode.getOrDefault(node.id(), List.of());
@@ -60,6 +65,18 @@ record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
           .forEach(order -> orderAroundConnection(order, onNode));
     }
     addMaintenanceUpdate();
+  }
+
+  /** Adds the executed steps of resources to the lists of the nodes that they involve. */
+  private void collectSteps(Map<String, List<Step>> byNode) {
+    for (Step step : steps.graph.steps()) {
+      if (step.isExecuted() && step.resource() != null && step.kind() != ExecutorKind.CLUSTER) {
+        addTo(byNode, step.node(), step);
+        if (step.task() == Task.MIGRATE_TO) {
+          addTo(byNode, input.placementOf(step.resource()).node(), step);
+        }
+      }
+    }
   }
 
   private static void addTo(Map<String, List<Step>> byNode, @Nullable String node, Step step) {

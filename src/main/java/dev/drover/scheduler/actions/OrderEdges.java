@@ -165,9 +165,10 @@ final class OrderEdges {
         .flatMap(
             primitive -> {
               List<Step> arrival = steps.of(primitive, Task.MIGRATE_FROM);
-              return arrival.isEmpty()
-                  ? steps.of(primitive, task).stream()
-                  : task == Task.START ? arrival.stream() : Stream.empty();
+              if (arrival.isEmpty()) {
+                return steps.of(primitive, task).stream();
+              }
+              return task == Task.START ? arrival.stream() : Stream.empty();
             })
         .toList();
   }
@@ -195,7 +196,10 @@ final class OrderEdges {
             .add(next);
       }
     }
-    for (Step first : nextsByDomain.isEmpty() ? List.<Step>of() : firsts) {
+    if (nextsByDomain.isEmpty()) {
+      return;
+    }
+    for (Step first : firsts) {
       ScheduledResource resource = Objects.requireNonNull(first.resource());
       if (first.node() != null && !input.isAccessToContainer(resource)) {
         List<Step> later =
@@ -211,7 +215,10 @@ final class OrderEdges {
 
   private void findObstructions(List<Step> firsts, List<Step> nexts) {
     for (Step first : firsts) {
-      for (Step next : first.isImpossible() ? nexts : List.<Step>of()) {
+      if (!first.isImpossible()) {
+        continue;
+      }
+      for (Step next : nexts) {
         if (next.isExecuted() && next.task().isStartOrPromote()) {
           obstructions.add(
               new Obstructed(

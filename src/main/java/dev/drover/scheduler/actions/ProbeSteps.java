@@ -16,7 +16,6 @@ import dev.drover.model.fact.NodeToProbe;
 import dev.drover.model.fact.NotProbedOn;
 import dev.drover.model.fact.ProbeAgain;
 import dev.drover.model.fact.ProbesDisabledOnNode;
-import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
 import dev.drover.rules.RuleSession;
@@ -137,11 +136,14 @@ final class ProbeSteps {
     for (ScheduledResource member : instance.members()) {
       rank = Math.max(rank, rank(member, node));
     }
-    return Math.max(
-        rank,
-        known.contains(instance, node)
-            ? 2
-            : node.equals(input.placementOf(instance).node()) ? 1 : 0);
+    return Math.max(rank, rankWithoutMembers(instance, node));
+  }
+
+  private int rankWithoutMembers(ScheduledResource instance, String node) {
+    if (known.contains(instance, node)) {
+      return 2;
+    }
+    return node.equals(input.placementOf(instance).node()) ? 1 : 0;
   }
 
   private boolean isToProbe(ScheduledResource primitive, String node) {
@@ -177,9 +179,11 @@ final class ProbeSteps {
 
   /** Returns a fact for each probe that has to wait until its node has joined. */
   List<AwaitsProbe> findDelayed(List<ScheduledResource> primitives) {
+    if (joiningNodes.isEmpty()) {
+      return List.of();
+    }
     List<AwaitsProbe> facts = new ArrayList<>();
-    for (ScheduledResource primitive :
-        joiningNodes.isEmpty() ? List.<ScheduledResource>of() : primitives) {
+    for (ScheduledResource primitive : primitives) {
       unknown.get(primitive, List.of()).stream()
           .filter(joiningNodes::contains)
           .forEach(node -> facts.add(new AwaitsProbe(startedWith(primitive).id(), node)));
@@ -207,28 +211,23 @@ final class ProbeSteps {
     for (String node : nodes) {
       if (outcomes.unprobedGuest(node) == null) {
         Role role = input.stateOf(primitive).roles().getOrDefault(node, Role.STOPPED);
-        Map<String, String> expected =
-            role == Role.PROMOTED ? EXPECT_PROMOTED : role.isActive() ? Map.of() : EXPECT_STOPPED;
         Map<String, String> parameters =
-            ActionParameters.merge(expected, outcomes.lockOn(primitive, node));
+            ActionParameters.merge(expectedResult(role), outcomes.lockOn(primitive, node));
         Status status =
             outcomes.isReachable(node) && !joiningNodes.contains(node)
                 ? Status.EXECUTED
                 : Status.BLOCKED;
-        steps.index(
-            steps.graph.add(
-                ExecutorKind.RESOURCE,
-                key,
-                primitive,
-                Task.MONITOR,
-                0,
-                node,
-                status,
-                null,
-                parameters,
-                null));
+        steps.addProbe(key, primitive, node, status, parameters);
       }
     }
+  }
+
+  /** Returns the parameters that state which result a probe expects of a primitive in a role. */
+  private static Map<String, String> expectedResult(Role role) {
+    if (role == Role.PROMOTED) {
+      return EXPECT_PROMOTED;
+    }
+    return role.isActive() ? Map.of() : EXPECT_STOPPED;
   }
 
   private boolean runsNowhere(String id, Outcomes outcomes) {

@@ -83,10 +83,10 @@ final class RecurringSteps {
     Role role = input.placementOf(primitive).role();
     if (!isBlocked(primitive, Task.START) && !staysPromoted(primitive)) {
       boolean isPromoted = role == Role.PROMOTED && !isBlocked(primitive, Task.PROMOTE);
-      Map<String, String> expected =
-          role != Role.PROMOTED
-              ? Map.of()
-              : isPromoted ? ProbeSteps.EXPECT_PROMOTED : ProbeSteps.EXPECT_UNPROMOTED;
+      Map<String, String> expected = Map.of();
+      if (role == Role.PROMOTED) {
+        expected = isPromoted ? ProbeSteps.EXPECT_PROMOTED : ProbeSteps.EXPECT_UNPROMOTED;
+      }
       for (RunRecurring fact :
           sorted(wanted, primitive, RunRecurring::operation, RunRecurring::node)) {
         if (isPromoted == (fact.operation().role("role") == Role.PROMOTED)) {

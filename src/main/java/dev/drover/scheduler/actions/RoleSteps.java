@@ -134,16 +134,18 @@ final class RoleSteps {
       return;
     }
     boolean isByFencing = stoppedByFencing.contains(primitive.id(), node);
-    Cause pin =
-        isByFencing
-            ? null
-            : outcomes.pin(primitive, task == Task.STOP ? Role.STARTED : Role.PROMOTED);
+    Role leftRole = task == Task.STOP ? Role.STARTED : Role.PROMOTED;
+    Cause pin = isByFencing ? null : outcomes.pin(primitive, leftRole);
     boolean isPossible =
         isByFencing ? !outcomes.isFencingBlocked(node) : pin == null && outcomes.isReachable(node);
-    Status status =
-        outcomes.isLeftAsIs(primitive)
-            ? Status.WITHHELD
-            : isPossible ? Status.EXECUTED : Status.BLOCKED;
+    Status status;
+    if (outcomes.isLeftAsIs(primitive)) {
+      status = Status.WITHHELD;
+    } else if (isPossible) {
+      status = Status.EXECUTED;
+    } else {
+      status = Status.BLOCKED;
+    }
     boolean isUnplaced = task == Task.STOP && input.placementOf(primitive).node() == null;
     ExecutorKind kind = isByFencing || isKept ? ExecutorKind.PSEUDO : ExecutorKind.RESOURCE;
     Map<String, String> lock = task == Task.STOP ? outcomes.lockOn(primitive, node) : Map.of();
@@ -165,9 +167,9 @@ final class RoleSteps {
         };
     // A reason that names only the primitive itself adds nothing to its blocked stop or probe.
     boolean isOwn = cause != null && cause.subject().equals(primitive.id());
+    Cause shownCause = isOwn ? null : cause;
     ExecutorKind kind = isKept ? ExecutorKind.PSEUDO : ExecutorKind.RESOURCE;
-    String reason =
-        isKept ? ActionReasons.MULTIPLY_ACTIVE : ActionReasons.of(isOwn ? null : cause, input);
+    String reason = isKept ? ActionReasons.MULTIPLY_ACTIVE : ActionReasons.of(shownCause, input);
     steps.addOperation(kind, primitive, task, node, status, Map.of(), reason);
   }
 

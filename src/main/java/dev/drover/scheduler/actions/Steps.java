@@ -2,6 +2,7 @@ package dev.drover.scheduler.actions;
 
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Notification;
+import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.ordering.Step;
@@ -54,6 +55,17 @@ final class Steps {
       @Nullable String reason) {
     return addOperation(
         ExecutorKind.RESOURCE, primitive, task, node, Status.EXECUTED, parameters, reason);
+  }
+
+  /** Adds a probe. The probes of a primitive share one key, so the caller builds it once. */
+  void addProbe(
+      String key,
+      ScheduledResource primitive,
+      String node,
+      Status status,
+      Map<String, String> parameters) {
+    ExecutorKind kind = ExecutorKind.RESOURCE;
+    index(graph.add(kind, key, primitive, Task.MONITOR, 0, node, status, null, parameters, null));
   }
 
   /** Adds a step that belongs to no resource. */

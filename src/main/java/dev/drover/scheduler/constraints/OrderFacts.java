@@ -215,9 +215,10 @@ public final class OrderFacts {
 
   /** Returns the kind with this name; an unknown one counts as mandatory. */
   private static Kind kind(@Nullable String name) {
-    return "Optional".equals(name)
-        ? Kind.OPTIONAL
-        : "Serialize".equals(name) ? Kind.SERIALIZE : Kind.MANDATORY;
+    if ("Optional".equals(name)) {
+      return Kind.OPTIONAL;
+    }
+    return "Serialize".equals(name) ? Kind.SERIALIZE : Kind.MANDATORY;
   }
 
   /**

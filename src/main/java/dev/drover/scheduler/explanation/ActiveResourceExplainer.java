@@ -46,7 +46,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Explains why an active primitive stays, moves, restarts or stops, and what that waits for. */
-record ActiveResourceExplainer(ExplanationContext context) {
+final class ActiveResourceExplainer {
+  private final ExplanationContext context;
+
+  ActiveResourceExplainer(ExplanationContext context) {
+    this.context = context;
+  }
+
   /** Returns whether a primitive keeps running where it is, without a failure. */
   boolean isSettled(ResourceAssessment primitive) {
     return context.isActive(primitive)

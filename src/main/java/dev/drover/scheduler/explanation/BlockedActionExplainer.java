@@ -48,7 +48,13 @@ import java.util.stream.Stream;
  * Finds out why a resource that has a node does not start, stop or get promoted there. It follows
  * the causes that the rules about order have concluded.
  */
-record BlockedActionExplainer(ExplanationContext context) {
+final class BlockedActionExplainer {
+  private final ExplanationContext context;
+
+  BlockedActionExplainer(ExplanationContext context) {
+    this.context = context;
+  }
+
   /**
    * Returns what the start of a primitive waits for, or what prevents it.
    *
@@ -205,19 +211,23 @@ record BlockedActionExplainer(ExplanationContext context) {
                         || parts.stream().allMatch(this::isUnavailable))
             .map(part -> context.stopped.explainDependency(link, part, orders, explained));
     return stopped
-        .or(
-            () ->
-                Task.START.matches(cause.task())
-                    ? context.resource(cause.subject()).flatMap(this::findTooFewInstances)
-                    : cause.kind() == Cause.Kind.NO_PEER
-                        ? Optional.empty()
-                        : context.promotions.findMissingPromotion(cause.subject(), explained))
+        .or(() -> findMissingInstancesOrPromotion(cause, explained))
         .map(
             found ->
                 rules.isEmpty()
                     ? found
                     : new StopReason(
                         new Noted(found.reason(), rules), found.isStarting(), found.isDependent()));
+  }
+
+  private Optional<StopReason> findMissingInstancesOrPromotion(Cause cause, Set<String> explained) {
+    if (Task.START.matches(cause.task())) {
+      return context.resource(cause.subject()).flatMap(this::findTooFewInstances);
+    }
+    if (cause.kind() == Cause.Kind.NO_PEER) {
+      return Optional.empty();
+    }
+    return context.promotions.findMissingPromotion(cause.subject(), explained);
   }
 
   private boolean isUnavailable(ResourceAssessment primitive) {

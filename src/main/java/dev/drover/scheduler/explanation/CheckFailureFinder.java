@@ -27,9 +27,15 @@ import java.util.stream.Stream;
  * Finds failed health checks in the attributes of nodes. These outlast the fail counts and failed
  * operations, which the rules clear if the checks fail on several nodes.
  */
-record CheckFailureFinder(ExplanationContext context) {
+final class CheckFailureFinder {
   /** A monitor reports a failed check at once, so a later failure has another cause. */
   private static final long MAX_REPORT_DELAY_SECONDS = 5;
+
+  private final ExplanationContext context;
+
+  CheckFailureFinder(ExplanationContext context) {
+    this.context = context;
+  }
 
   /** An instance that was started again after its checks had failed on its node. */
   private record Restart(ResourceAssessment instance, NodeAssessment node, long time) {}

@@ -73,45 +73,56 @@ import org.jspecify.annotations.Nullable;
  * <p>A user's rule is the reason itself. Otherwise it is the nearest fact behind the conclusion
  * that is an event or a state, with the options that the rules in between have read.
  */
-record FactExplainer(ExplanationContext context) {
+final class FactExplainer {
   /** Facts behind more rules than these are too far away to explain a conclusion in one clause. */
   private static final int MAX_DISTANCE = 3;
 
   /** The end of the year 9999; a later time cannot be shown as a date. */
   private static final long LATEST_TIME = 253_402_300_799L;
 
+  private final ExplanationContext context;
+
+  FactExplainer(ExplanationContext context) {
+    this.context = context;
+  }
+
   /** Returns why rules have concluded a fact that applies on all nodes. */
   Reason explain(Object fact) {
+    Effect effect = effectOf(fact);
+    Reason derived = derive(fact);
+    return findOwnRule(fact, effect, "", derived).orElse(derived).citing(List.of(fact));
+  }
+
+  private static Effect effectOf(Object fact) {
     boolean limitsPromotion =
         fact instanceof PromotionNotAllowed
             || (fact instanceof RoleLimit limit && limit.role() != Role.STOPPED);
-    Effect effect =
-        limitsPromotion
-            ? Effect.PREVENTS_PROMOTION
-            : fact instanceof StartNotAllowed
-                    || fact instanceof RoleBlocked
-                    || fact instanceof Frozen
-                ? Effect.HOLDS_BACK
-                : fact instanceof Stays ? Effect.LEAVES : Effect.STOPS;
-    Reason derived = derive(fact);
-    return findOwnRule(fact, effect, "", derived).orElse(derived).citing(List.of(fact));
+    if (limitsPromotion) {
+      return Effect.PREVENTS_PROMOTION;
+    }
+    if (fact instanceof StartNotAllowed || fact instanceof RoleBlocked || fact instanceof Frozen) {
+      return Effect.HOLDS_BACK;
+    }
+    if (fact instanceof Stays) {
+      return Effect.LEAVES;
+    }
+    return Effect.STOPS;
   }
 
   /** Returns why rules keep a resource, or its promoted role, away from a node. */
   Reason explainBan(Object fact, Effect effect, String node) {
     Reason derived = derive(fact);
-    boolean namesNode =
-        derived
-            .all()
-            .anyMatch(
-                each ->
-                    (each instanceof About about && about.names().contains(node))
-                        || (each instanceof Failure failure && failure.node().equals(node))
-                        || (each instanceof FailureCount count && count.node().equals(node)));
+    boolean namesNode = derived.all().anyMatch(each -> isAboutNode(each, node));
     Reason ban = namesNode ? derived : new Banned(derived, effect, node);
     return findOwnRule(fact, fact instanceof AvoidsNode ? Effect.REPELS : effect, node, ban)
         .orElseGet(() -> new Noted(ban, findHealth(fact)))
         .citing(List.of(fact));
+  }
+
+  private static boolean isAboutNode(Reason reason, String node) {
+    return (reason instanceof About about && about.names().contains(node))
+        || (reason instanceof Failure failure && failure.node().equals(node))
+        || (reason instanceof FailureCount count && count.node().equals(node));
   }
 
   /** Returns the user's rule behind a fact, with its effect. */

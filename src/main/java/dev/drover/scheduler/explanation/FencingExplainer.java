@@ -37,7 +37,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a node has to be fenced, why that does not happen, and what an operator can do. */
-record FencingExplainer(ExplanationContext context) {
+final class FencingExplainer {
+  private final ExplanationContext context;
+
+  FencingExplainer(ExplanationContext context) {
+    this.context = context;
+  }
+
   /** Returns the fencing that an action waits for; empty if it waits for none. */
   Optional<Reason> findAwaited(Action action) {
     return context.findAwaitedFencing(action).map(node -> explain(node, true));

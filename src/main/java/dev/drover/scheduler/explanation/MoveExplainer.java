@@ -20,13 +20,24 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * Explains why a move or ban has no effect.
- *
- * @param context is needed only in that case, and takes another decision
- */
-record MoveExplainer(
-    Decision decision, Supplier<ExplanationContext> context, String resource, String node) {
+/** Explains why a move or ban has no effect. */
+final class MoveExplainer {
+  private final Decision decision;
+
+  /** Takes another decision, so it is called only if the move or ban has no effect. */
+  private final Supplier<ExplanationContext> context;
+
+  private final String resource;
+  private final String node;
+
+  MoveExplainer(
+      Decision decision, Supplier<ExplanationContext> context, String resource, String node) {
+    this.decision = decision;
+    this.context = context;
+    this.resource = resource;
+    this.node = node;
+  }
+
   /** Returns why a score for the node has no effect; empty if it has, or is not mandatory. */
   Optional<IneffectiveMove> explain(Score score, boolean isPromotion) {
     List<ResourceAssessment> primitives = decision.assessment().primitivesNamed(resource);
@@ -42,17 +53,21 @@ record MoveExplainer(
     }
     ResourceAssessment first = primitives.get(0);
     Optional<Reason> stay = context.get().placements.findStay(first);
-    Reason reason =
-        hasRole
-            ? stay.orElse(Condition.NOT_STOPPED)
-            : placed.isEmpty()
-                ? stay.or(() -> findObstacle(primitives, false))
-                    .or(() -> findConflict(first))
-                    .or(() -> findObstacle(primitives, true))
-                    .orElse(Condition.MOVE_OUTWEIGHED)
-                : stay.or(() -> findConflict(first))
-                    .or(this::findDeferral)
-                    .orElse(Condition.PROMOTION_OUTWEIGHED);
+    Reason reason;
+    if (hasRole) {
+      reason = stay.orElse(Condition.NOT_STOPPED);
+    } else if (placed.isEmpty()) {
+      reason =
+          stay.or(() -> findObstacle(primitives, false))
+              .or(() -> findConflict(first))
+              .or(() -> findObstacle(primitives, true))
+              .orElse(Condition.MOVE_OUTWEIGHED);
+    } else {
+      reason =
+          stay.or(() -> findConflict(first))
+              .or(this::findDeferral)
+              .orElse(Condition.PROMOTION_OUTWEIGHED);
+    }
     return Optional.of(
         new IneffectiveMove(
             Sentences.ineffectiveMove(resource, node, hasRole, !placed.isEmpty(), reason),

@@ -28,8 +28,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Explains why a node is fenced, unavailable or empty, or which resources it runs. */
-record NodeExplainer(ExplanationContext context) {
+final class NodeExplainer {
   private static final int MAX_RESOURCES = 20;
+
+  private final ExplanationContext context;
+
+  NodeExplainer(ExplanationContext context) {
+    this.context = context;
+  }
 
   /**
    * The goal that a node can run resources.

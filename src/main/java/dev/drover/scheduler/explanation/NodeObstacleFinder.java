@@ -52,7 +52,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds out why a resource cannot run on a node. */
-record NodeObstacleFinder(ExplanationContext context) {
+final class NodeObstacleFinder {
+  private final ExplanationContext context;
+
+  NodeObstacleFinder(ExplanationContext context) {
+    this.context = context;
+  }
+
   /** Returns why a node can run nothing; empty if it can. */
   Optional<Reason> findForAll(NodeAssessment node) {
     if (context.isUsable(node)) {
@@ -61,18 +67,7 @@ record NodeObstacleFinder(ExplanationContext context) {
     if (!node.pending() && node.uncleanReason() != null) {
       return Optional.of(context.fencing.explain(node, false));
     }
-    Topic state =
-        node.pending()
-            ? Topic.PENDING
-            : !node.online()
-                ? Topic.OFFLINE
-                : node.standbyOnFail()
-                    ? Topic.STANDBY_AFTER_FAILURE
-                    : node.standby()
-                        ? Topic.STANDBY
-                        : node.maintenance()
-                            ? Topic.MAINTENANCE
-                            : node.shutdown() ? Topic.SHUTTING_DOWN : Topic.DISCONNECTED;
+    Topic state = stateOfUnusable(node);
     List<Object> facts = findStates(node);
     List<StateReference> references =
         node.online()
@@ -88,6 +83,28 @@ record NodeObstacleFinder(ExplanationContext context) {
             facts,
             references,
             List.of()));
+  }
+
+  private static Topic stateOfUnusable(NodeAssessment node) {
+    if (node.pending()) {
+      return Topic.PENDING;
+    }
+    if (!node.online()) {
+      return Topic.OFFLINE;
+    }
+    if (node.standbyOnFail()) {
+      return Topic.STANDBY_AFTER_FAILURE;
+    }
+    if (node.standby()) {
+      return Topic.STANDBY;
+    }
+    if (node.maintenance()) {
+      return Topic.MAINTENANCE;
+    }
+    if (node.shutdown()) {
+      return Topic.SHUTTING_DOWN;
+    }
+    return Topic.DISCONNECTED;
   }
 
   /** Returns the facts that make a node unavailable. */
@@ -338,20 +355,23 @@ record NodeObstacleFinder(ExplanationContext context) {
             .toList();
     List<String> otherNodes =
         parts.stream().flatMap(part -> context.placedNode(part.id()).stream()).distinct().toList();
-    Optional<Via> further =
-        !colocation.score().isPositive()
-            ? Optional.empty()
-            : follows
-                ? parts.stream().flatMap(part -> explainImmobility(part).stream()).findFirst()
-                : sources.stream()
-                    .filter(term -> term.score().isMinusInfinity())
-                    .findFirst()
-                    .map(
-                        term ->
-                            new Via(
-                                Link.DEPENDENT_BANNED,
-                                InstanceName.primitiveOf(term.resource()),
-                                explain(term.resource(), node, term)));
+    Optional<Via> further;
+    if (!colocation.score().isPositive()) {
+      further = Optional.empty();
+    } else if (follows) {
+      further = parts.stream().flatMap(part -> explainImmobility(part).stream()).findFirst();
+    } else {
+      further =
+          sources.stream()
+              .filter(term -> term.score().isMinusInfinity())
+              .findFirst()
+              .map(
+                  term ->
+                      new Via(
+                          Link.DEPENDENT_BANNED,
+                          InstanceName.primitiveOf(term.resource()),
+                          explain(term.resource(), node, term)));
+    }
     Via cause = further.filter(via -> !via.leadsTo(names)).orElse(null);
     String rule =
         context.conclusions.conclusionsOf(colocation).stream()

@@ -33,11 +33,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds remembered fencings, moves and restarts. A CIB of Pacemaker has no such memory. */
-record PastEventFinder(ExplanationContext context) {
+final class PastEventFinder {
   /** For this long, a first sentence mentions a restart, or the fencing of a node that is back. */
   private static final Duration RECENT = Duration.ofDays(1);
 
   private static final int MAX_LISTED_MOVES = 3;
+
+  private final ExplanationContext context;
+
+  PastEventFinder(ExplanationContext context) {
+    this.context = context;
+  }
 
   private ClusterMemory memory() {
     return context.trace.state().status().memory();

@@ -38,7 +38,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Explains why a primitive runs on its node, and how suitable each node is for it. */
-record PlacementExplainer(ExplanationContext context) {
+final class PlacementExplainer {
+  private final ExplanationContext context;
+
+  PlacementExplainer(ExplanationContext context) {
+    this.context = context;
+  }
+
   /** Returns why a primitive is placed on a node, and how it came there. */
   Reason explainWithPast(ResourceAssessment primitive, String node) {
     Reason reason = explain(primitive, node);
@@ -254,11 +260,14 @@ record PlacementExplainer(ExplanationContext context) {
       ResourceAssessment primitive, NodeAssessment other, NodeScore chosen) {
     int order =
         context.scores.placementScore(primitive, other).preference().compareTo(chosen.preference());
-    return primitive.activeOn().contains(other.name())
-        || (!context.obstacles.isLeftToOtherInstance(primitive.id(), other)
-            && (order > 0
-                || (order == 0
-                    && !context.obstacles.isBannedByConfiguration(primitive.id(), other))));
+    if (primitive.activeOn().contains(other.name())) {
+      return true;
+    }
+    if (context.obstacles.isLeftToOtherInstance(primitive.id(), other)) {
+      return false;
+    }
+    return order > 0
+        || (order == 0 && !context.obstacles.isBannedByConfiguration(primitive.id(), other));
   }
 
   /** Compares a node with the best of the others, or with the one that the resource leaves. */

@@ -41,10 +41,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /** Explains where a promotable clone is promoted and why there, or why it is not promoted. */
-record PromotionExplainer(ExplanationContext context) {
+final class PromotionExplainer {
+  private final ExplanationContext context;
+
+  PromotionExplainer(ExplanationContext context) {
+    this.context = context;
+  }
+
   private PromotionObstacleFinder obstacles() {
     return new PromotionObstacleFinder(context);
   }
@@ -153,10 +158,12 @@ record PromotionExplainer(ExplanationContext context) {
     List<String> current = findPromotedNodes(clone, context.onlineNodes);
     boolean isDemoted =
         clone.primitives().anyMatch(each -> context.findAction(each.id(), Task.DEMOTE).isPresent());
-    State state =
-        current.isEmpty()
-            ? missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED
-            : isDemoted ? State.BEING_DEMOTED : State.HAS_TO_BE_DEMOTED;
+    State state;
+    if (current.isEmpty()) {
+      state = missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED;
+    } else {
+      state = isDemoted ? State.BEING_DEMOTED : State.HAS_TO_BE_DEMOTED;
+    }
     return new Answer(name, state, List.of(current), missing.reason(), !missing.isStarting());
   }
 
@@ -263,19 +270,23 @@ record PromotionExplainer(ExplanationContext context) {
   private boolean mightHaveWon(ResourceAssessment clone, String name, Candidate chosen) {
     NodeAssessment node = context.nodeNamed(name).orElseThrow();
     String attribute = context.scores.promotionAttribute(instance(chosen));
-    Function<NodeAssessment, Score> agentScore =
-        each ->
-            Score.parse(
-                context.attributesOf(each).getOrDefault(attribute, ""), Score.MINUS_INFINITY);
-    return !context.isUsable(node)
-        || findPromotedNodes(clone, context.onlineNodes).contains(name)
-        || (context.facts.findFailure(instance(chosen).id(), node.id()).isPresent()
-            && !context.obstacles.isBannedByConfiguration(instance(chosen).id(), node))
-        || (!agentScore.apply(node).isNegative()
-            && agentScore
-                    .apply(node)
-                    .compareTo(agentScore.apply(context.node(chosen.node()).orElseThrow()))
-                >= 0);
+    if (!context.isUsable(node) || findPromotedNodes(clone, context.onlineNodes).contains(name)) {
+      return true;
+    }
+    boolean hasFailedOnAllowedNode =
+        context.facts.findFailure(instance(chosen).id(), node.id()).isPresent()
+            && !context.obstacles.isBannedByConfiguration(instance(chosen).id(), node);
+    if (hasFailedOnAllowedNode) {
+      return true;
+    }
+    Score score = agentScore(node, attribute);
+    return !score.isNegative()
+        && score.compareTo(agentScore(context.node(chosen.node()).orElseThrow(), attribute)) >= 0;
+  }
+
+  private Score agentScore(NodeAssessment node, String attribute) {
+    return Score.parse(
+        context.attributesOf(node).getOrDefault(attribute, ""), Score.MINUS_INFINITY);
   }
 
   private Reason compare(Candidate chosen, Candidate other) {
@@ -289,10 +300,14 @@ record PromotionExplainer(ExplanationContext context) {
       return Relation.LEAVES_NO_PLACE.of(nodeName(other), "another resource");
     }
     Role role = instance(chosen).role();
-    TieBreak tieBreak =
-        role.compareTo(instance(other).role()) <= 0
-            ? TieBreak.FIRST_INSTANCE
-            : role == Role.PROMOTED ? TieBreak.PROMOTED_INSTANCE : TieBreak.RUNNING_INSTANCE;
+    TieBreak tieBreak;
+    if (role.compareTo(instance(other).role()) <= 0) {
+      tieBreak = TieBreak.FIRST_INSTANCE;
+    } else if (role == Role.PROMOTED) {
+      tieBreak = TieBreak.PROMOTED_INSTANCE;
+    } else {
+      tieBreak = TieBreak.RUNNING_INSTANCE;
+    }
     Reason wins = new Wins(tieBreak, nodeName(chosen));
     return new Tie(Contest.PROMOTION, nodeName(other), chosen.score(), false, wins);
   }

@@ -27,7 +27,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds out why a clone cannot be promoted on a node. */
-record PromotionObstacleFinder(ExplanationContext context) {
+final class PromotionObstacleFinder {
+  private final ExplanationContext context;
+
+  PromotionObstacleFinder(ExplanationContext context) {
+    this.context = context;
+  }
+
   /** Returns why an instance cannot be promoted; empty if it can, though others may be better. */
   Optional<Reason> find(ResourceAssessment clone, Candidate candidate) {
     ResourceAssessment instance = context.resource(candidate.instance()).orElseThrow();
@@ -114,13 +120,17 @@ record PromotionObstacleFinder(ExplanationContext context) {
           context.obstacles.explain(instance.id(), node, ban.get(), Effect.BANS_PROMOTION));
     }
     String attribute = context.scores.promotionAttribute(instance);
-    Reason reason =
-        negative.size() == 1 && negative.get(0).cause() instanceof AgentScore agent
-            ? agent.isSet()
-                ? new NegativeAgentScore(node.name(), attribute, negative.get(0).score())
-                : Relation.SCORE_NOT_SET.of(node.name(), attribute)
-            : context.scores.explainNegative(
-                Contest.PROMOTION, context.scores.promotionScore(candidate));
+    Reason reason;
+    if (negative.size() == 1 && negative.get(0).cause() instanceof AgentScore agent) {
+      reason =
+          agent.isSet()
+              ? new NegativeAgentScore(node.name(), attribute, negative.get(0).score())
+              : Relation.SCORE_NOT_SET.of(node.name(), attribute);
+    } else {
+      reason =
+          context.scores.explainNegative(
+              Contest.PROMOTION, context.scores.promotionScore(candidate));
+    }
     return Optional.of(
         negative.stream().noneMatch(term -> term.cause() instanceof AgentScore)
             ? reason

@@ -16,9 +16,15 @@ import java.util.stream.Stream;
 /**
  * Finds the user's rule that has placed the other resource of a colocation at which a reason ends.
  */
-record RelatedRuleFinder(ExplanationContext context) {
+final class RelatedRuleFinder {
   /** Each takes an explanation of its own. */
   private static final int MAX_EXPLAINED_RESOURCES = 4;
+
+  private final ExplanationContext context;
+
+  RelatedRuleFinder(ExplanationContext context) {
+    this.context = context;
+  }
 
   /** Returns a reason with that rule; the same reason if there is none, or if it names a rule. */
   Reason addTo(Reason reason) {

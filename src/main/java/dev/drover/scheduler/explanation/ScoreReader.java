@@ -39,8 +39,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the parts of scores from their history, and finds those that decide between two nodes. */
-record ScoreReader(ExplanationContext context) {
+final class ScoreReader {
   private static final int MAX_DECISIVE_PARTS = 3;
+
+  private final ExplanationContext context;
+
+  ScoreReader(ExplanationContext context) {
+    this.context = context;
+  }
 
   /** Returns the score with which a primitive was placed. */
   NodeScore placementScore(ResourceAssessment primitive, NodeAssessment node) {
@@ -60,10 +66,11 @@ record ScoreReader(ExplanationContext context) {
       ResourceAssessment resource, String node, Score total, List<ScoreTerm> terms) {
     Map<Object, Part> parts = new LinkedHashMap<>();
     for (ScoreTerm term : terms) {
-      for (Part part :
+      List<Part> partsOfTerm =
           term.cause() instanceof Colocation colocation
               ? passedOn(resource, colocation, term)
-              : List.of(own(resource, term))) {
+              : List.of(own(resource, term));
+      for (Part part : partsOfTerm) {
         Factor factor = part.factor();
         // The dependents of one group that are all sticky share a row.
         Object row =
@@ -100,10 +107,11 @@ record ScoreReader(ExplanationContext context) {
     String name = "";
     Origin origin;
     if (location.isPresent()) {
-      origin =
-          !location.get().isMadeByCommand()
-              ? Origin.CONSTRAINT
-              : term.score().isPositive() ? Origin.MOVE_COMMAND : Origin.BAN_COMMAND;
+      if (location.get().isMadeByCommand()) {
+        origin = term.score().isPositive() ? Origin.MOVE_COMMAND : Origin.BAN_COMMAND;
+      } else {
+        origin = Origin.CONSTRAINT;
+      }
       name = origin == Origin.CONSTRAINT ? location.get().id() : "";
     } else if (cause instanceof StickinessOnNode) {
       origin =
@@ -156,10 +164,7 @@ record ScoreReader(ExplanationContext context) {
   private List<Part> passedOn(ResourceAssessment resource, Colocation nearest, ScoreTerm term) {
     List<ScoreTerm> origins = origins(term).toList();
     Score sum = origins.stream().map(ScoreTerm::score).reduce(Score.ZERO, Score::plus);
-    int sign =
-        sum.equals(term.score())
-            ? 1
-            : sum.value() == -term.score().value() && !sum.isMandatory() ? -1 : 0;
+    int sign = signOfPassing(sum, term.score());
     Colocation colocation =
         term.sources().stream()
             .findFirst()
@@ -194,6 +199,14 @@ record ScoreReader(ExplanationContext context) {
       parts.add(new Part(passed, key, own.notes(), score, own.facts(), List.of(), separation));
     }
     return parts;
+  }
+
+  /** Returns 1 if a sum was passed on unchanged, -1 if it was negated, and otherwise 0. */
+  private static int signOfPassing(Score sum, Score passed) {
+    if (sum.equals(passed)) {
+      return 1;
+    }
+    return sum.value() == -passed.value() && !sum.isMandatory() ? -1 : 0;
   }
 
   /** Returns the largest of the terms of dependents, if it is mandatory or a user's rule. */

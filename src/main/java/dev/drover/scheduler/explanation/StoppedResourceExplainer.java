@@ -55,7 +55,13 @@ import java.util.stream.Stream;
  * <p>The questions follow the way of a decision: may the resource run at all, has it a node, and
  * can it start there? The first obstacle is the reason.
  */
-record StoppedResourceExplainer(ExplanationContext context) {
+final class StoppedResourceExplainer {
+  private final ExplanationContext context;
+
+  StoppedResourceExplainer(ExplanationContext context) {
+    this.context = context;
+  }
+
   /**
    * Returns the primitives that should run and do not. Of a clone, each configured primitive needs
    * only one active instance, since the others may have no node of their own. If none is active,

@@ -131,7 +131,8 @@ final class BundleExpansion {
     long third = ValueParser.parseLong(octets[2], -1);
     long last = ValueParser.parseLong(octets[3], -1);
     boolean carries = last >= MAX_HOST_OCTET;
-    if (third < 0 || last < 0 || third > MAX_OCTET || carries && third == MAX_OCTET) {
+    boolean overflows = third > MAX_OCTET || (carries && third == MAX_OCTET);
+    if (third < 0 || last < 0 || overflows) {
       return null;
     }
     return "%s.%s.%s.%s"

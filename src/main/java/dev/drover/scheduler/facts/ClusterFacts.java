@@ -137,9 +137,10 @@ final class ClusterFacts {
     if (recorded == null || !recorded.isInUse()) {
       return recorded;
     }
-    return report.wentOffline()
-        ? SessionState.ABSENT
-        : report.wasLost() ? SessionState.LOST : recorded;
+    if (report.wentOffline()) {
+      return SessionState.ABSENT;
+    }
+    return report.wasLost() ? SessionState.LOST : recorded;
   }
 
   /** Returns the value of each cluster option, defaults included. */

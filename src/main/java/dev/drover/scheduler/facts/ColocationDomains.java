@@ -11,15 +11,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Names the location of a resource by the value of a node attribute, such as its rack. Two
  * resources with the same name for their locations are colocated.
- *
- * @param resourcesUsingHostAttributes the ids of resources that are located by the host if they run
- *     on a guest node
- * @param nodeOf returns the node that a container or virtual machine runs on, or null
  */
-public record ColocationDomains(
-    DecisionInput decisionInput,
-    Set<String> resourcesUsingHostAttributes,
-    Function<ScheduledResource, @Nullable String> nodeOf) {
+public final class ColocationDomains {
+  private final DecisionInput decisionInput;
+
+  /** The ids of resources that are located by the host if they run on a guest node. */
+  private final Set<String> resourcesUsingHostAttributes;
+
+  /** Returns the node that a container or virtual machine runs on, or null. */
+  private final Function<ScheduledResource, @Nullable String> nodeOf;
+
+  public ColocationDomains(
+      DecisionInput decisionInput,
+      Set<String> resourcesUsingHostAttributes,
+      Function<ScheduledResource, @Nullable String> nodeOf) {
+    this.decisionInput = decisionInput;
+    this.resourcesUsingHostAttributes = resourcesUsingHostAttributes;
+    this.nodeOf = nodeOf;
+  }
 
   /**
    * Returns the name of a resource's location on a node. All nodes without the attribute share one

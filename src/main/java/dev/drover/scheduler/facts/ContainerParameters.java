@@ -124,9 +124,10 @@ record ContainerParameters(
 
   private @Nullable String sourcePath(ContainerConfig.StorageMapping mount, int replica) {
     String parentFolder = mount.root();
-    return mount.source() != null
-        ? mount.source()
-        : parentFolder == null ? null : replicaFolder(parentFolder, replica);
+    if (mount.source() != null) {
+      return mount.source();
+    }
+    return parentFolder == null ? null : replicaFolder(parentFolder, replica);
   }
 
   private String replicaFolder(String parentFolder, int replica) {

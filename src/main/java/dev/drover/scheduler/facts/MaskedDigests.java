@@ -69,10 +69,12 @@ public final class MaskedDigests {
     Map<String, String> after = currentDigests(masked, maskedParameters, node, resource, record);
     Map<String, String> attributes = new LinkedHashMap<>(record.attributes());
     attributes.replaceAll(
-        (name, value) ->
-            !name.endsWith("-digest")
-                ? value
-                : value.equals(before.get(name)) ? after.getOrDefault(name, OUTDATED) : OUTDATED);
+        (name, value) -> {
+          if (!name.endsWith("-digest")) {
+            return value;
+          }
+          return value.equals(before.get(name)) ? after.getOrDefault(name, OUTDATED) : OUTDATED;
+        });
     return record.withAttributes(attributes);
   }
 

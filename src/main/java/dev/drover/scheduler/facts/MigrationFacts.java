@@ -131,9 +131,10 @@ final class MigrationFacts {
     if (migrateFrom == null) {
       return TargetResult.UNRECORDED;
     }
-    return migrateFrom.status() == OperationResult.PENDING
-        ? TargetResult.UNDER_WAY
-        : succeeded(migrateFrom) ? TargetResult.SUCCEEDED : TargetResult.FAILED;
+    if (migrateFrom.status() == OperationResult.PENDING) {
+      return TargetResult.UNDER_WAY;
+    }
+    return succeeded(migrateFrom) ? TargetResult.SUCCEEDED : TargetResult.FAILED;
   }
 
   private static boolean succeeded(OperationRecord record) {

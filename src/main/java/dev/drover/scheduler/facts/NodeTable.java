@@ -118,12 +118,23 @@ public final class NodeTable {
   /**
    * Combines the built-in, permanent and transient attributes of a node. Transient ones override
    * permanent ones.
-   *
-   * @param clusterName the cluster's name, or null
-   * @param leader the id of the leader, or null
    */
-  public record NodeAttributeResolver(
-      Instant now, @Nullable String clusterName, @Nullable String leader) {
+  public static final class NodeAttributeResolver {
+    private final Instant now;
+
+    /** The cluster's name, or null. */
+    private final @Nullable String clusterName;
+
+    /** The id of the leader, or null. */
+    private final @Nullable String leader;
+
+    public NodeAttributeResolver(
+        Instant now, @Nullable String clusterName, @Nullable String leader) {
+      this.now = now;
+      this.clusterName = clusterName;
+      this.leader = leader;
+    }
+
     /**
      * Returns the attributes of one node.
      *

@@ -66,6 +66,9 @@ final class OperationRecordOrder {
    * last failure is a copy, and precedes its original.
    */
   private static int rankWithinSecond(OperationRecord record) {
-    return !record.recordsLastFailure() ? 0 : record.intervalMs() > 0 ? 1 : -1;
+    if (!record.recordsLastFailure()) {
+      return 0;
+    }
+    return record.intervalMs() > 0 ? 1 : -1;
   }
 }

@@ -30,11 +30,14 @@ final class AllowedPlaces {
   /** Returns whether the scores and limits of a primitive allow a node. */
   static boolean isAllowed(PlacementInput input, ScoredResource primitive, TargetNode node) {
     // The scores of dependents can make a node acceptable, but only the greedy pass adds them.
-    return node == primitive.node
-        || (primitive.stopCause == null
-            && node.canRunResources()
-            && (input.allows(primitive, primitive.preferences.on(node))
-                || staysWithPreferredPrimaries(input, primitive, node)));
+    if (node == primitive.node) {
+      return true;
+    }
+    if (primitive.stopCause != null || !node.canRunResources()) {
+      return false;
+    }
+    return input.allows(primitive, primitive.preferences.on(node))
+        || staysWithPreferredPrimaries(input, primitive, node);
   }
 
   /** Optional colocations can outweigh a negative score, for as long as their primaries stay. */

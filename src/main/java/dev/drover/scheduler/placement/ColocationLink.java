@@ -108,15 +108,15 @@ record ColocationLink(
   }
 
   /** Returns what a score of the dependent counts for the primary. It never shrinks to 0. */
-  int pull(int score) {
+  int scoreForPrimary(int score) {
     long product = (long) score * Math.abs(colocation.pull().value());
     long scaled = Math.max(Math.abs(Long.signum(product)), Math.abs(product) / Score.LIMIT);
     return (int) scaled * Integer.signum(score);
   }
 
   /** Returns the same if only the bans of the dependent count. */
-  int pullOfBan(int score) {
-    return score == NodeScores.BAN ? pull(score) : 0;
+  int banForPrimary(int score) {
+    return score == NodeScores.BAN ? scoreForPrimary(score) : 0;
   }
 
   /**
@@ -124,12 +124,12 @@ record ColocationLink(
    *
    * @param makesWay whether the primary prefers the nodes from which the dependent is banned
    */
-  int push(int score, boolean makesWay) {
+  int antiColocationScore(int score, boolean makesWay) {
     if (score > 0) {
-      return -pull(score);
+      return -scoreForPrimary(score);
     }
     if (score == NodeScores.BAN && makesWay) {
-      return Math.min(-pull(score), MAX_REWARD);
+      return Math.min(-scoreForPrimary(score), MAX_REWARD);
     }
     return 0;
   }

@@ -43,13 +43,16 @@ final class NodeChooser {
     for (TargetNode node : input.nodes()) {
       if (ranking.canRunOn(node)
           && filter.test(node)
-          && (best == null
-              || ranking.rank(node) > ranking.rank(best)
-              || (ranking.rank(node) == ranking.rank(best) && winsTie(ranking, node, best)))) {
+          && (best == null || isBetter(ranking, node, best))) {
         best = node;
       }
     }
     return best;
+  }
+
+  private boolean isBetter(NodeRanking ranking, TargetNode node, TargetNode best) {
+    return ranking.rank(node) > ranking.rank(best)
+        || (ranking.rank(node) == ranking.rank(best) && winsTie(ranking, node, best));
   }
 
   /** Returns whether the interrupted plan, or else the strategy, prefers one of two equal nodes. */

@@ -166,8 +166,9 @@ final class NodeRanking {
       return;
     }
     if (addIfNodeRemains(
-            companion.passOn(scores, score -> link.pull(Math.min(score, limit)), this, input))
-        || addIfNodeRemains(companion.passOn(scores, link::pullOfBan, this, input))) {
+            companion.passOn(
+                scores, score -> link.scoreForPrimary(Math.min(score, limit)), this, input))
+        || addIfNodeRemains(companion.passOn(scores, link::banForPrimary, this, input))) {
       companions.add(companion);
     }
   }
@@ -283,7 +284,8 @@ final class NodeRanking {
       }
     }
     int limit = influence.limitFor(link, scores);
-    addIfNodeRemains(path.passOn(scores, score -> link.pull(Math.min(score, limit)), this, input));
+    addIfNodeRemains(
+        path.passOn(scores, score -> link.scoreForPrimary(Math.min(score, limit)), this, input));
   }
 
   /** The resource avoids the nodes that the dependent prefers, and may leave it its only node. */
@@ -296,6 +298,7 @@ final class NodeRanking {
     }
     boolean makesWay =
         hasOneNode && link.colocation().primaryMakesWay() && !link.dependent().isLeftOut();
-    addIfNodeRemains(path.passOn(other.total, score -> link.push(score, makesWay), this, input));
+    addIfNodeRemains(
+        path.passOn(other.total, score -> link.antiColocationScore(score, makesWay), this, input));
   }
 }

@@ -381,20 +381,21 @@ public final class PlacementInputBuilder {
             each ->
                 primaryRole != null && each.hasInstances() ? each.members : marking.apply(each));
     Role dependentRole = dependent.isPromotable() ? colocation.dependentRole() : null;
-    // A member that is held cannot pass the colocation on to the members after it.
-    for (ScoredResource each :
-        ends(
-            dependent,
-            group ->
-                group.leading().stream().anyMatch(ScoredResource::isHeld)
-                    ? group.members
-                    : group.leading())) {
+    for (ScoredResource each : ends(dependent, PlacementInputBuilder::dependentMembers)) {
       ColocationLink link =
           new ColocationLink(colocation, each, dependentRole, primaries, primaryRole, domains);
       links.add(link);
       each.primaries.add(link);
       ends(primary, marking).forEach(end -> end.dependents.add(link));
     }
+  }
+
+  /** Returns the members of a dependent group to which a colocation applies directly. */
+  private static List<ScoredResource> dependentMembers(ScoredResource group) {
+    // A member that is held cannot pass the colocation on to the members after it.
+    return group.leading().stream().anyMatch(ScoredResource::isHeld)
+        ? group.members
+        : group.leading();
   }
 
   /** A colocation of a group belongs to some of its members. */

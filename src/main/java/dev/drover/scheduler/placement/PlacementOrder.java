@@ -156,12 +156,12 @@ final class PlacementOrder {
         .filter(back -> back.primaryRole() != null && back.isMandatory())
         .flatMap(back -> back.dependent().primitives().stream())
         .anyMatch(
-            follower ->
+            dependent ->
                 link.primaries().stream()
                     .anyMatch(
                         each ->
-                            each == follower
-                                || (each.parent != null && each.parent == follower.parent)));
+                            each == dependent
+                                || (each.parent != null && each.parent == dependent.parent)));
   }
 
   /**

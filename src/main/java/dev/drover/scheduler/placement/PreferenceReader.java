@@ -237,7 +237,8 @@ final class PreferenceReader {
     List<TargetNode> reserved = input.nodes().stream().filter(node -> node.isReserved).toList();
     BitSet none = new BitSet();
     for (ScoredResource resource : resources.values()) {
-      for (TargetNode node : isOptIn(resource, optIn) ? input.nodes() : reserved) {
+      List<TargetNode> onlyIfNamed = isOptIn(resource, optIn) ? input.nodes() : reserved;
+      for (TargetNode node : onlyIfNamed) {
         if (node != resource.reservedNode
             && !namedNodes.getOrDefault(resource, none).get(node.index)) {
           resource.preferences.omit(node);

@@ -156,9 +156,11 @@ final class PromotionChooser {
   }
 
   static boolean mayBePromoted(RankedInstance ranked) {
+    boolean hasUnplacedContainer =
+        ranked.node().container != null && ranked.node().container.node == null;
     return ranked.own() >= 0
         && ranked.node().canRunResources()
-        && (ranked.node().container == null || ranked.node().container.node != null)
+        && !hasUnplacedContainer
         && ranked.instance().primitives().stream()
             .allMatch(each -> each.node != null && each.isPromotionAllowed && !each.isHeld());
   }

@@ -66,9 +66,10 @@ public final class SimulatedAgents {
   /** Returns the name of an operation in scenario files. */
   public static String operationName(Action action) {
     Notification notification = Notification.of(action.parameters());
-    return notification != null
-        ? notification.label()
-        : (action.isProbe() ? Task.PROBE : action.task()).text();
+    if (notification != null) {
+      return notification.label();
+    }
+    return (action.isProbe() ? Task.PROBE : action.task()).text();
   }
 
   /** Returns whether the service is the connection to a remote node without power. */

@@ -128,15 +128,16 @@ public final class SimulatedNodes {
   /** Returns the partition that hears from the node of an operation. */
   private Optional<Partition> partitionOf(RunningOperation operation) {
     String node = operation.operation().node();
-    return world.membership().isMember(node)
-        ? world.membership().partitionOf(node)
-        : world.membership().partitions().stream()
-            .filter(
-                each ->
-                    hasDaemon(node)
-                        ? each.controller().pendingOperations().contains(operation.assignment)
-                        : each.equals(operation.assignedBy))
-            .max(Comparator.comparing(each -> each.state().status().quorate()));
+    if (world.membership().isMember(node)) {
+      return world.membership().partitionOf(node);
+    }
+    return world.membership().partitions().stream()
+        .filter(
+            each ->
+                hasDaemon(node)
+                    ? each.controller().pendingOperations().contains(operation.assignment)
+                    : each.equals(operation.assignedBy))
+        .max(Comparator.comparing(each -> each.state().status().quorate()));
   }
 
   private void write(RunningOperation operation, AgentSetsAttribute write) {

@@ -271,12 +271,17 @@ public final class Explorer {
                       : "time limit of " + DurationFormat.format(limits.time()),
                   total - done,
                   total,
-                  length > limits.faults()
-                      ? "a fault and its trigger"
-                      : length == 1 ? "1 fault" : length + " faults",
+                  describeLength(length),
                   length < limits.faults() ? ", nor any longer one" : ""));
     }
     return done == total;
+  }
+
+  private String describeLength(int length) {
+    if (length > limits.faults()) {
+      return "a fault and its trigger";
+    }
+    return length == 1 ? "1 fault" : length + " faults";
   }
 
   /** Runs a sequence. If rules fail, the error names the sequence. */

@@ -93,9 +93,10 @@ final class OccurrenceFactory {
 
   /** Returns how an action has failed; null if it succeeded. */
   static @Nullable String describeOutcome(PerformedAction performed) {
-    return performed.succeeded()
-        ? null
-        : performed.isResultLost() ? "no answer" : describeFailure(performed.executed());
+    if (performed.succeeded()) {
+      return null;
+    }
+    return performed.isResultLost() ? "no answer" : describeFailure(performed.executed());
   }
 
   /** Returns whether an action switches a node off. */

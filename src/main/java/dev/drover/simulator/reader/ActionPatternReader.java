@@ -11,11 +11,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads scenario actions such as {@code start VIP1 on pcmk2} or {@code fence pcmk1}. */
-record ActionPatternReader(ProblemCollector problemCollector, KnownNames names) {
+final class ActionPatternReader {
   private static final List<String> ACTION_NAMES =
       Arrays.stream(ActionPattern.ActionType.values())
           .map(ActionPattern.ActionType::label)
           .toList();
+
+  private final ProblemCollector problemCollector;
+  private final KnownNames names;
+
+  ActionPatternReader(ProblemCollector problemCollector, KnownNames names) {
+    this.problemCollector = problemCollector;
+    this.names = names;
+  }
 
   @Nullable ActionPattern read(YamlNode.Scalar text) {
     // Texts from web pages contain no-break spaces.

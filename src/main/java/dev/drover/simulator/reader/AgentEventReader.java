@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads scenario events about services, agents and fencing devices. */
-record AgentEventReader(ProblemCollector problemCollector, KnownNames names) {
+final class AgentEventReader {
   /** The exit code for a failure without a more specific one. */
   private static final int GENERIC_ERROR = 1;
 
@@ -27,6 +27,14 @@ record AgentEventReader(ProblemCollector problemCollector, KnownNames names) {
       Stream.of(List.of("probe"), OperationReader.NAMES, Notification.labels())
           .flatMap(Collection::stream)
           .toList();
+
+  private final ProblemCollector problemCollector;
+  private final KnownNames names;
+
+  AgentEventReader(ProblemCollector problemCollector, KnownNames names) {
+    this.problemCollector = problemCollector;
+    this.names = names;
+  }
 
   List<ScenarioEvent> read(MapReader event, String eventName) {
     return switch (eventName) {
@@ -130,7 +138,10 @@ record AgentEventReader(ProblemCollector problemCollector, KnownNames names) {
     }
     boolean fails = result.booleanValue("fails", false);
     int rise = result.integer("rises-per-minute", 0, 1_000_000, 0);
-    String value = fails ? null : rise > 0 ? result.requiredText("value") : result.text("value");
+    String value = null;
+    if (!fails) {
+      value = rise > 0 ? result.requiredText("value") : result.text("value");
+    }
     String on = names.readNode(result, "on");
     return new ScenarioEvent.CheckReturns(name, resource, on, fails, value, rise);
   }

@@ -11,17 +11,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Puts the parameters of a sentence into its meaning.
- *
- * @param parameters the values for {@code $1}, {@code $2} and so on
- * @param attachedText the value for {@code $text}
- * @param position the place of the sentence, for everything that is no parameter
- */
-record SentenceFiller(
-    List<YamlNode> parameters, @Nullable YamlNode attachedText, TextPosition position) {
+/** Puts the parameters of a sentence into its meaning. */
+final class SentenceFiller {
   private static final Pattern PARAMETER = Pattern.compile("\\$(\\d)");
   static final String ATTACHED_TEXT = "$text";
+
+  /** The values for {@code $1}, {@code $2} and so on. */
+  private final List<YamlNode> parameters;
+
+  /** The value for {@code $text}. */
+  private final @Nullable YamlNode attachedText;
+
+  /** The place of the sentence, for everything that is no parameter. */
+  private final TextPosition position;
+
+  SentenceFiller(
+      List<YamlNode> parameters, @Nullable YamlNode attachedText, TextPosition position) {
+    this.parameters = parameters;
+    this.attachedText = attachedText;
+    this.position = position;
+  }
 
   YamlNode fill(YamlNode meaning) {
     if (meaning instanceof YamlNode.Mapping map) {

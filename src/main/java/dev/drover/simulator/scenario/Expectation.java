@@ -222,11 +222,10 @@ public sealed interface Expectation {
       implements Expectation {
     @Override
     public String description() {
+      String noun = count == 1 ? " resource" : " resources";
       return "at most "
           + count
-          + (resources.isEmpty()
-              ? count == 1 ? " resource" : " resources"
-              : " of " + String.join(", ", resources))
+          + (resources.isEmpty() ? noun : " of " + String.join(", ", resources))
           + (count == 1 ? " runs on " : " run on ")
           + (node == null ? "a node" : node)
           + " at a time";

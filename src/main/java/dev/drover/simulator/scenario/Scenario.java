@@ -119,11 +119,13 @@ public record Scenario(
 
     /** Returns the title, or a description of the events. */
     public String description() {
-      return title != null
-          ? title
-          : events.isEmpty()
-              ? "no event"
-              : events.stream().map(ScenarioEvent::description).collect(Collectors.joining(", "));
+      if (title != null) {
+        return title;
+      }
+      if (events.isEmpty()) {
+        return "no event";
+      }
+      return events.stream().map(ScenarioEvent::description).collect(Collectors.joining(", "));
     }
   }
 

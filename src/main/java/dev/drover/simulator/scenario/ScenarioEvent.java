@@ -81,7 +81,8 @@ public sealed interface ScenarioEvent
     @Override
     public String description() {
       String subject = check + (resource == null ? "" : " of " + resource);
-      String result = value != null ? " returns " + value : fails ? " fails" : " passes";
+      String verdict = fails ? " fails" : " passes";
+      String result = value != null ? " returns " + value : verdict;
       String rise = risePerMinute == 0 ? "" : " and rises";
       return "check " + subject + result + rise + (node == null ? "" : " on " + node);
     }
@@ -133,10 +134,10 @@ public sealed interface ScenarioEvent
   record TicketChanged(String ticket, boolean granted, boolean standby) implements ScenarioEvent {
     @Override
     public String description() {
-      return "ticket "
-          + ticket
-          + " is "
-          + (granted ? standby ? "put in standby" : "granted" : "revoked");
+      if (!granted) {
+        return "ticket " + ticket + " is revoked";
+      }
+      return "ticket " + ticket + (standby ? " is put in standby" : " is granted");
     }
   }
 
@@ -395,7 +396,10 @@ public sealed interface ScenarioEvent
     }
 
     private static String describeTimes(int times) {
-      return times == 1 ? "" : times == Integer.MAX_VALUE ? ", always" : ", " + times + " times";
+      if (times == 1) {
+        return "";
+      }
+      return times == Integer.MAX_VALUE ? ", always" : ", " + times + " times";
     }
   }
 }
