@@ -18,26 +18,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes findings as scenario files. */
-public final class ScenarioWriter {
+/**
+ * Writes findings as scenario files.
+ *
+ * @param settings the keys of the explored scenario that describe its cluster and clock
+ * @param invariants the expectations under {@code always}
+ * @param setupSteps the steps of the explored scenario, without their expectations
+ */
+public record ScenarioWriter(
+    YamlNode.Mapping settings, List<YamlNode> invariants, List<YamlNode.Mapping> setupSteps) {
   private static final List<String> SETTINGS =
       List.of("cluster", "start", "witnesses", "quorum", "clock");
-
-  /** The keys of the explored scenario that describe its cluster and clock. */
-  private final YamlNode.Mapping settings;
-
-  /** The expectations under {@code always}. */
-  private final List<YamlNode> invariants;
-
-  /** The steps of the explored scenario, without their expectations. */
-  private final List<YamlNode.Mapping> setupSteps;
-
-  public ScenarioWriter(
-      YamlNode.Mapping settings, List<YamlNode> invariants, List<YamlNode.Mapping> setupSteps) {
-    this.settings = settings;
-    this.invariants = invariants;
-    this.setupSteps = setupSteps;
-  }
 
   /** Creates a writer for the findings that follow a scenario file. */
   public static ScenarioWriter forScenario(YamlNode.Mapping scenario) {
