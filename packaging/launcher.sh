@@ -108,7 +108,8 @@ create_archive() {
 }
 
 # one compiler thread, which leaves the other of two cores to the program
-quick='-XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:+UseSerialGC'
+quick_compiler='-XX:TieredStopAtLevel=1 -XX:CICompilerCount=1'
+quick="$quick_compiler -XX:+UseSerialGC"
 # Java fails if control groups of version 1 are mounted at an unusual place
 no_cgroups=-XX:-UseContainerSupport
 
@@ -131,15 +132,28 @@ profile_options() {
     "-XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy -XX:+UseTransparentHugePages"
 }
 
+# G1 enlarges the heap without a full collection, whose pause could cost a busy machine its heartbeats. HeapShrinker returns that
+# memory when the cluster is quiet. The occupancy that starts a marking is above that of a heap which has just shrunk
+choose_daemon_collector() {
+  collector='-XX:MinHeapFreeRatio=30 -XX:MaxHeapFreeRatio=35'
+  for option in ${DROVER_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}; do
+    case $option in
+      # Java does not start with two collectors
+      -XX:+UseSerialGC | -XX:+UseParallelGC | -XX:+UseZGC | -XX:+UseShenandoahGC) return ;;
+    esac
+  done
+  collector="$collector -XX:+UseG1GC -XX:ParallelGCThreads=2 -XX:+ExplicitGCInvokesConcurrent"
+  collector="$collector -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=75"
+}
+
 # long runs use the optimizing compiler and the parallel collector; daemons use little memory
 choose_options() {
   options=$quick
   case ${1:-} in
     daemon | witness | worker | agent)
-      # the young generation grows to the size of the live data; HeapShrinker returns that memory when the cluster is quiet
-      options="$quick -Xms48m -Xmx${DROVER_HEAP:-512m} -XX:NewSize=12m -XX:NewRatio=3"
-      options="$options -XX:MinHeapFreeRatio=75 -XX:MaxHeapFreeRatio=85 -XX:-ShrinkHeapInSteps"
-      # otherwise the loading of classes causes a dozen full collections during the start
+      choose_daemon_collector
+      options="$quick_compiler $collector -Xms48m -Xmx${DROVER_HEAP:-512m}"
+      # otherwise the loading of classes causes a dozen collections during the start
       options="$options -XX:MetaspaceSize=128m"
       options="$options -XX:ReservedCodeCacheSize=32m -Xss512k -XX:+ExitOnOutOfMemoryError"
       options="$options $no_cgroups $no_spawn_helper"

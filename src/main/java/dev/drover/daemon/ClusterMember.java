@@ -15,6 +15,7 @@ import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.core.ReplicatedState.AppliedConfigurationNotifier;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.idle.CommitWarmUp;
 import dev.drover.daemon.idle.WarmUp;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeaderMessageHandler;
@@ -44,6 +45,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -69,6 +71,7 @@ public final class ClusterMember
   private final AppliedConfigurationNotifier configurationNotifier;
   private final MessageHandlers messageHandlers = new MessageHandlers();
   private final WarmUp warmUp;
+  private final CommitWarmUp commitWarmUp;
   private final OperationDeadlines ownDeadlines = new OperationDeadlines();
   private final CompletableFuture<String> replicationFailure = new CompletableFuture<>();
   private boolean isClosed;
@@ -92,6 +95,9 @@ public final class ClusterMember
             runtime.activity,
             this::hasUrgentWork,
             () -> activeLeader() != null);
+    this.commitWarmUp =
+        new CommitWarmUp(
+            context.loop(), context.monotonicClock(), runtime.activity, this::appendEmptyEntry);
     registerMessageHandlers();
     context.nodes().onChange(list -> context.loop().execute(this::nodesChanged));
   }
@@ -113,10 +119,10 @@ public final class ClusterMember
   /** Handles an entry of the log after it was applied. Called on any thread. */
   void entryApplied(LogEntry entry, ClusterState before) {
     context.statistics().entryApplied(entry);
-    if (entry instanceof LogEntry.StatusChange change && change.events().isEmpty()) {
-      runtime.activity.noteRoutineEvent();
-    } else {
+    if (!(entry instanceof LogEntry.StatusChange change) || !change.events().isEmpty()) {
       runtime.activity.noteActivity();
+    } else if (!change.patch().nodes().isEmpty()) {
+      runtime.activity.noteRoutineEvent();
     }
     context
         .loop()
@@ -436,6 +442,7 @@ public final class ClusterMember
     if (runtime.environment.needsWarmUp() && context.site().role() == PeerRole.MEMBER) {
       runtime.activity.watch(context.loop(), this::isBusy);
       warmUp.start();
+      commitWarmUp.start();
     }
   }
 
@@ -476,6 +483,16 @@ public final class ClusterMember
     ClusterReadiness readiness = parts.readiness.current();
     return isBusy()
         || (readiness != null && readiness.limitation() == ClusterReadiness.Limitation.OUTDATED);
+  }
+
+  private Optional<CompletableFuture<Boolean>> appendEmptyEntry() {
+    ActiveLeader activeLeader = activeLeader();
+    if (activeLeader == null
+        || activeLeader.state().configuration().resources().isEmpty()
+        || hasUrgentWork()) {
+      return Optional.empty();
+    }
+    return activeLeader.appendEmptyEntry();
   }
 
   @Override
@@ -542,6 +559,7 @@ public final class ClusterMember
     ActiveLeader activeLeader = activeLeader();
     if (activeLeader != null && peer.role() != PeerRole.WORKER) {
       activeLeader.voterReturned();
+      commitWarmUp.voterReturned();
     }
     if (hasJoined && peer.role() != PeerRole.WITNESS) {
       context.loop().execute(() -> parts.alerts.nodeChanged(peer.name(), true));

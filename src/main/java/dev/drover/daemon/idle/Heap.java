@@ -6,12 +6,6 @@ public interface Heap {
   /** Returns the size that the heap has now, in bytes. */
   long size();
 
-  /** Returns how many bytes were in use after the latest collections. */
-  long liveBytes();
-
-  /** Sets whether full collections leave much free space, and thereby a large young generation. */
-  void allowGrowth(boolean isAllowed);
-
-  /** Runs a full collection, which stops all threads, and adjusts the size. */
-  void collect();
+  /** Begins a collection that runs beside the other threads, and then returns unused memory. */
+  void beginCollection();
 }

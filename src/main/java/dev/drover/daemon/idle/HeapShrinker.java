@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Lets the heap grow while the cluster is active, and returns that memory once it is quiet. That
- * takes a full collection, so it is done seldom. On the event loop only.
+ * Returns the memory by which the heap has grown, once the cluster is quiet. On the event loop
+ * only.
  */
 public final class HeapShrinker {
 
@@ -15,17 +15,14 @@ public final class HeapShrinker {
   /** Longer than the warm-up and a prediction of the readiness usually take. */
   private static final Duration QUIET_TIME = Duration.ofSeconds(30);
 
-  private static final Duration MIN_INTERVAL = Duration.ofMinutes(5);
-  private static final long MIN_GROWTH_BYTES = 8 << 20;
-
-  /** With more live data, the pause of a full collection could delay a heartbeat. */
-  private static final long MAX_LIVE_BYTES = 100 << 20;
+  private static final Duration MIN_INTERVAL = Duration.ofSeconds(30);
+  private static final long MIN_CHANGE_BYTES = 8 << 20;
 
   private final Heap heap;
   private final ActivityMonitor activity;
   private final InstantSource monotonicClock;
-  private boolean isGrowthAllowed = true;
-  private long sizeAfterCollection;
+  private long sizeBeforeCollection;
+  private boolean hasSizeChanged;
   private Instant nextCollection = Instant.MIN;
 
   public HeapShrinker(Heap heap, ActivityMonitor activity, InstantSource monotonicClock) {
@@ -34,21 +31,19 @@ public final class HeapShrinker {
     this.monotonicClock = monotonicClock;
   }
 
-  /** Adjusts the heap to the present activity. */
+  /**
+   * Requests a collection if the heap has grown. If the heap then shrinks, another one follows,
+   * because each collection frees only a part of the old generation's garbage.
+   */
   public void check() {
-    boolean isActive = !activity.isQuietFor(QUIET_TIME);
-    if (isActive != isGrowthAllowed) {
-      isGrowthAllowed = isActive;
-      heap.allowGrowth(isActive);
-    }
+    long size = heap.size();
+    hasSizeChanged |= Math.abs(size - sizeBeforeCollection) >= MIN_CHANGE_BYTES;
     Instant now = monotonicClock.instant();
-    if (!isActive
-        && !now.isBefore(nextCollection)
-        && heap.size() >= sizeAfterCollection + MIN_GROWTH_BYTES
-        && heap.liveBytes() <= MAX_LIVE_BYTES) {
-      heap.collect();
-      sizeAfterCollection = heap.size();
+    if (hasSizeChanged && activity.isQuietFor(QUIET_TIME) && !now.isBefore(nextCollection)) {
+      hasSizeChanged = false;
+      sizeBeforeCollection = size;
       nextCollection = now.plus(MIN_INTERVAL);
+      heap.beginCollection();
     }
   }
 }

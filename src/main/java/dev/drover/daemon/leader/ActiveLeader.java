@@ -39,6 +39,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -296,6 +297,16 @@ public final class ActiveLeader
   /** Reports whether all changes so far are committed, as soon as that is known. */
   public void whenCommitted(Consumer<Boolean> callback) {
     stateReplicator.whenCommitted(callback);
+  }
+
+  /**
+   * Appends an entry that changes nothing.
+   *
+   * @return whether it was committed; empty if this leader has other work
+   */
+  public Optional<CompletableFuture<Boolean>> appendEmptyEntry() {
+    boolean isIdle = isDeciding && queuedEvents.isEmpty() && !clusterController.isBusy();
+    return isIdle ? stateReplicator.appendEmptyEntry() : Optional.empty();
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -172,6 +173,25 @@ public final class StateReplicator {
                                     committed.complete(areEarlierCommitted && problem == null);
                                   }
                                 })));
+  }
+
+  /**
+   * Appends an entry that changes nothing. Later entries do not build on it, so its failure has no
+   * consequence.
+   *
+   * @return whether it was committed; empty if a state is not committed yet
+   */
+  Optional<CompletableFuture<Boolean>> appendEmptyEntry() {
+    if (isClosed || !isIdle() || !allCommitted.join()) {
+      return Optional.empty();
+    }
+    StatusPatch noChange = StatusPatch.between(latestStatus, latestStatus);
+    LogEntry entry = new LogEntry.StatusChange(noChange, List.of(), clock.millis());
+    byte[] bytes = MessageCodec.encode(entry);
+    if (bytes.length > MAX_ENTRY_BYTES) {
+      return Optional.empty(); // each entry repeats all tickets
+    }
+    return Optional.of(log.apply(bytes).handle((result, problem) -> problem == null));
   }
 
   private static List<byte[]> split(LogEntry.StatusChange whole) {

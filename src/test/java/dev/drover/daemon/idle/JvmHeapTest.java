@@ -1,6 +1,7 @@
 package dev.drover.daemon.idle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.drover.cli.common.JavaProgram;
 import dev.drover.executor.process.TimeLimitedProgram;
@@ -13,27 +14,38 @@ import org.junit.jupiter.api.Test;
 
 class JvmHeapTest {
 
-  /** Prints the megabytes of the young generation's eden: active, quiet, and active again. */
+  /** Lets the heap grow, waits until it has shrunk, and prints the number of full collections. */
   static final class Measurement {
+    private static final long SMALL_BYTES = 100 << 20;
     private static final List<byte[]> LIVE_DATA = new ArrayList<>();
 
     public static void main(String[] args) {
-      Stream.generate(() -> new byte[1 << 10]).limit(36 << 10).forEach(LIVE_DATA::add);
-      Heap heap = JvmHeap.find().orElseThrow();
-      for (boolean isActive : List.of(true, false, true)) {
-        heap.allowGrowth(isActive);
-        heap.collect();
-        ManagementFactory.getMemoryPoolMXBeans().stream()
-            .filter(pool -> pool.getName().equals("Eden Space"))
-            .forEach(eden -> System.out.println(eden.getUsage().getCommitted() >> 20));
-      }
+      System.out.println(JvmHeap.find().map(Measurement::growAndShrink).orElse("left alone"));
+    }
+
+    private static String growAndShrink(Heap heap) {
+      Stream.generate(() -> new byte[1 << 10]).limit(150 << 10).forEach(LIVE_DATA::add);
+      assertThat(heap.size()).isGreaterThan(SMALL_BYTES);
+      LIVE_DATA.clear();
+      heap.beginCollection();
+      await().atMost(Duration.ofMinutes(2)).until(() -> heap.size() < SMALL_BYTES);
+      return ManagementFactory.getGarbageCollectorMXBeans().stream()
+          .filter(collector -> collector.getName().equals("G1 Old Generation"))
+          .map(collector -> collector.getCollectionCount() + " full collections")
+          .findFirst()
+          .orElseThrow();
     }
   }
 
-  @Test
-  void youngGenerationGrowsAndShrinksWithTheOptionsOfTheLauncher() throws Exception {
+  private static String measureAsDaemon(String userOptions) throws Exception {
     String script =
-        "cache=/nonexistent no_spawn_helper=; . packaging/launcher.sh; choose_options daemon; exec \"$0\" $options \"$@\"";
+        """
+        cache=/nonexistent no_spawn_helper= DROVER_JAVA_OPTIONS='%s'
+        . packaging/launcher.sh
+        choose_options daemon
+        exec "$0" $options $DROVER_JAVA_OPTIONS "$@"
+        """
+            .formatted(userOptions);
     List<String> command =
         List.of(
             "sh",
@@ -43,15 +55,20 @@ class JvmHeapTest {
             "-cp",
             System.getProperty("java.class.path"),
             Measurement.class.getName());
-
     TimeLimitedProgram.Result result =
         TimeLimitedProgram.run(command, new byte[0], Duration.ofMinutes(5));
-
     assertThat(result.exitCode()).as(result.output()).isZero();
-    List<Integer> sizes = result.output().lines().map(Integer::valueOf).toList();
-    assertThat(sizes.get(0)).isGreaterThan(30);
-    assertThat(sizes.get(1)).isLessThan(15);
-    assertThat(sizes.get(2)).isGreaterThan(30);
+    return result.output().strip();
+  }
+
+  @Test
+  void heapGrowsAndShrinksWithoutAFullCollection() throws Exception {
+    assertThat(measureAsDaemon("")).isEqualTo("0 full collections");
+  }
+
+  @Test
+  void userCanSelectAnotherCollector() throws Exception {
+    assertThat(measureAsDaemon("-XX:-UseSerialGC -XX:+UseParallelGC")).isEqualTo("left alone");
   }
 
   @Test

@@ -290,7 +290,7 @@ public final class DaemonProcess implements DaemonEnvironment {
 
   @Override
   public boolean needsWarmUp() {
-    return cluster.warmsUp;
+    return cluster.setup.has(Setup.Feature.WARM_UP);
   }
 
   @Override

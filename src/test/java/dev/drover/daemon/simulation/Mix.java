@@ -18,6 +18,8 @@ public enum Mix {
   FOREIGN(Set.of(Setup.Feature.UNIT, Setup.Feature.GUARDED_UNIT)),
   /** Pairs that take over without fencing: see {@link TwiceMix}. */
   TWICE(Set.of(Setup.Feature.SAFE_TWICE)),
+  /** The warm-up of decisions and commits. */
+  WARM(Set.of(Setup.Feature.WARM_UP)),
   /** A node timeout of 20 s. */
   PATIENCE(Set.of(Setup.Feature.NODE_TIMEOUT)),
   /** Health checks and role commands: see {@link SimulatedRequests}. */

@@ -95,7 +95,9 @@ public record Setup(
      */
     RETRYING_DEVICE,
     /** There is no fencing, and every service has the option {@code x-drover-safe-to-run-twice}. */
-    SAFE_TWICE
+    SAFE_TWICE,
+    /** Members rehearse failovers and commit empty entries, which takes many decisions. */
+    WARM_UP
   }
 
   /** Members whose names come before and after those of the others, a witness and a worker node. */

@@ -76,9 +76,6 @@ public final class SimulatedCluster implements AutoCloseable {
   /** Whether daemons that start from now on monitor the readiness, which takes many decisions. */
   public boolean monitorsReadiness;
 
-  /** Off unless a test needs it, because it takes many decisions. */
-  public boolean warmsUp;
-
   /** The heaps that daemons control, by the name of their machine. */
   public final Map<String, Heap> heaps = new HashMap<>();
 

@@ -32,6 +32,9 @@ public final class StoryGenerator {
     if (mixes.isEmpty() && setup.members() > 1 && dice.chance(0.12)) {
       return withBystander(setup, dice);
     }
+    if (mixes.contains(Mix.WARM)) {
+      setup = setup.with(Feature.WARM_UP);
+    }
     if (mixes.contains(Mix.TWICE)) {
       Setup pair = TwiceMix.toMarkedPair(setup);
       return inOrder(pair, new TwiceMix(pair, dice).steps());

@@ -22,7 +22,8 @@ final class TwiceMix {
           Feature.SLOW_AGENTS,
           Feature.SNAPSHOTS,
           Feature.SLOW_DISKS,
-          Feature.VALIDATOR);
+          Feature.VALIDATOR,
+          Feature.WARM_UP);
 
   private static final List<String> EDITS =
       List.of("unmark", "unmark", "signer", "base", "base", "prefer=n1", "parameters=2", "rename");

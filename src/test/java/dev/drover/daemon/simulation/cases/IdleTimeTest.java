@@ -30,8 +30,7 @@ class IdleTimeTest {
   private boolean failsAfterLoss;
 
   private ScriptedCluster create(int members) {
-    ScriptedCluster cluster = new ScriptedCluster(Setup.of(members, 0));
-    cluster.simulation.warmsUp = true;
+    ScriptedCluster cluster = new ScriptedCluster(Setup.of(members, 0, Setup.Feature.WARM_UP));
     RuleLoader ownAndBuiltIn =
         folder -> {
           List<ClusterState> seen =
@@ -68,18 +67,66 @@ class IdleTimeTest {
     return cluster.machine("n1").member().orElseThrow().replicatedState().applied().index();
   }
 
+  private static ClusterState stateOf(ScriptedCluster cluster) {
+    return cluster.machine("n1").member().orElseThrow().replicatedState().current().state();
+  }
+
+  /** Lets time pass in a settled cluster, and returns the number of new entries in the log. */
+  private static long countEntriesDuring(ScriptedCluster cluster, Duration time) {
+    cluster.runFor(Duration.ofSeconds(1)); // until all members have the last entry
+    long index = lastIndex(cluster);
+    cluster.runFor(time);
+    return lastIndex(cluster) - index;
+  }
+
+  @Test
+  void emptyEntriesAreLimitedToOneSeriesAnHour() {
+    try (ScriptedCluster cluster = start(3)) {
+      assertThat(countEntriesDuring(cluster, Duration.ofMinutes(3))).isEqualTo(300);
+
+      cluster.restart(cluster.awaitFollower());
+      cluster.awaitAllOnline();
+      cluster.runFor(Duration.ofSeconds(4));
+      assertThat(countEntriesDuring(cluster, Duration.ofMinutes(50))).isLessThan(10);
+      assertThat(countEntriesDuring(cluster, Duration.ofMinutes(15))).isBetween(300L, 310L);
+    }
+  }
+
+  @Test
+  void emptyEntriesEndEarlyOnSlowDisks() {
+    try (ScriptedCluster cluster =
+        ScriptedCluster.started(2, Setup.Feature.WARM_UP, Setup.Feature.SLOW_DISKS)) {
+      assertThat(countEntriesDuring(cluster, Duration.ofMinutes(3))).isBetween(5L, 30L);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void serviceFailsOverDuringTheEmptyEntries(int members) {
+    try (ScriptedCluster cluster = start(members)) {
+      long index = lastIndex(cluster);
+      cluster.await("the series has begun", () -> lastIndex(cluster) > index + 20);
+
+      cluster.cutPower("n1");
+
+      cluster.awaitRunningElsewhere("web", "n1");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void rehearsalsLeaveNoTraceAndARealFailoverFollows(int members) {
     try (ScriptedCluster cluster = start(members)) {
       cluster.runFor(Duration.ofSeconds(1)); // until all members have the last entry
-      long index = lastIndex(cluster);
+      ClusterState state = stateOf(cluster);
+      String events = cluster.events();
       List<String> calls = List.copyOf(cluster.simulation.agentCalls);
 
       cluster.runFor(SERIES_TIME);
 
       assertThat(losses).hasSizeGreaterThan(20 * members).anyMatch(IdleTimeTest::hasFailure);
-      assertThat(lastIndex(cluster)).isEqualTo(index);
+      assertThat(stateOf(cluster)).isEqualTo(state);
+      assertThat(cluster.events()).isEqualTo(events);
       assertThat(cluster.simulation.agentCalls).isEqualTo(calls);
       assertThat(cluster.log()).doesNotContain("warm-up");
 
@@ -114,8 +161,7 @@ class IdleTimeTest {
       cluster.boot("n1", "n2");
       cluster.awaitLeader();
 
-      cluster.runFor(SERIES_TIME);
-
+      assertThat(countEntriesDuring(cluster, SERIES_TIME)).isLessThan(5);
       assertThat(losses).isEmpty();
     }
   }
@@ -158,45 +204,34 @@ class IdleTimeTest {
   }
 
   @Test
-  void heapGrowsOnlyWhileTheClusterIsActiveAndIsSeldomCollected() {
-    FakeHeap heap = new FakeHeap(30);
-    FakeHeap large = new FakeHeap(400);
+  void heapShrinksOnlyWhileTheClusterIsQuietAndIsThenLeftAlone() {
+    FakeHeap heap = new FakeHeap();
     try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0))) {
-      cluster.simulation.heaps.putAll(Map.of("n1", large, "n2", heap));
+      cluster.simulation.heaps.put("n2", heap);
       cluster.start(cluster.configuration());
       assertThat(heap.collections).isZero();
 
-      cluster.runFor(Duration.ofMinutes(1));
-      assertThat(heap.mayGrow).isFalse();
-      assertThat(heap.collections).isEqualTo(1);
+      cluster.runFor(Duration.ofMinutes(10));
+      assertThat(heap.size).isEqualTo(FakeHeap.SMALL);
+      assertThat(heap.collections).as("two that shrink it, and one that does not").isEqualTo(3);
 
       cluster.apply(cluster.configuration() + "\n# changed\n");
       cluster.runFor(Duration.ofSeconds(2));
-      assertThat(heap.mayGrow).isTrue();
-      heap.grow();
-      cluster.runFor(Duration.ofMinutes(2));
-      assertThat(heap.collections).isEqualTo(1);
+      heap.size = FakeHeap.LARGE;
+      cluster.runFor(Duration.ofSeconds(20));
+      assertThat(heap.size).isEqualTo(FakeHeap.LARGE);
 
-      cluster.runFor(Duration.ofMinutes(10));
-      assertThat(heap.collections).isEqualTo(2);
-      assertThat(large.collections).as("the pause would be too long").isZero();
+      cluster.runFor(Duration.ofMinutes(2));
+      assertThat(heap.size).isEqualTo(FakeHeap.SMALL);
     }
   }
 
   private static final class FakeHeap implements Heap {
-    private final long liveBytes;
-    private long size;
-    private boolean mayGrow = true;
+    private static final long SMALL = 50 << 20;
+    private static final long LARGE = 4 * SMALL;
+
+    private long size = LARGE;
     private int collections;
-
-    FakeHeap(long liveMegabytes) {
-      liveBytes = liveMegabytes << 20;
-      grow();
-    }
-
-    void grow() {
-      size = 5 * liveBytes;
-    }
 
     @Override
     public long size() {
@@ -204,19 +239,9 @@ class IdleTimeTest {
     }
 
     @Override
-    public long liveBytes() {
-      return liveBytes;
-    }
-
-    @Override
-    public void allowGrowth(boolean isAllowed) {
-      mayGrow = isAllowed;
-    }
-
-    @Override
-    public void collect() {
+    public void beginCollection() {
       collections++;
-      size = mayGrow ? size : liveBytes;
+      size = Math.max(SMALL, size / 2);
     }
   }
 }
