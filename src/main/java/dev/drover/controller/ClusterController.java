@@ -54,7 +54,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A running transition continues after an event that does not change its plan ({@link
  * PlanBasis}). Any other event leads to a new plan at once, so that fencing and unrelated resources
  * wait for nothing. The new transition inherits the running operations and the notifications that
- * are owed, and holds the actions that follow them ({@link ActiveTransition}).
+ * are owed, and holds the actions that follow them ({@link ActiveTransition}). {@link
+ * PlanningState} records whether a plan is due.
  *
  * <p>This class is a state machine without clock, threads or I/O: callers pass the current time. It
  * is not thread-safe.
@@ -81,6 +82,7 @@ public final class ClusterController {
   private final OperationTracker operationTracker = new OperationTracker();
   private final RecordedOperations recordedOperations = new RecordedOperations();
   private final SequelLimiter sequelLimiter = new SequelLimiter();
+  private final PlanningState planning = new PlanningState();
   private final WorkingState current;
   private final ClaimEnforcer claims;
   private final ForeignStartRecorder foreignStarts;
@@ -93,20 +95,6 @@ public final class ClusterController {
   private LeaderToken token;
   private @Nullable ActiveTransition activeTransition;
   private @Nullable ActiveTransition latestTransition;
-  private boolean needsPlan;
-
-  /** Whether expected results call for another plan. */
-  private boolean needsSequel;
-
-  /** Whether something has happened that may or may not change the plan. */
-  private boolean needsCheck;
-
-  /** Whether the active transition has continued after a change, which the next plan must see. */
-  private boolean hasDeferredChange;
-
-  private boolean hasDecisionFailed;
-  private boolean isPlanning;
-  private boolean isBatching;
 
   /** Creates a controller that also reports its decisions and actions to a listener. */
   public ClusterController(
@@ -155,10 +143,14 @@ public final class ClusterController {
     NodeState recorded = NodeStateUpdates.findNode(state(), node);
     return recorded != null
         && recorded.belongsToCluster()
-        && (latestTransition == null
-            || hasDecisionFailed
-            || !latestTransition.uncleanNodes().contains(node))
+        && !isUnclean(node)
         && !operationTracker.isFencing(node);
+  }
+
+  private boolean isUnclean(String node) {
+    return latestTransition != null
+        && !planning.hasDecisionFailed()
+        && latestTransition.uncleanNodes().contains(node);
   }
 
   /** Returns the execution policy of the latest transition; empty before the first one. */
@@ -171,13 +163,13 @@ public final class ClusterController {
    * so that none is started twice.
    */
   public void start(Instant now) {
-    isPlanning = true;
+    planning.start();
     replan(now);
   }
 
   /** Stops planning until {@link #start} is called again; running operations continue. */
   public void pausePlanning() {
-    isPlanning = false;
+    planning.pause();
   }
 
   /**
@@ -185,7 +177,7 @@ public final class ClusterController {
    * changed its plan.
    */
   public void replan(Instant now) {
-    needsCheck = true;
+    planning.requestCheck();
     planAndDispatch(now);
   }
 
@@ -219,7 +211,8 @@ public final class ClusterController {
       claims.prepareRemovals(next, now);
       current.set(
           FormerStopOrder.record(state(), next, () -> transitionPlanner.plan(state(), now)));
-      if ((!isPlanning || needsPlan) && !state().configuration().resources().isEmpty()) {
+      if ((!planning.isPlanning() || planning.needsPlan())
+          && !state().configuration().resources().isEmpty()) {
         // A maintenance may end that no plan has seen.
         ExecutionPolicy policy = transitionPlanner.plan(state(), now).decision().executionPolicy();
         current.set(UnmanagedResourceRecorder.update(state(), policy.unmanaged(), Set.of()));
@@ -233,7 +226,7 @@ public final class ClusterController {
   /** Replaces the planner after the rules have changed, and plans a new transition with it. */
   public void rulesChanged(TransitionPlanner newPlanner, Instant now) {
     transitionPlanner = newPlanner;
-    needsPlan = true;
+    planning.requestPlan();
     planAndDispatch(now);
   }
 
@@ -262,11 +255,15 @@ public final class ClusterController {
   /** Notes what a change from outside the transition means for it. */
   private void stateChangedSince(ClusterState before) {
     if (activeTransition == null) {
-      needsSequel = true;
-      needsPlan |= !state().equals(before);
+      planning.requestSequel();
+      if (!state().equals(before)) {
+        planning.requestPlan();
+      }
     } else if (!state().equals(before)) {
-      needsCheck = true;
-      needsPlan |= !activeTransition.basis.apply(before, state());
+      planning.requestCheck();
+      if (!activeTransition.basis.apply(before, state())) {
+        planning.requestPlan();
+      }
     }
   }
 
@@ -285,7 +282,7 @@ public final class ClusterController {
       Instant now) {
     recordFencing(node, null, reason.text(), isByOperator, now);
     operationTracker.removeOperationsOf(node);
-    needsPlan = true;
+    planning.requestPlan();
     current.edit(status -> status.node(node).set(NodeFlag.PACEMAKER, PacemakerState.STOPPED));
     changeStatus(edit, reason, now);
   }
@@ -325,7 +322,9 @@ public final class ClusterController {
             reason == null ? uncleanReason : reason, node, decision.assessment());
     memoryRecorder.recordFencing(node, cause, result, isByOperator, now);
     // The transition was planned before the rules could see this fencing.
-    needsPlan |= decision.executionPolicy().timedWaits().readsFencings();
+    if (decision.executionPolicy().timedWaits().readsFencings()) {
+      planning.requestPlan();
+    }
   }
 
   /** Changes and replicates a part of the status that no decision reads. */
@@ -341,11 +340,11 @@ public final class ClusterController {
 
   /** Handles several events, and plans only once after all of them. */
   public void batch(List<Runnable> events, Instant now) {
-    isBatching = true;
+    planning.beginBatch();
     try {
       events.forEach(Runnable::run);
     } finally {
-      isBatching = false;
+      planning.endBatch();
     }
     planAndDispatch(now);
   }
@@ -395,9 +394,11 @@ public final class ClusterController {
     }
     ClusterState withResults = state();
     current.set(NodeStateUpdates.keepProbeRequests(beforeResults, withResults, report.node()));
-    needsPlan |= state() != withResults;
+    if (state() != withResults) {
+      planning.requestPlan();
+    }
     List<UnfinishedOperation> expected = unfinishedOperations();
-    needsPlan |=
+    boolean hasLostOperations =
         operationTracker.reconcile(
             report,
             token,
@@ -407,17 +408,21 @@ public final class ClusterController {
               current.messageQueued();
               dispatcher.reassignOperation(assignment);
             });
+    if (hasLostOperations) {
+      planning.requestPlan();
+    }
     current.edit(status -> RecordedOperations.recordRunning(status, withResults, report, now));
     ClusterState beforeReverts = state();
     current.set(
         recordedOperations.reconcile(
             state(), report.node(), isNewStart, operationTracker.unfinishedOperations(), now));
-    needsPlan |=
-        isNewStart
-            || hasActedAlone
-            || !state().equals(beforeReverts)
-            || operationTracker.isFencing(report.node())
-            || !Set.copyOf(expected).equals(Set.copyOf(unfinishedOperations()));
+    if (isNewStart
+        || hasActedAlone
+        || !state().equals(beforeReverts)
+        || operationTracker.isFencing(report.node())
+        || !Set.copyOf(expected).equals(Set.copyOf(unfinishedOperations()))) {
+      planning.requestPlan();
+    }
     planAndDispatch(now);
   }
 
@@ -443,7 +448,7 @@ public final class ClusterController {
             ? EventLine.info(node + ": left (its connection is stopped)")
             : EventLine.problem(node + ": lost (does not answer)"));
     current.edit(status -> status.node(node).markLost());
-    needsPlan = true;
+    planning.requestPlan();
     planAndDispatch(now);
   }
 
@@ -532,7 +537,9 @@ public final class ClusterController {
       recordFencing(
           fencing.target(), requested == null ? null : requested.reason(), reason, false, now);
       // Actions may be held for the operations that fencing has completed.
-      needsPlan |= operationTracker.hasOperationsOn(fencing.target());
+      if (operationTracker.hasOperationsOn(fencing.target())) {
+        planning.requestPlan();
+      }
     }
     if (latestTransition != null) {
       current.set(
@@ -544,7 +551,9 @@ public final class ClusterController {
             current, fencing, dispatcher.fencingMemberCount(state()));
       }
     }
-    needsPlan |= !succeeded || pending.action == null;
+    if (!succeeded || pending.action == null) {
+      planning.requestPlan();
+    }
     if (pending.action != null && activeTransition != null) {
       activeTransition.finish(pending.action, succeeded);
     }
@@ -586,7 +595,7 @@ public final class ClusterController {
           } else if (result.equals(OperationReport.INTERRUPTED)) {
             NodeStateUpdates.recordInterruption(
                 status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
-            needsPlan = true;
+            planning.requestPlan();
           }
           NotificationRecorder.recordResult(status, operation, assignment.call(), result);
         });
@@ -614,16 +623,21 @@ public final class ClusterController {
         (delay, end) -> dispatcher.schedule(delay, then -> batch(List.of(end), then)));
     Action action = pending == null ? null : pending.action;
     if (action == null || activeTransition == null) {
-      needsSequel = true;
-      needsPlan |=
-          pending == null || !(isAsExpected || result.status() == OperationResult.CANCELLED);
+      planning.requestSequel();
+      boolean hasFailed = !isAsExpected && result.status() != OperationResult.CANCELLED;
+      if (pending == null || hasFailed) {
+        planning.requestPlan();
+      }
       return;
     }
     activeTransition.finish(action, isAsExpected);
-    needsPlan |= !isAsExpected;
-    needsSequel |=
-        activeTransition.releasesHeldActions(action, operation.instance())
-            || claims.isStopOfRemoved(operation);
+    if (!isAsExpected) {
+      planning.requestPlan();
+    }
+    if (activeTransition.releasesHeldActions(action, operation.instance())
+        || claims.isStopOfRemoved(operation)) {
+      planning.requestSequel();
+    }
     Map<String, String> options = assignment.call().meta();
     if (operation.entry().task() == Task.START
         && options.containsKey(RoleCommand.QUERY.option())
@@ -638,7 +652,7 @@ public final class ClusterController {
    */
   private void offerStartedInstance(Instant now) {
     if (activeTransition != null) {
-      needsSequel = true;
+      planning.requestSequel();
       planAndDispatch(now);
     }
   }
@@ -649,7 +663,7 @@ public final class ClusterController {
   private void planAndDispatch(Instant now) {
     updateHistories(now);
     memoryRecorder.recordAttributes(now);
-    if (isBatching) {
+    if (planning.isBatching()) {
       return;
     }
     try {
@@ -660,8 +674,7 @@ public final class ClusterController {
     } catch (DecisionFailedException reported) {
       // The last plan may be outdated: the node that it fences, for example, may have returned.
       activeTransition = null;
-      hasDecisionFailed = true;
-      needsPlan = true;
+      planning.decisionFailed();
       operationTracker.detachActions();
       if (operationTracker.cancelUnwantedFencing(node -> false, dispatcher)) {
         current.messageQueued();
@@ -674,14 +687,11 @@ public final class ClusterController {
   }
 
   private void runTransitions(Instant now) {
-    if (isPlanning && needsCheck) {
-      needsCheck = false;
-      needsSequel |= activeTransition == null;
-      needsPlan = needsPlan || !mayContinueTransition(now);
-      hasDeferredChange = true;
+    if (planning.isPlanning() && planning.needsCheck()) {
+      checkActiveTransition(now);
     }
-    for (int round = 0; isPlanning; round++) {
-      if (needsPlan) {
+    for (int round = 0; planning.isPlanning(); round++) {
+      if (planning.needsPlan()) {
         sequelLimiter.reset();
       }
       if (isPlanDue()) {
@@ -693,36 +703,17 @@ public final class ClusterController {
       }
       do {
         actionStarter.startReadyActions(transition, now);
-      } while (updateHistories(now) && !needsPlan);
+      } while (updateHistories(now) && !planning.needsPlan());
       claims.reportRefusals();
-      needsPlan |= claims.restoreObstacles(transition.decision(), now);
+      if (claims.restoreObstacles(transition.decision(), now)) {
+        planning.requestPlan();
+      }
       if (operationTracker.cancelUnwantedFencing(transition::includesFencing, dispatcher)) {
         current.messageQueued();
       }
-      Transition.State transitionState = transition.state();
-      if (transitionState == Transition.State.ACTIVE) {
-        // A sequel to this transition must wait neither for older ones nor for delayed monitors.
-        needsSequel |=
-            transition.hasChangedAnything()
-                && (operationTracker.hasOnlyInherited()
-                    || operationTracker.hasOnlyDelayedMonitors()
-                    || (claims.hasRefused() && operationTracker.isEmpty()));
-      } else if (transitionState == Transition.State.DEADLOCKED) {
-        activeTransition = null;
-        needsPlan = hasDeferredChange;
-        // What has been done, such as a fencing, may have dissolved the cycle.
-        needsSequel |= transition.hasChangedAnything();
-        giveUp(
-            TransitionListener.Failure.DEADLOCK,
-            "transition: deadlocked, because its actions depend on each other (nothing starts until the next change)");
-      } else {
-        activeTransition = null;
-        needsPlan = hasDeferredChange;
-        needsSequel |= transition.hasEffect();
-      }
+      handleProgress(transition);
       if (isPlanDue() && round >= MAX_TRANSITIONS) {
-        needsPlan = false;
-        needsSequel = false;
+        planning.endlessLoopStopped();
         giveUp(
             TransitionListener.Failure.ENDLESS_LOOP,
             "planning: stopped after %d transitions without a stable state (continues at the next change)"
@@ -734,6 +725,51 @@ public final class ClusterController {
     }
   }
 
+  /** Requests a plan unless the active transition can continue after a change. */
+  private void checkActiveTransition(Instant now) {
+    planning.checkStarted();
+    if (activeTransition == null) {
+      planning.requestSequel();
+    }
+    if (!planning.needsPlan() && !mayContinueTransition(now)) {
+      planning.requestPlan();
+    }
+    planning.checkFinished();
+  }
+
+  /** Ends a transition that has nothing left to wait for, and requests its sequel if one is due. */
+  private void handleProgress(ActiveTransition transition) {
+    Transition.State transitionState = transition.state();
+    if (transitionState == Transition.State.ACTIVE) {
+      if (transition.hasChangedAnything() && isReadyForSequel()) {
+        planning.requestSequel();
+      }
+    } else if (transitionState == Transition.State.DEADLOCKED) {
+      activeTransition = null;
+      planning.transitionEnded();
+      // What has been done, such as a fencing, may have dissolved the cycle.
+      if (transition.hasChangedAnything()) {
+        planning.requestSequel();
+      }
+      giveUp(
+          TransitionListener.Failure.DEADLOCK,
+          "transition: deadlocked, because its actions depend on each other (nothing starts until the next change)");
+    } else {
+      activeTransition = null;
+      planning.transitionEnded();
+      if (transition.hasEffect()) {
+        planning.requestSequel();
+      }
+    }
+  }
+
+  /** A sequel must wait neither for older transitions nor for delayed monitors. */
+  private boolean isReadyForSequel() {
+    return operationTracker.hasOnlyInherited()
+        || operationTracker.hasOnlyDelayedMonitors()
+        || (claims.hasRefused() && operationTracker.isEmpty());
+  }
+
   /**
    * Brings the targets of live migrations into line with their sources, and remote and guest nodes
    * with their sessions.
@@ -743,27 +779,36 @@ public final class ClusterController {
   private boolean updateHistories(Instant now) {
     ClusterState before = state();
     current.set(MigrationTargets.probeForgotten(before));
-    needsPlan |= state() != before;
-    needsPlan |= sessions.update(now);
+    if (state() != before) {
+      planning.requestPlan();
+    }
+    if (sessions.update(now)) {
+      planning.requestPlan();
+    }
     boolean hasAnyEnded = false;
     for (OperationAssignment assignment : operationTracker.assignmentsOfLeader()) {
       OperationResult result = connectionAgent.resultOf(assignment);
       if (result != null) {
         PendingOperation pending = operationTracker.remove(assignment);
-        boolean isOutdated = needsPlan || pending == null || pending.action == null;
+        boolean isOutdated = planning.needsPlan() || pending == null || pending.action == null;
         finishOperation(pending, assignment, ConnectionAgent.toRecord(assignment), result, now);
         connectionAgent.operationEnded(assignment.operation(), result, isOutdated, now);
-        needsPlan |= isOutdated && assignment.operation().entry().task() == Task.STOP;
+        if (isOutdated && assignment.operation().entry().task() == Task.STOP) {
+          planning.requestPlan();
+        }
         hasAnyEnded = true;
       }
     }
-    needsPlan |= sessions.update(now);
+    if (sessions.update(now)) {
+      planning.requestPlan();
+    }
     return hasAnyEnded;
   }
 
   private boolean isPlanDue() {
-    return needsPlan
-        || (needsSequel && sequelLimiter.allowsSequel(operationTracker.unfinishedOperations()));
+    return planning.needsPlan()
+        || (planning.needsSequel()
+            && sequelLimiter.allowsSequel(operationTracker.unfinishedOperations()));
   }
 
   private boolean mayContinueTransition(Instant now) {
@@ -843,10 +888,7 @@ public final class ClusterController {
     memoryRecorder.recordDestinations(decision);
     activeTransition = transition;
     latestTransition = transition;
-    hasDecisionFailed = false;
-    needsPlan = false;
-    needsSequel = false;
-    hasDeferredChange = false;
+    planning.planMade();
   }
 
   private List<UnfinishedOperation> unfinishedOperations() {
