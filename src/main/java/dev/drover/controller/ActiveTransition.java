@@ -165,17 +165,21 @@ final class ActiveTransition {
       awaitedResources.add(arrival.resource());
       transition.hold(
           decision().transition().executedActions().stream()
-              .filter(
-                  action ->
-                      action.task() == Task.SHUT_DOWN
-                          ? arrival.node().equals(action.node())
-                          : action.task() == Task.STOP
-                              ? arrival.node().equals(action.resource())
-                              : wouldJoin(action, arrival))
+              .filter(action -> mustWaitForArrival(action, arrival))
               .map(Action::id)
               .filter(id -> !precedesFencing(id))
               .collect(Collectors.toSet()));
     }
+  }
+
+  private boolean mustWaitForArrival(Action action, Instance arrival) {
+    if (action.task() == Task.SHUT_DOWN) {
+      return arrival.node().equals(action.node());
+    }
+    if (action.task() == Task.STOP) {
+      return arrival.node().equals(action.resource());
+    }
+    return wouldJoin(action, arrival);
   }
 
   /** Whether an action brings a resource to one that it must be apart from. */
@@ -313,11 +317,15 @@ final class ActiveTransition {
     return transition.startNext(
         action ->
             operationTracker.mayStart(action)
-                && (operationTracker.isRunning(action)
-                    || isOfConnection(action)
-                    || limits.allows(action, operationTracker.runningOperations()))
+                && isWithinLimits(action, operationTracker)
                 && isSafe.test(action),
         isSafe);
+  }
+
+  private boolean isWithinLimits(Action action, OperationTracker operationTracker) {
+    return operationTracker.isRunning(action)
+        || isOfConnection(action)
+        || limits.allows(action, operationTracker.runningOperations());
   }
 
   /** No limit may delay these: a node is fenced if its connection is lost while it migrates. */

@@ -65,11 +65,7 @@ record ConnectionAgent(
     PlannedOperation operation = assignment.operation();
     String node = operation.entry().resource();
     return switch (operation.entry().task().known()) {
-      case START ->
-          isFollowedByStop(assignment)
-              ? new OperationResult(
-                  OperationResult.CANCELLED, OcfExitCode.GENERIC_ERROR, "superseded by a stop")
-              : sessionOf(node).isUp() ? OK : null;
+      case START -> resultOfStart(assignment, node);
       // Once the connection is stopped, the loss of the node is no reason to fence it.
       case STOP -> sessionOf(node).isUp() && isBeingProbed(node) ? null : OK;
       case MONITOR ->
@@ -79,6 +75,14 @@ record ConnectionAgent(
               : OperationResult.exited(OcfExitCode.NOT_RUNNING);
       default -> OK;
     };
+  }
+
+  private @Nullable OperationResult resultOfStart(OperationAssignment assignment, String node) {
+    if (isFollowedByStop(assignment)) {
+      return new OperationResult(
+          OperationResult.CANCELLED, OcfExitCode.GENERIC_ERROR, "superseded by a stop");
+    }
+    return sessionOf(node).isUp() ? OK : null;
   }
 
   private boolean isFollowedByStop(OperationAssignment start) {

@@ -93,15 +93,14 @@ final class DepartureReasons {
                 && (departure == MoveCause.NODE_LOST || departure == MoveCause.FAILURE));
     boolean lacksReason =
         location.reason() == null || Sentences.DURING_RECOVERY.equals(location.reason());
-    if (lacksReason
-        && (restarts
-            ? !hasFailed && (location.reason() == null || !postponed.containsKey(name))
-            : departure == MoveCause.PLACEMENT)) {
+    boolean isPostponed = location.reason() != null && postponed.containsKey(name);
+    boolean needsReason = restarts ? !hasFailed && !isPostponed : departure == MoveCause.PLACEMENT;
+    if (lacksReason && needsReason) {
       unexplained.put(name, location);
     }
-    return location.reason() != null && stays && (hasFailed || !(restarts || isBusy))
-        ? location.withReason(null)
-        : location;
+    boolean isSettled = !restarts && !isBusy;
+    boolean hasOutdatedReason = location.reason() != null && stays && (hasFailed || isSettled);
+    return hasOutdatedReason ? location.withReason(null) : location;
   }
 
   /** Returns the noted locations with their reasons, by name. */

@@ -222,9 +222,10 @@ final class WorkerSessions {
         Objects.requireNonNull(NodeStateUpdates.findNode(current.state(), formerHost.name()));
     String boot = host.get(NodeFlag.MACHINE_START_ID);
     String formerBoot = formerHost.get(NodeFlag.MACHINE_START_ID);
+    boolean hasRebooted = boot != null && formerBoot != null && !boot.equals(formerBoot);
     return host.findHistory(resource).isPresent()
         || (host.wentOffline() && host.findClaim(resource) == null)
-        || (boot != null && formerBoot != null && !boot.equals(formerBoot));
+        || hasRebooted;
   }
 
   private void updateSession(String name, Instant now) {

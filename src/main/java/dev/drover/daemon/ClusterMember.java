@@ -365,15 +365,19 @@ public final class ClusterMember
     if (activeLeader == null) {
       return;
     }
-    List<OperationReport> results =
-        message instanceof ClusterMessage.OperationResultMessage result
-            ? List.of(result.report())
-            : message instanceof ClusterMessage.NodeReportMessage report
-                ? report.report().unconfirmedResults()
-                : List.of();
-    results.stream()
+    resultsIn(message).stream()
         .filter(activeLeader.clusterController()::isNewResult)
         .forEach(result -> context.loop().execute(() -> parts.alerts.workerNodeReported(result)));
+  }
+
+  private static List<OperationReport> resultsIn(ClusterMessage message) {
+    if (message instanceof ClusterMessage.OperationResultMessage result) {
+      return List.of(result.report());
+    }
+    if (message instanceof ClusterMessage.NodeReportMessage report) {
+      return report.report().unconfirmedResults();
+    }
+    return List.of();
   }
 
   /** Returns whether a member leads in a term, as far as this member's log shows. */

@@ -49,10 +49,11 @@ final class FencingProcedure {
   }
 
   private CompletableFuture<Certainty> findCertainty() {
-    return request.action().isFencing()
-        ? allSucceed(usedDevices, attempts::cutsPower)
-            .thenApply(cutPower -> cutPower ? Certainty.SUCCEEDED : Certainty.ISOLATED)
-        : CompletableFuture.completedFuture(Certainty.SUCCEEDED);
+    if (!request.action().isFencing()) {
+      return CompletableFuture.completedFuture(Certainty.SUCCEEDED);
+    }
+    return allSucceed(usedDevices, attempts::cutsPower)
+        .thenApply(cutPower -> cutPower ? Certainty.SUCCEEDED : Certainty.ISOLATED);
   }
 
   private CompletableFuture<Boolean> runDevices() {

@@ -1,6 +1,7 @@
 package dev.drover.cli.common;
 
 import java.io.PrintWriter;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -46,13 +47,14 @@ public enum Highlighter {
     }
     return Pattern.compile("(?m)(" + red + ")|(" + yellow + ")|" + other)
         .matcher(text)
-        .replaceAll(
-            match ->
-                (match.group(1) != null
-                        ? Colors.RED
-                        : match.group(2) != null ? Colors.YELLOW : otherColor)
-                    + "$0"
-                    + Colors.RESET);
+        .replaceAll(match -> colorOf(match) + "$0" + Colors.RESET);
+  }
+
+  private String colorOf(MatchResult match) {
+    if (match.group(1) != null) {
+      return Colors.RED;
+    }
+    return match.group(2) != null ? Colors.YELLOW : otherColor;
   }
 
   private static final class Colors {

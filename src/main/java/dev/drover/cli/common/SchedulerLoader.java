@@ -124,12 +124,8 @@ public final class SchedulerLoader {
    * @return a supplier that waits for the scheduler, and throws if the rules are invalid
    */
   public static Supplier<Scheduler> loadInBackground(@Nullable Path folder, PrintWriter err) {
-    FutureTask<RuleEngine> preloaded = folder == null ? preloadedRules : null;
     FutureTask<RuleEngine> loading =
-        preloaded != null
-            ? preloaded
-            : startLoading(
-                folder == null ? DefaultScheduler.installationFolder().resolve("rules") : folder);
+        folder == null ? startLoadingBuiltInRules() : startLoading(folder);
     return () -> {
       RuleEngine engine = waitForRules(loading);
       if (folder != null) {
@@ -138,6 +134,13 @@ public final class SchedulerLoader {
       }
       return new Scheduler(engine, DefaultScheduler.optionDefaults());
     };
+  }
+
+  private static FutureTask<RuleEngine> startLoadingBuiltInRules() {
+    FutureTask<RuleEngine> preloaded = preloadedRules;
+    return preloaded != null
+        ? preloaded
+        : startLoading(DefaultScheduler.installationFolder().resolve("rules"));
   }
 
   /** Returns the built-in rules, which may have been preloaded. */

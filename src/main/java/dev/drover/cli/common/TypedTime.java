@@ -119,9 +119,10 @@ public record TypedTime(Instant start, Duration precision) {
     if (fraction != null) {
       return Duration.ofNanos(Long.parseLong("1" + "0".repeat(9 - fraction.length())));
     }
-    return parts.group("second") != null
-        ? Duration.ofSeconds(1)
-        : parts.group("hour") != null ? Duration.ofMinutes(1) : Duration.ofDays(1);
+    if (parts.group("second") != null) {
+      return Duration.ofSeconds(1);
+    }
+    return parts.group("hour") != null ? Duration.ofMinutes(1) : Duration.ofDays(1);
   }
 
   /** Reads an offset, a name such as {@code Europe/Berlin} or {@code CEST}, or {@code local}. */

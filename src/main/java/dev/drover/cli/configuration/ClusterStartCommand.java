@@ -76,7 +76,8 @@ public final class ClusterStartCommand implements Callable<Integer> {
     boolean isNode = !own.role().isOperator();
     List<String> known =
         Stream.concat(own.memberNames().stream(), own.workerNodes().stream()).toList();
-    List<String> selected = isAll ? known : nodes.isEmpty() && isNode ? List.of(own.node()) : nodes;
+    List<String> named = nodes.isEmpty() && isNode ? List.of(own.node()) : nodes;
+    List<String> selected = isAll ? known : named;
     if (selected.isEmpty() || (isAll && !nodes.isEmpty())) {
       throw new UsageException("expected either the names of nodes or `--all`");
     }

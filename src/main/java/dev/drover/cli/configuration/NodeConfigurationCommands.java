@@ -98,7 +98,8 @@ public abstract class NodeConfigurationCommands extends CommandWithSubcommands {
 
     private String list(NodeChanges nodes, String key) throws InputException {
       StringBuilder text = new StringBuilder();
-      for (String each : node == null ? nodes.names() : List.of(node)) {
+      List<String> selected = node == null ? nodes.names() : List.of(node);
+      for (String each : selected) {
         YamlNode values = YamlNodes.get(nodes.settings(each), key);
         text.append(ConfigurationListing.settings(each, ConfigurationListing.only(name, values)));
       }

@@ -226,7 +226,8 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
         List.of("resources"),
         document -> {
           StringBuilder text = new StringBuilder();
-          for (String each : name == null ? document.resourceNames() : List.of(name)) {
+          List<String> selected = name == null ? document.resourceNames() : List.of(name);
+          for (String each : selected) {
             YamlNode amounts = YamlNodes.get(document.resource(each), "utilization");
             text.append(
                 amounts == null && name == null

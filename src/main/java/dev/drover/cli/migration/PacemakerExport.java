@@ -159,16 +159,20 @@ record PacemakerExport(
               && (name.startsWith("master-")
                   || name.equals("standby")
                   || name.equals("maintenance")
-                  || state
-                      .configuration()
-                      .allResources()
-                      .anyMatch(
-                          resource ->
-                              resource.kind() == ResourceKind.PRIMITIVE
-                                  && (name.startsWith(resource.id() + "-")
-                                      || name.startsWith(resource.id() + "_"))));
+                  || isNamedAfterPrimitive(name));
       case RESOURCE_OPTION, LOCATION -> false;
     };
+  }
+
+  private boolean isNamedAfterPrimitive(String attribute) {
+    return state
+        .configuration()
+        .allResources()
+        .filter(resource -> resource.kind() == ResourceKind.PRIMITIVE)
+        .anyMatch(
+            resource ->
+                attribute.startsWith(resource.id() + "-")
+                    || attribute.startsWith(resource.id() + "_"));
   }
 
   private boolean isConditional(String attribute) {

@@ -132,13 +132,7 @@ final class PrepareCommand implements Callable<Integer> {
         CorosyncCluster.read(
             YamlTreeReader.load(corosyncFile), source, configuration.memberNodes().size());
     MigratedNodes nodes = MigratedNodes.of(corosync, source, configuration, addresses.keySet());
-    String name =
-        clusterName != null
-            ? clusterName
-            : corosync.name().isEmpty()
-                ? SettingSet.combine(configuration.options())
-                    .getOrDefault(Configuration.CLUSTER_NAME, "cluster")
-                : corosync.name();
+    String name = chooseClusterName(corosync, configuration);
     NewClusterNodes clusterNodes = createNodes(name, nodes);
     clusterNodes.setNodeTimeout(corosync.token());
     String clusterFile = export.clusterFile();
@@ -196,6 +190,17 @@ final class PrepareCommand implements Callable<Integer> {
           "Before the import, change what does not work under Drover: " + FindingText.names(parts));
     }
     return ExitCode.OK.number();
+  }
+
+  private String chooseClusterName(CorosyncCluster corosync, Configuration configuration) {
+    if (clusterName != null) {
+      return clusterName;
+    }
+    if (!corosync.name().isEmpty()) {
+      return corosync.name();
+    }
+    return SettingSet.combine(configuration.options())
+        .getOrDefault(Configuration.CLUSTER_NAME, "cluster");
   }
 
   /** Applies the options to the nodes, and checks them as {@code cluster init} does. */

@@ -139,13 +139,12 @@ final class NodeArrivalOptions {
       throw new UsageException("expected only one of `--member`, `--witness` and `--worker`");
     }
     String name = text.replaceFirst("=.*", "");
-    // After an interruption, the replaced node may be gone, and the new one listed.
-    PeerRole present =
-        replaced == null ? null : nodes.roleOf(nodes.wasRemoved(replaced) ? name : replaced);
-    PeerRole role =
-        isWitness
-            ? PeerRole.WITNESS
-            : isWorker ? PeerRole.WORKER : isMember || present == null ? PeerRole.MEMBER : present;
+    PeerRole present = null;
+    if (replaced != null) {
+      // After an interruption, the replaced node may be gone, and the new one listed.
+      present = nodes.roleOf(nodes.wasRemoved(replaced) ? name : replaced);
+    }
+    PeerRole role = chooseRole(present);
     int usualPort =
         nodes
             .member(name)
@@ -164,6 +163,16 @@ final class NodeArrivalOptions {
     } catch (IllegalArgumentException invalid) {
       throw new UsageException(invalid);
     }
+  }
+
+  private PeerRole chooseRole(@Nullable PeerRole roleOfReplaced) {
+    if (isWitness) {
+      return PeerRole.WITNESS;
+    }
+    if (isWorker) {
+      return PeerRole.WORKER;
+    }
+    return isMember || roleOfReplaced == null ? PeerRole.MEMBER : roleOfReplaced;
   }
 
   private static String describeNextSteps(NewClusterNodes.NewNode node, ClusterFolder folder) {

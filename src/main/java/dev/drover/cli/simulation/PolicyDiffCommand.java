@@ -152,14 +152,14 @@ public final class PolicyDiffCommand implements Callable<Integer> {
               ? "  the same actions in another order\n\n"
               : "\n");
     }
-    text.append(
-        replayedCount == 0
-            ? "No decision was replayed.\n"
-            : "%d of %d recorded %s would change.\n"
-                .formatted(
-                    differences.size(),
-                    replayedCount,
-                    replayedCount == 1 ? "decision" : "decisions"));
+    if (replayedCount == 0) {
+      text.append("No decision was replayed.\n");
+    } else {
+      String noun = replayedCount == 1 ? "decision" : "decisions";
+      text.append(
+          "%d of %d recorded %s would change.\n"
+              .formatted(differences.size(), replayedCount, noun));
+    }
     return PrintableText.of(text.toString());
   }
 

@@ -65,8 +65,9 @@ final class RecordedScenario {
    */
   boolean save(@Nullable Path otherRules, PrintWriter out) throws IOException, InputException {
     boolean savesRules = !loaded.recordedRules().isBuiltIn();
-    for (Path each :
-        savesRules ? List.of(file, stateFile, rulesFolder) : List.of(file, stateFile)) {
+    List<Path> outputs =
+        savesRules ? List.of(file, stateFile, rulesFolder) : List.of(file, stateFile);
+    for (Path each : outputs) {
       if (Files.exists(each)) {
         throw new FileAlreadyExistsException(each.toString());
       }

@@ -115,8 +115,9 @@ final class SimulationRunner {
    */
   Result simulate(Path file) throws IOException, InputException {
     List<Result> results = new ArrayList<>();
-    for (SimulationInput input :
-        isText() ? selection.read(file) : List.of(selection.readOne(file))) {
+    List<SimulationInput> inputs =
+        isText() ? selection.read(file) : List.of(selection.readOne(file));
+    for (SimulationInput input : inputs) {
       results.add(simulate(file, input));
     }
     return results.size() == 1 ? results.get(0) : join(results);

@@ -180,29 +180,26 @@ public final class ClaimRecorder {
     boolean isKnown = earlier != null && earlier.evidence().isObserved();
     boolean isProbe = task == Task.MONITOR && entry.intervalMs() == 0;
     // A node reports such a probe of a service that it has started only after a second cleanup.
-    if (result.status() == OperationResult.NOT_INSTALLED
-        ? isProbe || !isKnown
-        : isProbe && OcfExitCode.showsUnfitNode(exitCode)) {
+    boolean isUnfitNode =
+        result.status() == OperationResult.NOT_INSTALLED
+            ? isProbe || !isKnown
+            : isProbe && OcfExitCode.showsUnfitNode(exitCode);
+    if (isUnfitNode) {
       return null;
     }
     boolean setsParameters =
         task == Task.START || (isReload(task) && succeeded) || (isProbe && !isKnown);
     Claim known = earlier == null || setsParameters ? claim : earlier;
+    boolean wasPromoted = earlier != null && earlier.isPromoted();
     if (succeeded || (task == Task.MONITOR && exitCode == OcfExitCode.PROMOTED)) {
+      boolean staysPromoted = (task == Task.START || isReload(task)) && wasPromoted;
       return known.with(
-          task == Task.PROMOTE
-              || exitCode == OcfExitCode.PROMOTED
-              || ((task == Task.START || isReload(task))
-                  && earlier != null
-                  && earlier.isPromoted()),
+          task == Task.PROMOTE || exitCode == OcfExitCode.PROMOTED || staysPromoted,
           task == Task.MIGRATE_TO ? Evidence.UNVERIFIED : Evidence.RUNNING);
     }
-    return known.with(
-        claim.isPromoted()
-            || (earlier != null && earlier.isPromoted())
-            || exitCode == OcfExitCode.PROMOTED
-            || exitCode == OcfExitCode.FAILED_PROMOTED,
-        Evidence.FAILED);
+    boolean reportsPromoted =
+        exitCode == OcfExitCode.PROMOTED || exitCode == OcfExitCode.FAILED_PROMOTED;
+    return known.with(claim.isPromoted() || wasPromoted || reportsPromoted, Evidence.FAILED);
   }
 
   /**
@@ -226,8 +223,11 @@ public final class ClaimRecorder {
     node.claims(name -> !limits.isConfigured(name)).stream()
         .filter(claim -> claim.evidence().isManual())
         .forEach(claim -> node.addClaim(claim.with(false, Evidence.UNVERIFIED)));
-    for (Claim claim :
-        Objects.requireNonNullElse(isFirst ? report.started() : null, List.<Claim>of())) {
+    List<Claim> started = report.started();
+    if (!isFirst || started == null) {
+      return;
+    }
+    for (Claim claim : started) {
       node.addClaim(claim.with(limits.isPromotable(claim.primitive(), now), Evidence.UNVERIFIED));
       node.requestProbes();
     }

@@ -111,17 +111,11 @@ public final class SafetyGate {
       ActivationLimits limits) {
     List<Holder> holders = new ArrayList<>();
     String primitive = wanted.primitive();
-    boolean isKeptByMaintenance =
-        node.isUnmanaged(primitive) && node.has(NodeFlag.CONFIGURED_AT_REMOVAL);
     for (Claim claim : node.claims(name -> name.equals(primitive) || !limits.isConfigured(name))) {
       boolean isSameService =
           claim.primitive().equals(primitive)
               || isRenamed(claim, wanted, node)
-              // No probe can show there whether a new resource with other settings is that service.
-              || ((node.wasLost()
-                      || isKeptByMaintenance
-                      || (claim.evidence().isManual() && !node.belongsToCluster()))
-                  && node.isNewSinceRemoval(primitive));
+              || (isBeyondProbes(claim, primitive, node) && node.isNewSinceRemoval(primitive));
       // A node that is still in maintenance is left to people, and a migration adds no copy.
       boolean isLeftToPeople =
           claim.evidence() == Claim.Evidence.UNATTENDED && node.isUnmanaged(primitive);
@@ -142,6 +136,18 @@ public final class SafetyGate {
         : holders;
   }
 
+  /**
+   * Whether no probe can show on a node if a new resource with other settings is the claimed
+   * service.
+   */
+  private static boolean isBeyondProbes(Claim claim, String primitive, NodeState node) {
+    boolean isKeptByMaintenance =
+        node.isUnmanaged(primitive) && node.has(NodeFlag.CONFIGURED_AT_REMOVAL);
+    return node.wasLost()
+        || isKeptByMaintenance
+        || (claim.evidence().isManual() && !node.belongsToCluster());
+  }
+
   /** Whether the claim of a removed resource may be for the same service as another one. */
   static boolean isRenamed(Claim removed, Claim other, NodeFlags node) {
     return removed.isSameService(other) && node.isNewSinceRemoval(other.primitive());
@@ -155,9 +161,12 @@ public final class SafetyGate {
       ActivationLimits limits,
       Instant now) {
     NodeAssessment assessed = assessment.findNode(node.name()).orElse(null);
-    return assessed == null
-        || ((!assessed.online() || assessed.uncleanReason() != null)
-            && !node.hasLeftWithRunningResources()
-            && limits.waivesFencing(claim.primitive(), now));
+    if (assessed == null) {
+      return true;
+    }
+    boolean isOfflineOrUnclean = !assessed.online() || assessed.uncleanReason() != null;
+    return isOfflineOrUnclean
+        && !node.hasLeftWithRunningResources()
+        && limits.waivesFencing(claim.primitive(), now);
   }
 }

@@ -82,9 +82,10 @@ public record OperationReport(
         started == null
             ? assignment.operation()
             : assignment.operation().withStartedAgent(started.agent(), started.digest());
-    return nonReloadable == null
-        ? plannedOperation
-        : plannedOperation.withDigests(
-            nonReloadable, started == null ? assignment.call().parameters() : started.parameters());
+    if (nonReloadable == null) {
+      return plannedOperation;
+    }
+    return plannedOperation.withDigests(
+        nonReloadable, started == null ? assignment.call().parameters() : started.parameters());
   }
 }

@@ -86,11 +86,18 @@ public sealed interface OperatorRequest {
     public Encoded encode() {
       return new Encoded(
           VERB,
-          NONE.with("as", isXml ? "xml" : isJson ? "json" : null)
+          NONE.with("as", formatName())
               .withFlag("full", isFull)
               .withFlag("check", showsOnlyProblems)
               .withFlag("readiness", addsReadiness)
               .with("part", part));
+    }
+
+    private @Nullable String formatName() {
+      if (isXml) {
+        return "xml";
+      }
+      return isJson ? "json" : null;
     }
 
     /** Creates a request for the complete status. */

@@ -165,13 +165,7 @@ public record ConfigurationOverride(
     String subject = toSingleLine(target);
     String property = toSingleLine(name);
     if (kind != Kind.LOCATION) {
-      String option =
-          kind == Kind.CLUSTER_OPTION
-              ? "the option `%s`".formatted(property)
-              : isUtilization()
-                  ? "the utilization `%s` of %s"
-                      .formatted(property.substring(UTILIZATION_PREFIX.length()), subject)
-                  : "`%s` of %s".formatted(property, subject);
+      String option = describeOption(property, subject);
       return value == null
           ? option + " is no longer overridden"
           : "%s is `%s`".formatted(option, toSingleLine(value));
@@ -186,6 +180,17 @@ public record ConfigurationOverride(
             Score.parse(value, Score.ZERO))
         + (belongsToSwitchover() ? " for a switchover, at most" : "")
         + (endsAt == null ? "" : " until " + Instant.ofEpochMilli(endsAt));
+  }
+
+  private String describeOption(String property, String subject) {
+    if (kind == Kind.CLUSTER_OPTION) {
+      return "the option `%s`".formatted(property);
+    }
+    if (isUtilization()) {
+      return "the utilization `%s` of %s"
+          .formatted(property.substring(UTILIZATION_PREFIX.length()), subject);
+    }
+    return "`%s` of %s".formatted(property, subject);
   }
 
   private String describeCauseOfRemoval() {

@@ -395,21 +395,26 @@ public final class NodeDraft implements NodeFlags {
    */
   private void claimIfUnattended(ResourceHistory history, boolean isLost) {
     AgentId agent = history.agent();
-
-    if (agent != null
-        && Claim.appliesTo(agent)
-        && (isUnmanaged(history.primitive())
-            || (isLost
-                && (history.mayBeActive()
-                    || history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))))
-        && findClaim(history.resource()) == null
-        && history
-            .latestOperation()
-            .filter(latest -> !OcfExitCode.showsUnfitNode(latest.exitCode()))
-            .isPresent()) {
+    if (agent == null || !Claim.appliesTo(agent)) {
+      return;
+    }
+    boolean isUnattended =
+        isUnmanaged(history.primitive()) || (isLost && mayBeActiveOrAwaitsProbe(history));
+    if (isUnattended && findClaim(history.resource()) == null && showsFitNode(history)) {
       new Claim(history.resource(), false, Claim.Evidence.UNATTENDED, agent, history.digest())
           .addTo(flags);
     }
+  }
+
+  private static boolean mayBeActiveOrAwaitsProbe(ResourceHistory history) {
+    return history.mayBeActive() || history.attributes().containsKey(ResourceHistory.PROBE_AGAIN);
+  }
+
+  private static boolean showsFitNode(ResourceHistory history) {
+    return history
+        .latestOperation()
+        .filter(latest -> !OcfExitCode.showsUnfitNode(latest.exitCode()))
+        .isPresent();
   }
 
   private static boolean isLocked(History history) {

@@ -135,7 +135,10 @@ public final class HeldActionFinder {
                         && resources.contains(each.instance().resource()))
             .map(UnfinishedOperation::task)
             .collect(Collectors.toSet());
-    for (Action action : running.isEmpty() ? List.<Action>of() : actions) {
+    if (running.isEmpty()) {
+      return;
+    }
+    for (Action action : actions) {
       Instance instance = running.contains(action.task()) ? names.instanceOf(action) : null;
       if (instance != null
           && action.isExecuted()

@@ -49,12 +49,11 @@ public final class OperationEffects {
         entry.intervalMs() == 0
             && REVEALS_STATE.contains(entry.task())
             && node.clearProbeRequest(entry.historyName());
+    boolean isProbe = entry.task() == Task.MONITOR && entry.intervalMs() == 0;
+    boolean rechecksActiveService =
+        wasProbeRequested && entry.expectedRc() != OcfExitCode.NOT_RUNNING;
     // A node without quorum may have probed by itself, and reports the result to its next leader.
-    if (asExpected
-        && entry.task() == Task.MONITOR
-        && entry.intervalMs() == 0
-        && ((wasProbeRequested && entry.expectedRc() != OcfExitCode.NOT_RUNNING)
-            || confirmsLastChange(node, entry))) {
+    if (asExpected && isProbe && (rechecksActiveService || confirmsLastChange(node, entry))) {
       // Nothing has changed. Only the record of a start has the parameters, and only that of a stop
       // shows that earlier failures and migrations are over.
       return;

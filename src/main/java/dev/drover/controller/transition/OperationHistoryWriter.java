@@ -83,9 +83,10 @@ public final class OperationHistoryWriter {
 
   /** Returns the exit code of a monitor that finds a service in that role. */
   public static int exitCode(Role role) {
-    return !role.isActive()
-        ? OcfExitCode.NOT_RUNNING
-        : role == Role.PROMOTED ? OcfExitCode.PROMOTED : OcfExitCode.OK;
+    if (!role.isActive()) {
+      return OcfExitCode.NOT_RUNNING;
+    }
+    return role == Role.PROMOTED ? OcfExitCode.PROMOTED : OcfExitCode.OK;
   }
 
   /** Records a result without the digests of its parameters. */
@@ -240,12 +241,11 @@ public final class OperationHistoryWriter {
       Instant now) {
     // After a reload, the service runs as if it had taken its role with the new parameters.
     boolean isReload = entry.task == Task.RELOAD || entry.task == Task.RELOAD_AGENT;
-    TaskName task =
-        !isReload
-            ? entry.task
-            : !isFailure(result, entry.expectedRc) && isPromoted(node, entry)
-                ? Task.PROMOTE
-                : Task.START;
+    TaskName task = entry.task;
+    if (isReload) {
+      boolean staysPromoted = !isFailure(result, entry.expectedRc) && isPromoted(node, entry);
+      task = staysPromoted ? Task.PROMOTE : Task.START;
+    }
     Map<String, String> attributes = new LinkedHashMap<>(digests);
     attributes.put("on_node", node.name());
     if (isReload && task == Task.PROMOTE) {

@@ -23,13 +23,12 @@ public final class RestartOrder {
       List<Action> executed, RecordedResourceNames names, DependencyEditor editor) {
     Map<InstanceTask, Action> endings = InstanceTask.stopsAndDemotions(executed, names);
     for (Action action : executed) {
+      if (action.kind() != ExecutorKind.RESOURCE || !action.task().isStartOrPromote()) {
+        continue;
+      }
+      Task opposite = action.task() == Task.START ? Task.STOP : Task.DEMOTE;
       Action ending =
-          action.kind() == ExecutorKind.RESOURCE && action.task().isStartOrPromote()
-              ? endings.get(
-                  new InstanceTask(
-                      Objects.requireNonNull(names.instanceOf(action)),
-                      action.task() == Task.START ? Task.STOP : Task.DEMOTE))
-              : null;
+          endings.get(new InstanceTask(Objects.requireNonNull(names.instanceOf(action)), opposite));
       if (ending != null && !recoversFailure(ending, names)) {
         editor.order(
             ending,

@@ -69,7 +69,10 @@ final class TimestampFormat {
     if (paddingFlags.isEmpty()) {
       return String.valueOf(field.padding());
     }
-    return paddingFlags.endsWith("-") ? "" : paddingFlags.endsWith("_") ? " " : "0";
+    if (paddingFlags.endsWith("-")) {
+      return "";
+    }
+    return paddingFlags.endsWith("_") ? " " : "0";
   }
 
   private static String changeCase(String value, String conversion, String flags) {

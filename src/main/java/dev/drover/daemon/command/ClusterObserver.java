@@ -117,10 +117,14 @@ public final class ClusterObserver {
   public UndecidedObservation observe() {
     ActiveLeader activeLeader = dependencies.leadershipManager().activeLeader();
     String leader = dependencies.leadershipManager().leader();
-    ClusterState state =
-        activeLeader != null
-            ? activeLeader.clusterController().state()
-            : leader != null ? replicatedState.current().state() : stateWithoutLeader();
+    ClusterState state;
+    if (activeLeader != null) {
+      state = activeLeader.clusterController().state();
+    } else if (leader != null) {
+      state = replicatedState.current().state();
+    } else {
+      state = stateWithoutLeader();
+    }
     return new UndecidedObservation(
         state,
         dependencies.rules().plannerForReports(),

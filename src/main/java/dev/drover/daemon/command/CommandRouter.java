@@ -145,10 +145,12 @@ public final class CommandRouter {
     boolean isOriginalSender = from.role().isOperator() || from.role() == PeerRole.WORKER;
     String requestedBy = isOriginalSender ? from.name() : command.requester();
     // The leader checks this again, because a follower may not know of a removal yet.
-    Long certifiedAt =
-        from.role().isOperator()
-            ? Long.valueOf(certificateTime.toEpochMilli())
-            : isOriginalSender ? null : command.certifiedAt();
+    Long certifiedAt = null;
+    if (from.role().isOperator()) {
+      certifiedAt = certificateTime.toEpochMilli();
+    } else if (!isOriginalSender) {
+      certifiedAt = command.certifiedAt();
+    }
     String rejectionReason =
         isRemoved(requestedBy, certifiedAt)
             ? "the operator `%s` was removed%nhint: create a new certificate with `drover cluster operator add`"

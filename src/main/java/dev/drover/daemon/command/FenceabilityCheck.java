@@ -68,30 +68,28 @@ record FenceabilityCheck(NodeContext context, FencingService fencingService) {
                 : CompletableFuture.completedFuture(false));
       }
     }
+    Runnable report = () -> onChecked.accept(findProblem(lookups, policy));
     var unused =
         CompletableFuture.allOf(lookups.values().toArray(new CompletableFuture<?>[0]))
-            .thenRun(
-                () ->
-                    context
-                        .loop()
-                        .execute(
-                            () -> {
-                              List<String> nodes =
-                                  lookups.entrySet().stream()
-                                      .filter(lookup -> !lookup.getValue().join())
-                                      .map(Map.Entry::getKey)
-                                      .toList();
-                              onChecked.accept(
-                                  nodes.isEmpty()
-                                      ? Optional.empty()
-                                      : Optional.of(
-                                          "no device could fence %s after this change%s%nhint: configure a fencing device first, or use `--force`"
-                                              .formatted(
-                                                  String.join(", ", nodes),
-                                                  policy.watchdogTimeout().isZero()
-                                                      ? ""
-                                                      : ", and watchdogs need three votes")));
-                            }));
+            .thenRun(() -> context.loop().execute(report));
+  }
+
+  /** Names the nodes whose completed lookups have found no device; empty if there are none. */
+  private static Optional<String> findProblem(
+      Map<String, CompletableFuture<Boolean>> lookups, ExecutionPolicy policy) {
+    List<String> nodes =
+        lookups.entrySet().stream()
+            .filter(lookup -> !lookup.getValue().join())
+            .map(Map.Entry::getKey)
+            .toList();
+    if (nodes.isEmpty()) {
+      return Optional.empty();
+    }
+    String watchdogNote =
+        policy.watchdogTimeout().isZero() ? "" : ", and watchdogs need three votes";
+    return Optional.of(
+        "no device could fence %s after this change%s%nhint: configure a fencing device first, or use `--force`"
+            .formatted(String.join(", ", nodes), watchdogNote));
   }
 
   /** Whether another member must be able to fence a node, and cannot rely on its watchdog. */

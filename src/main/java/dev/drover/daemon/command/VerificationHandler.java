@@ -435,12 +435,14 @@ final class VerificationHandler {
     try {
       Decision planned =
           run.decision() == null ? planner.plan(state, start).decision() : run.decision();
-      Decision decision =
-          isIsolated
-              ? planned.withChecks(run.isolated())
-              : rules.loader().isolatesChecks(files)
-                  ? planned.withChecks(rules.builtInChecks(files, state, start))
-                  : planned;
+      Decision decision;
+      if (isIsolated) {
+        decision = planned.withChecks(run.isolated());
+      } else if (rules.loader().isolatesChecks(files)) {
+        decision = planned.withChecks(rules.builtInChecks(files, state, start));
+      } else {
+        decision = planned;
+      }
       return DecisionTimeLimit.decideOffline(
           () -> Verification.of(decision, state, start, run.observations(), suppressions));
     } catch (InvalidRulesException | IllegalArgumentException failure) {

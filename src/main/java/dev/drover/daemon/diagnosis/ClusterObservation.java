@@ -126,11 +126,13 @@ public record ClusterObservation(
     if (minutes < 1) {
       return "less than a minute";
     }
-    return minutes < 60
-        ? Prose.count(minutes, "minute")
-        : minutes < 48 * 60
-            ? Prose.count(minutes / 60, "hour")
-            : Prose.count(minutes / (24 * 60), "day");
+    if (minutes < 60) {
+      return Prose.count(minutes, "minute");
+    }
+    if (minutes < 48 * 60) {
+      return Prose.count(minutes / 60, "hour");
+    }
+    return Prose.count(minutes / (24 * 60), "day");
   }
 
   /** Returns the members to which a link has come up or gone down recently, and one is up. */

@@ -47,11 +47,12 @@ final class LocationProblems extends ProblemSearch {
   private void add(String resource, @Nullable Role role, String node, Score score, String detail) {
     boolean isPromotion = role == Role.PROMOTED;
     String subject = isPromotion ? "%s (%s)".formatted(resource, role) : resource;
+    String activity = isPromotion ? "be promoted" : "run";
     warning(
         resource,
         score.isNegative()
             ? "%s is banned from %s%s: it cannot %s there if other nodes fail."
-                .formatted(subject, node, detail, isPromotion ? "be promoted" : "run")
+                .formatted(subject, node, detail, activity)
             : "%s is pinned to %s%s: it moves back there whenever it can."
                 .formatted(subject, node, detail),
         "drover resource clear " + ShellCommand.quote(resource));

@@ -180,10 +180,12 @@ final class ResourceProblems extends ProblemSearch {
     failedResources.add(name);
     boolean isBlocked = primitivesNamed(name).anyMatch(ResourceAssessment::blocked);
     boolean isStopped = primitivesNamed(name).allMatch(this::isStoppedAgainstWill);
-    String consequence =
-        isBlocked
-            ? name + " is blocked until you clean it up: it"
-            : isStopped ? name + " does not run: it" : name;
+    String consequence = name;
+    if (isBlocked) {
+      consequence += " is blocked until you clean it up: it";
+    } else if (isStopped) {
+      consequence += " does not run: it";
+    }
     String nodes =
         ClusterObservation.join(sameFailure.stream().map(FailedOperation::node).sorted().toList());
     String time =

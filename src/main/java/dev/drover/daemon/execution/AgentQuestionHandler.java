@@ -211,11 +211,10 @@ public final class AgentQuestionHandler {
     OperationResult outcome = result.operationResult();
     boolean hasSucceeded =
         outcome.status() == OperationResult.DONE && outcome.exitCode() == OcfExitCode.OK;
-    return hasSucceeded
-        ? CommandResponse.ok(result.output())
-        : CommandResponse.rejected(
-            outcome.reason().isEmpty()
-                ? OcfExitCode.describe(outcome.exitCode())
-                : outcome.reason());
+    if (hasSucceeded) {
+      return CommandResponse.ok(result.output());
+    }
+    return CommandResponse.rejected(
+        outcome.reason().isEmpty() ? OcfExitCode.describe(outcome.exitCode()) : outcome.reason());
   }
 }

@@ -33,9 +33,11 @@ final class LocalRoles {
   }
 
   private static Role roleOf(int exitCode) {
-    return exitCode == OcfExitCode.PROMOTED
-        ? Role.PROMOTED
-        : exitCode == OcfExitCode.OK ? Role.STARTED : Role.STOPPED;
+    return switch (exitCode) {
+      case OcfExitCode.PROMOTED -> Role.PROMOTED;
+      case OcfExitCode.OK -> Role.STARTED;
+      default -> Role.STOPPED;
+    };
   }
 
   /** Returns the role of each active primitive, except those that an operation is ending. */

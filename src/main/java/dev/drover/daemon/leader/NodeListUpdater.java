@@ -124,15 +124,7 @@ public final class NodeListUpdater {
           ? nextRemovalStep(leader, replica, list, change)
           : nextDrainStep(leader, node);
     }
-    boolean hasArrived =
-        isConnected(node)
-            && (isWitness
-                || leader
-                    .state()
-                    .status()
-                    .findNode(node)
-                    .filter(NodeState::belongsToCluster)
-                    .isPresent());
+    boolean hasArrived = isConnected(node) && (isWitness || belongsToCluster(leader.state(), node));
     boolean isVoter = list.member(node).isPresent();
     boolean hasVote = replica.hasVote(node) && !replica.isChangingVoters();
     if (hasVote || (hasArrived && !isVoter)) {
@@ -155,6 +147,10 @@ public final class NodeListUpdater {
             null);
   }
 
+  private static boolean belongsToCluster(ClusterState state, String node) {
+    return state.status().findNode(node).filter(NodeState::belongsToCluster).isPresent();
+  }
+
   private Step nextDrainStep(ActiveLeader leader, String node) {
     Optional<NodeState> status = leader.state().status().findNode(node);
     String confirm = "drover stonith confirm --it-is-off " + ShellCommand.quote(node);
@@ -172,18 +168,13 @@ public final class NodeListUpdater {
     }
     return findQuorumProblem(leader, node)
         .map(NodeListUpdater::waitForVoters)
-        .orElseGet(
-            () ->
-                new Step(
-                    "its daemon to stop",
-                    null,
-                    () ->
-                        messaging
-                            .pendingRequests()
-                            .send(
-                                node,
-                                StopRequestHandler.request(node, context.node()),
-                                response -> {})));
+        .orElseGet(() -> new Step("its daemon to stop", null, () -> requestStop(node)));
+  }
+
+  private void requestStop(String node) {
+    messaging
+        .pendingRequests()
+        .send(node, StopRequestHandler.request(node, context.node()), response -> {});
   }
 
   private static Step waitForVoters(String problem) {
@@ -230,32 +221,32 @@ public final class NodeListUpdater {
   private void removeVote(ActiveLeader leader, RaftReplica replica, String node) {
     leader.whenCommitted(
         isCommitted -> {
-          if (isCommitted
-              && replica.hasVote(node)
-              && !replica.isChangingVoters()
-              && context.site().nodeList().isIn(Phase.LEAVING, node)) {
-            var unused =
-                replica
-                    .remove(node)
-                    .whenComplete(
-                        (done, problem) ->
-                            context
-                                .loop()
-                                .execute(
-                                    () -> {
-                                      if (problem == null) {
-                                        proceed();
-                                      } else {
-                                        context
-                                            .logger()
-                                            .warn(
-                                                node
-                                                    + " keeps its vote for now: "
-                                                    + problem.getMessage());
-                                      }
-                                    }));
+          if (isCommitted && mayRemoveVote(replica, node)) {
+            requestVoteRemoval(replica, node);
           }
         });
+  }
+
+  private boolean mayRemoveVote(RaftReplica replica, String node) {
+    return replica.hasVote(node)
+        && !replica.isChangingVoters()
+        && context.site().nodeList().isIn(Phase.LEAVING, node);
+  }
+
+  private void requestVoteRemoval(RaftReplica replica, String node) {
+    var unused =
+        replica
+            .remove(node)
+            .whenComplete(
+                (done, problem) -> context.loop().execute(() -> voteRemovalEnded(node, problem)));
+  }
+
+  private void voteRemovalEnded(String node, @Nullable Throwable problem) {
+    if (problem == null) {
+      proceed();
+    } else {
+      context.logger().warn(node + " keeps its vote for now: " + problem.getMessage());
+    }
   }
 
   /** Explains why the cluster would lose its quorum without a node; empty if it would not. */
@@ -378,13 +369,17 @@ public final class NodeListUpdater {
           LogEntry entry =
               new LogEntry.NodeListChange(
                   expectedVersion, next, event, context.currentTimeMillis());
-          var unused =
-              replica
-                  .append(MessageCodec.encode(entry))
-                  .whenComplete(
-                      (result, problem) ->
-                          context.loop().execute(() -> finish.accept(toResponse(result))));
+          appendEntry(replica, entry, finish);
         });
+  }
+
+  private void appendEntry(RaftReplica replica, LogEntry entry, Consumer<CommandResponse> finish) {
+    var unused =
+        replica
+            .append(MessageCodec.encode(entry))
+            .whenComplete(
+                (result, problem) ->
+                    context.loop().execute(() -> finish.accept(toResponse(result))));
   }
 
   private static CommandResponse toResponse(@Nullable AppendResult result) {

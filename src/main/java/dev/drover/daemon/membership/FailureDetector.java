@@ -343,7 +343,10 @@ public final class FailureDetector {
       if (result == Result.NO_ANSWER) {
         return UNREACHABLE;
       }
-      return !hasEnded ? HUNG : isListener && result == Result.ACCEPTED ? STARTING : ENDED;
+      if (!hasEnded) {
+        return HUNG;
+      }
+      return isListener && result == Result.ACCEPTED ? STARTING : ENDED;
     }
 
     /**

@@ -94,7 +94,11 @@ public final class FaultyNodes {
       boolean hasCrashed = node.disconnectedAt != null && !node.isExitPlanned;
       Instant now = context.monotonicClock().instant();
       boolean isRepeated = isShortLived(node) && node.startedAt.isAfter(now.minus(MAX_LOOP_PERIOD));
-      node.exitsInARow = !hasCrashed ? 0 : isRepeated ? node.exitsInARow + 1 : 1;
+      if (hasCrashed) {
+        node.exitsInARow = isRepeated ? node.exitsInARow + 1 : 1;
+      } else {
+        node.exitsInARow = 0;
+      }
       node.daemonId = daemonId;
       node.isExitPlanned = false;
       node.startedAt = now;

@@ -271,10 +271,11 @@ public final class HealthExchange implements AutoCloseable {
 
   /** Returns the problem of a member's disk; null if none is known. */
   public @Nullable DiskProblem problemOf(String member) {
+    if (member.equals(context.node())) {
+      return disk.problem();
+    }
     Report report = reports.get(member);
-    return member.equals(context.node())
-        ? disk.problem()
-        : report == null ? null : report.health().diskProblem();
+    return report == null ? null : report.health().diskProblem();
   }
 
   /**

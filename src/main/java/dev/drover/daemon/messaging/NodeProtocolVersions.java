@@ -77,11 +77,11 @@ public final class NodeProtocolVersions {
 
   /** Returns whether a node understands the messages of a version. */
   public boolean isUnderstoodBy(String node, int version) {
-    return node.equals(self)
-        ? version <= MessageCodec.VERSION
-        : version
-            <= versions.getOrDefault(
-                node, isNodeListReplicated.getAsBoolean() ? NODE_LIST_VERSION : OLDEST_VERSION);
+    if (node.equals(self)) {
+      return version <= MessageCodec.VERSION;
+    }
+    int assumedVersion = isNodeListReplicated.getAsBoolean() ? NODE_LIST_VERSION : OLDEST_VERSION;
+    return version <= versions.getOrDefault(node, assumedVersion);
   }
 
   /** Returns whether an older node would start or monitor a service without its checks or roles. */

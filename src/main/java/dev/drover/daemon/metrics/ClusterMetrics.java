@@ -140,9 +140,10 @@ final class ClusterMetrics {
   }
 
   private static double toNumber(Score score) {
-    return score.isInfinity()
-        ? Double.POSITIVE_INFINITY
-        : score.isMinusInfinity() ? Double.NEGATIVE_INFINITY : score.value();
+    if (score.isInfinity()) {
+      return Double.POSITIVE_INFINITY;
+    }
+    return score.isMinusInfinity() ? Double.NEGATIVE_INFINITY : score.value();
   }
 
   private void setNodes(ClusterObservation observation) {
@@ -257,7 +258,8 @@ final class ClusterMetrics {
             clone,
             "managed",
             String.valueOf(resource.managed()));
-    for (String node : resource.activeOn().isEmpty() ? List.of("") : resource.activeOn()) {
+    List<String> nodeLabels = resource.activeOn().isEmpty() ? List.of("") : resource.activeOn();
+    for (String node : nodeLabels) {
       String role =
           pending != null ? pending : resource.roles().getOrDefault(node, resource.role()).label();
       Tags withPlace = tags.and("node", node, "role", role.toLowerCase(Locale.ROOT));
@@ -417,10 +419,7 @@ final class ClusterMetrics {
     Map<Tags, Double> problems = new LinkedHashMap<>();
     for (ClusterProblem problem : ClusterProblemFinder.find(observation)) {
       String subject = problem.subject();
-      String kind =
-          subject.equals(ClusterProblem.CLUSTER)
-              ? "cluster"
-              : resources.contains(subject) ? "resource" : "node";
+      String kind = kindOfSubject(subject, resources);
       Tags tags =
           Tags.of(
               "severity", problem.severity().name().toLowerCase(Locale.ROOT),
@@ -432,5 +431,12 @@ final class ClusterMetrics {
         "drover_problems",
         "The number of problems of a node, a resource or the cluster; see `drover status`",
         problems);
+  }
+
+  private static String kindOfSubject(String subject, Set<String> resources) {
+    if (subject.equals(ClusterProblem.CLUSTER)) {
+      return "cluster";
+    }
+    return resources.contains(subject) ? "resource" : "node";
   }
 }

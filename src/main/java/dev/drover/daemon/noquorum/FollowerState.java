@@ -26,8 +26,9 @@ sealed interface FollowerState {
 
   /** Returns the controller that decides for this member alone; null if there is none. */
   default @Nullable LocalController localController() {
-    return this instanceof WithoutQuorum alone
-        ? alone.controller()
-        : this instanceof ShuttingDownAlone leaving ? leaving.controller() : null;
+    if (this instanceof WithoutQuorum alone) {
+      return alone.controller();
+    }
+    return this instanceof ShuttingDownAlone leaving ? leaving.controller() : null;
   }
 }

@@ -570,9 +570,16 @@ public final class TwoMemberFailover {
   }
 
   private boolean mayOvertake(RaftReplica replica) {
-    if (nodeWorker.isShutdownRequested()
-        || !(isSuperseded() || (state instanceof PairState.Together && leadership.leader() == null))
-        || !(replica.isOnlyVoter() || replica.continueAloneProblem().isEmpty())) {
+    if (nodeWorker.isShutdownRequested()) {
+      return false;
+    }
+    boolean isSupersededOrLeaderless =
+        isSuperseded() || (state instanceof PairState.Together && leadership.leader() == null);
+    if (!isSupersededOrLeaderless) {
+      return false;
+    }
+    boolean canContinueAlone = replica.isOnlyVoter() || replica.continueAloneProblem().isEmpty();
+    if (!canContinueAlone) {
       return false;
     }
     replicatedState.assumeEntriesOf(replica, context.logger());

@@ -268,14 +268,15 @@ public final class DecisionRecorder implements AutoCloseable {
               node,
               node + " records no decisions: its site file has `recordings: off`"));
     }
-    return lost == 0
-        ? List.of()
-        : List.of(
-            new RecordingList.Gap(
-                RecordingList.Gap.Kind.LOST,
-                node,
-                "%s could not record %d %s since its daemon started, %s"
-                    .formatted(node, lost, lost == 1 ? "decision" : "decisions", lastLoss)));
+    if (lost == 0) {
+      return List.of();
+    }
+    return List.of(
+        new RecordingList.Gap(
+            RecordingList.Gap.Kind.LOST,
+            node,
+            "%s could not record %d %s since its daemon started, %s"
+                .formatted(node, lost, lost == 1 ? "decision" : "decisions", lastLoss)));
   }
 
   /** Writes the recordings that are queued, unless the disk hangs. */

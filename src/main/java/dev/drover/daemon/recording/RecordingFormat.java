@@ -47,10 +47,9 @@ public final class RecordingFormat {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     text.writeBytes(
         "{\"droverRecording\":%s}\n".formatted(VERSION).getBytes(StandardCharsets.UTF_8));
-    for (Record line :
-        value instanceof Recording recording
-            ? List.of(recording.summary(), value)
-            : List.of(value)) {
+    List<Record> lines =
+        value instanceof Recording recording ? List.of(recording.summary(), value) : List.of(value);
+    for (Record line : lines) {
       text.writeBytes(MessageCodec.encodeRecorded(line));
       text.write('\n');
     }

@@ -137,18 +137,21 @@ public record RecordingSummary(
           : "fence %s (%s)".formatted(change.node(), change.method());
     }
     ResourceChange change = (ResourceChange) planned;
-    String from = change.from();
-    String to = change.to();
-    String place =
-        from != null && to != null && !from.equals(to)
-            ? "from %s to %s".formatted(from, to)
-            : "on " + (to == null ? from : to);
     return "%s %s %s%s"
         .formatted(
             change.kind().label().toLowerCase(Locale.ROOT),
             change.resource(),
-            place,
+            describePlace(change),
             change.blocked() ? " (blocked)" : "");
+  }
+
+  private static String describePlace(ResourceChange change) {
+    String from = change.from();
+    String to = change.to();
+    if (from != null && to != null && !from.equals(to)) {
+      return "from %s to %s".formatted(from, to);
+    }
+    return "on " + (to == null ? from : to);
   }
 
   private static List<String> findSubjects(Decision decision, List<PlannedChange> changes) {

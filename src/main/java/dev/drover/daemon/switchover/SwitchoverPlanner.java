@@ -94,10 +94,11 @@ public record SwitchoverPlanner(
     }
     SwitchedService afterFailover = simulateFailover(service, node);
     List<String> successors = afterFailover.nextNodes();
-    if (successors.size() != 1
-        || successors.equals(service.presentNodes())
-        || !afterFailover.nextPrimitives().containsAll(service.nextPrimitives())
-        || (node != null && !successors.contains(node))) {
+    boolean movesCompletely =
+        successors.size() == 1
+            && !successors.equals(service.presentNodes())
+            && afterFailover.nextPrimitives().containsAll(service.nextPrimitives());
+    if (!movesCompletely || (node != null && !successors.contains(node))) {
       return new Rejected(explainMissingSuccessor(service, node));
     }
     return planMove(request, service, successors.get(0));

@@ -138,11 +138,13 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
   }
 
   private Map<String, ResourceAgent> agentsFor(TaskName task) {
-    return task.isStopOrDemote()
-        ? stopAgents
-        : task == Task.META_DATA
-            ? metadataAgents
-            : READ_ONLY_TASKS.contains(task) ? monitorAgents : otherAgents;
+    if (task.isStopOrDemote()) {
+      return stopAgents;
+    }
+    if (task == Task.META_DATA) {
+      return metadataAgents;
+    }
+    return READ_ONLY_TASKS.contains(task) ? monitorAgents : otherAgents;
   }
 
   @Override

@@ -88,10 +88,10 @@ public final class PacemakerDetector {
 
   /** Returns the present state. */
   PacemakerState detect() {
-    String[] pids = procFolder.toFile().list((folder, name) -> Character.isDigit(name.charAt(0)));
+    List<String> pids = listProcessIds();
     Map<String, Integer> formerAges = ages;
     ages = new HashMap<>();
-    for (String pid : pids == null ? new String[0] : pids) {
+    for (String pid : pids) {
       int age = formerAges.getOrDefault(pid, 0);
       boolean isDue = age < SCANS_OF_NEW_PROCESS || age % SCANS_PER_READ == 0;
       ages.put(pid, isDue && isDaemon(procFolder.resolve(pid)) ? 0 : age + 1);
@@ -102,6 +102,11 @@ public final class PacemakerDetector {
     return UNITS.stream().anyMatch(this::canBeStarted)
         ? PacemakerState.UNMASKED
         : PacemakerState.STOPPED;
+  }
+
+  private List<String> listProcessIds() {
+    String[] pids = procFolder.toFile().list((folder, name) -> Character.isDigit(name.charAt(0)));
+    return pids == null ? List.of() : List.of(pids);
   }
 
   /**

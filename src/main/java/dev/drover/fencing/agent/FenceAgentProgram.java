@@ -147,12 +147,12 @@ public final class FenceAgentProgram implements FenceAgent {
               .formatted(call.actionName(), call.agent(), call.timeout().toMillis(), suffix);
       case CANCELLED -> "%s of `%s` was cancelled".formatted(call.actionName(), call.agent());
       case NOT_STARTED -> lastOutput;
-      case EXITED ->
-          programResult.exitCode() == 0
-              ? ""
-              : lastOutput.isEmpty()
-                  ? describeExitCode(call, programResult.exitCode())
-                  : lastOutput;
+      case EXITED -> {
+        if (programResult.exitCode() == 0) {
+          yield "";
+        }
+        yield lastOutput.isEmpty() ? describeExitCode(call, programResult.exitCode()) : lastOutput;
+      }
     };
   }
 

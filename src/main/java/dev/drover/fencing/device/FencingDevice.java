@@ -98,9 +98,10 @@ public record FencingDevice(
 
     /** Returns the longest delay of any node. */
     public Duration longest() {
-      return maximum.isZero()
-          ? baseByNode.values().stream().reduce(base, (a, b) -> a.compareTo(b) > 0 ? a : b)
-          : maximum;
+      if (!maximum.isZero()) {
+        return maximum;
+      }
+      return baseByNode.values().stream().reduce(base, (a, b) -> a.compareTo(b) > 0 ? a : b);
     }
 
     /** Returns the delay of a node without its random part. */

@@ -152,19 +152,26 @@ final class MemberAuthorizationInterceptor implements ServerInterceptor, GrpcSer
    * of request.
    */
   private static String readClaimedSender(Object message) {
-    RaftRpcRequestProto header =
-        message instanceof AppendEntriesRequestProto append
-            ? append.getServerRequest()
-            : message instanceof RequestVoteRequestProto vote
-                ? vote.getServerRequest()
-                : message instanceof InstallSnapshotRequestProto snapshot
-                    ? snapshot.getServerRequest()
-                    : message instanceof StartLeaderElectionRequestProto election
-                        ? election.getServerRequest()
-                        : message instanceof ReadIndexRequestProto read
-                            ? read.getServerRequest()
-                            : RaftRpcRequestProto.getDefaultInstance();
-    return header.getRequestorId().toStringUtf8();
+    return headerOf(message).getRequestorId().toStringUtf8();
+  }
+
+  private static RaftRpcRequestProto headerOf(Object message) {
+    if (message instanceof AppendEntriesRequestProto append) {
+      return append.getServerRequest();
+    }
+    if (message instanceof RequestVoteRequestProto vote) {
+      return vote.getServerRequest();
+    }
+    if (message instanceof InstallSnapshotRequestProto snapshot) {
+      return snapshot.getServerRequest();
+    }
+    if (message instanceof StartLeaderElectionRequestProto election) {
+      return election.getServerRequest();
+    }
+    if (message instanceof ReadIndexRequestProto read) {
+      return read.getServerRequest();
+    }
+    return RaftRpcRequestProto.getDefaultInstance();
   }
 
   private static <Q, R> ServerCall.Listener<Q> reject(ServerCall<Q, R> call, String reason) {

@@ -91,11 +91,12 @@ public record NodeList(
       if (phase != Phase.LEAVING) {
         return node + " is being added";
       }
-      return successor == null
-          ? node + " is being removed"
-          : node
-              + " is being replaced"
-              + (successor.name.equals(node) ? "" : " by " + successor.name);
+      if (successor == null) {
+        return node + " is being removed";
+      }
+      return node
+          + " is being replaced"
+          + (successor.name.equals(node) ? "" : " by " + successor.name);
     }
   }
 

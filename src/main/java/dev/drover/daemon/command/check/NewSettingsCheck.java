@@ -48,10 +48,10 @@ public final class NewSettingsCheck {
    * @throws IllegalArgumentException if it is invalid
    */
   public static void check(String owner, String name, @Nullable String value) {
-    Optional<InputProblem> problem =
-        value == null
-            ? Optional.empty()
-            : findProblem(owner.isEmpty() ? "options" : owner, name, value);
+    if (value == null) {
+      return;
+    }
+    Optional<InputProblem> problem = findProblem(owner.isEmpty() ? "options" : owner, name, value);
     if (problem.isPresent()) {
       throw new IllegalArgumentException(problem.get().toString());
     }
