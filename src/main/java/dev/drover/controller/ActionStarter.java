@@ -20,14 +20,32 @@ import java.util.Optional;
 /**
  * Sends the actions of transitions to the nodes, or performs them if they only change the state.
  */
-record ActionStarter(
-    WorkingState current,
-    OperationTracker operationTracker,
-    ActionDispatcher dispatcher,
-    TransitionListener listener,
-    WorkerSessions sessions,
-    ConnectionAgent connectionAgent,
-    ClaimEnforcer claims) {
+final class ActionStarter {
+
+  private final WorkingState current;
+  private final OperationTracker operationTracker;
+  private final ActionDispatcher dispatcher;
+  private final TransitionListener listener;
+  private final WorkerSessions sessions;
+  private final ConnectionAgent connectionAgent;
+  private final ClaimEnforcer claims;
+
+  ActionStarter(
+      WorkingState current,
+      OperationTracker operationTracker,
+      ActionDispatcher dispatcher,
+      TransitionListener listener,
+      WorkerSessions sessions,
+      ConnectionAgent connectionAgent,
+      ClaimEnforcer claims) {
+    this.current = current;
+    this.operationTracker = operationTracker;
+    this.dispatcher = dispatcher;
+    this.listener = listener;
+    this.sessions = sessions;
+    this.connectionAgent = connectionAgent;
+    this.claims = claims;
+  }
 
   /** Starts all actions of a transition that may start now. */
   void startReadyActions(ActiveTransition transition, Instant now) {

@@ -25,11 +25,24 @@ import org.jspecify.annotations.Nullable;
  * wherever its connection is placed, so the leader answers all operations of the connection from
  * the cluster state. Only a start may have to wait: for the node's daemon.
  */
-record ConnectionAgent(
-    WorkingState current,
-    OperationTracker operationTracker,
-    ActionDispatcher dispatcher,
-    TimeoutListener timeoutListener) {
+final class ConnectionAgent {
+
+  private final WorkingState current;
+  private final OperationTracker operationTracker;
+  private final ActionDispatcher dispatcher;
+  private final TimeoutListener timeoutListener;
+
+  ConnectionAgent(
+      WorkingState current,
+      OperationTracker operationTracker,
+      ActionDispatcher dispatcher,
+      TimeoutListener timeoutListener) {
+    this.current = current;
+    this.operationTracker = operationTracker;
+    this.dispatcher = dispatcher;
+    this.timeoutListener = timeoutListener;
+  }
+
   /** Port: ends an operation as failed, unless it has ended already. */
   @FunctionalInterface
   interface TimeoutListener {

@@ -13,9 +13,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Runs agents that are single executable files and receive the task as an argument. */
-record AgentScriptRunner(ProgramRunner programRunner) {
+final class AgentScriptRunner {
   /** Excludes names that lead out of the directory. */
   private static final Pattern SAFE_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.@+-]*");
+
+  private final ProgramRunner programRunner;
+
+  AgentScriptRunner(ProgramRunner programRunner) {
+    this.programRunner = programRunner;
+  }
 
   /** Runs a script. Reports a failure if the file is missing or not executable. */
   ResourceAgent.RunningCall run(

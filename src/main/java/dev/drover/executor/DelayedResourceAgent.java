@@ -8,13 +8,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Delays agent calls that have a start delay.
- *
- * @param timerThread has exactly one thread; after its shutdown, no delayed call starts
- */
-public record DelayedResourceAgent(ResourceAgent delegate, ScheduledExecutorService timerThread)
-    implements ResourceAgent {
+/** Delays agent calls that have a start delay. */
+public final class DelayedResourceAgent implements ResourceAgent {
+
+  private final ResourceAgent delegate;
+
+  /** Has exactly one thread; after its shutdown, no delayed call starts. */
+  private final ScheduledExecutorService timerThread;
+
+  public DelayedResourceAgent(ResourceAgent delegate, ScheduledExecutorService timerThread) {
+    this.delegate = delegate;
+    this.timerThread = timerThread;
+  }
 
   @Override
   public RunningCall start(AgentCall call, Consumer<AgentResult> whenEnded) {

@@ -77,13 +77,27 @@ public final class LsbAgent implements ResourceAgent {
    * Has one exit code of an agent confirmed, within the same timeout. While a service is still
    * running after its stop, the check is repeated.
    */
-  private record Confirmed(
-      ResourceAgent agent,
-      int exitCode,
-      ResourceAgent checker,
-      Task task,
-      UnaryOperator<OperationResult> convert)
-      implements ResourceAgent {
+  private static final class Confirmed implements ResourceAgent {
+
+    private final ResourceAgent agent;
+    private final int exitCode;
+    private final ResourceAgent checker;
+    private final Task task;
+    private final UnaryOperator<OperationResult> convert;
+
+    Confirmed(
+        ResourceAgent agent,
+        int exitCode,
+        ResourceAgent checker,
+        Task task,
+        UnaryOperator<OperationResult> convert) {
+      this.agent = agent;
+      this.exitCode = exitCode;
+      this.checker = checker;
+      this.task = task;
+      this.convert = convert;
+    }
+
     @Override
     public RunningCall start(AgentCall call, Consumer<AgentResult> end) {
       CompletableFuture<Void> cancel = new CompletableFuture<>();

@@ -6,8 +6,15 @@ import java.util.function.Consumer;
  * Runs the init script of a service if there is one, or else its systemd unit. Pacemaker uses the
  * same order.
  */
-public record ServiceAgent(LsbAgent initScripts, ResourceAgent systemdUnits)
-    implements ResourceAgent {
+public final class ServiceAgent implements ResourceAgent {
+
+  private final LsbAgent initScripts;
+  private final ResourceAgent systemdUnits;
+
+  public ServiceAgent(LsbAgent initScripts, ResourceAgent systemdUnits) {
+    this.initScripts = initScripts;
+    this.systemdUnits = systemdUnits;
+  }
 
   /** Checks for an init script at each call, because it may have been installed meanwhile. */
   @Override

@@ -8,7 +8,25 @@ import java.io.IOException;
 import java.io.PrintWriter;
 
 /** Sends an operator's commands to a running cluster, and prints the responses. */
-public record CommandSender(CommandClient client, PrintWriter out, PrintWriter err) {
+public final class CommandSender {
+
+  private final CommandClient client;
+  private final PrintWriter out;
+  private final PrintWriter err;
+
+  public CommandSender(CommandClient client, PrintWriter out, PrintWriter err) {
+    this.client = client;
+    this.out = out;
+    this.err = err;
+  }
+
+  public CommandClient client() {
+    return client;
+  }
+
+  public PrintWriter err() {
+    return err;
+  }
 
   /** Opens a session for several commands over one connection. */
   public CommandSession openSession() throws IOException {

@@ -26,14 +26,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Finds the agents on this machine and their metadata.
- *
- * @param ocfRoot the directory that contains {@code resource.d}
- * @param fenceAgentFolders the directories of fence agents
- */
-public record LocalAgents(Path ocfRoot, List<Path> fenceAgentFolders) implements AgentCatalogue {
+/** Finds the agents on this machine and their metadata. */
+public final class LocalAgents implements AgentCatalogue {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /** The directory that contains {@code resource.d}. */
+  private final Path ocfRoot;
+
+  /** The directories of fence agents. */
+  private final List<Path> fenceAgentFolders;
+
+  public LocalAgents(Path ocfRoot, List<Path> fenceAgentFolders) {
+    this.ocfRoot = ocfRoot;
+    this.fenceAgentFolders = fenceAgentFolders;
+  }
+
+  public Path ocfRoot() {
+    return ocfRoot;
+  }
 
   /** Returns the agents in the usual directories. */
   public static LocalAgents inUsualFolders() {

@@ -7,12 +7,19 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
 
-/**
- * Warns before a command takes a service down, or rejects that command.
- *
- * @param isSafe whether the operator has given {@code --safe}
- */
-public record OutageGuard(PrintWriter err, boolean isSafe) {
+/** Warns before a command takes a service down, or rejects that command. */
+public final class OutageGuard {
+
+  private final PrintWriter err;
+
+  /** Whether the operator has given {@code --safe}. */
+  private final boolean isSafe;
+
+  public OutageGuard(PrintWriter err, boolean isSafe) {
+    this.err = err;
+    this.isSafe = isSafe;
+  }
+
   /** Port: sends a request to the leader. */
   @FunctionalInterface
   public interface Sender {

@@ -5,7 +5,20 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import java.io.PrintWriter;
 
 /** Prints the responses of a running cluster. */
-public record ResponsePrinter(PrintWriter out, PrintWriter err) {
+public final class ResponsePrinter {
+
+  private final PrintWriter out;
+  private final PrintWriter err;
+
+  public ResponsePrinter(PrintWriter out, PrintWriter err) {
+    this.out = out;
+    this.err = err;
+  }
+
+  public PrintWriter out() {
+    return out;
+  }
+
   /**
    * Prints a response: to standard output if the command succeeded, else to standard error.
    *

@@ -31,12 +31,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Loads rules, in the background if requested, and creates schedulers with them. */
 public final class SchedulerLoader {
-  /**
-   * Loads rules for a daemon, and creates transition planners with them.
-   *
-   * @param restartTimeout how long the daemon of another node may take to restart
-   */
-  public record TransitionPlannerLoader(Duration restartTimeout) implements RuleLoader {
+  /** Loads rules for a daemon, and creates transition planners with them. */
+  public static final class TransitionPlannerLoader implements RuleLoader {
+
+    /** How long the daemon of another node may take to restart. */
+    private final Duration restartTimeout;
+
+    public TransitionPlannerLoader(Duration restartTimeout) {
+      this.restartTimeout = restartTimeout;
+    }
+
     @Override
     public TransitionPlanner load(Path folder) {
       return new Scheduler(RuleEngine.load(folder), optionDefaults(restartTimeout))

@@ -12,7 +12,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A site file, and the list of nodes beside it by which it follows the cluster. */
-public record SiteFile(Path path) {
+public final class SiteFile {
+
+  private final Path path;
+
+  public SiteFile(Path path) {
+    this.path = path;
+  }
+
+  public Path path() {
+    return path;
+  }
+
   /** Returns the file {@code site.yaml} of a directory. */
   public static SiteFile in(Path folder) {
     return new SiteFile(folder.resolve("site.yaml"));

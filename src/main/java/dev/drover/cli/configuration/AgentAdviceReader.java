@@ -16,7 +16,16 @@ import java.util.Collection;
 import java.util.List;
 
 /** Asks an agent for its advice: on the nodes of a cluster, or for a file on this machine. */
-record AgentAdviceReader(SourceOptions source, AgentCatalogue agents) {
+final class AgentAdviceReader {
+
+  private final SourceOptions source;
+  private final AgentCatalogue agents;
+
+  AgentAdviceReader(SourceOptions source, AgentCatalogue agents) {
+    this.source = source;
+    this.agents = agents;
+  }
+
   /**
    * Returns the full name of a resource agent.
    *

@@ -14,7 +14,14 @@ import java.util.Optional;
  * Makes the configuration of a running cluster name the nodes that it has. The cluster does not
  * need that, but constraints and commands can only refer to such nodes.
  */
-public record ConfiguredNodes(CommandClient client) {
+public final class ConfiguredNodes {
+
+  private final CommandClient client;
+
+  public ConfiguredNodes(CommandClient client) {
+    this.client = client;
+  }
+
   /** Adds a node unless a resource defines it, and returns why that has failed. */
   public Optional<String> add(String node) throws IOException {
     return edit(

@@ -21,15 +21,25 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prints the result of a change, and what the cluster has made of it.
- *
- * @param file null unless a whole file was applied
- */
-record ResultPrinter(
-    PrintWriter out, PrintWriter err, boolean isJson, FileApplication.@Nullable Outcome file) {
+/** Prints the result of a change, and what the cluster has made of it. */
+final class ResultPrinter {
   /** The version of the JSON output. */
   static final int FORMAT = 1;
+
+  private final PrintWriter out;
+  private final PrintWriter err;
+  private final boolean isJson;
+
+  /** Null unless a whole file was applied. */
+  private final FileApplication.@Nullable Outcome file;
+
+  ResultPrinter(
+      PrintWriter out, PrintWriter err, boolean isJson, FileApplication.@Nullable Outcome file) {
+    this.out = out;
+    this.err = err;
+    this.isJson = isJson;
+    this.file = file;
+  }
 
   /**
    * Prints a result, and waits for the cluster first if there is a timeout. Returns the exit code.

@@ -22,7 +22,14 @@ import java.util.List;
 import java.util.Set;
 
 /** Answers the queries about what the status does not contain. */
-record ClusterDetails(ClusterConnection connection) {
+final class ClusterDetails {
+
+  private final ClusterConnection connection;
+
+  ClusterDetails(ClusterConnection connection) {
+    this.connection = connection;
+  }
+
   Response showEvents(Parameters unused) throws IOException {
     var events = ReceivedEvent.parseAll(connection.query(new ShowEvents(0, true)));
     return Route.json(events.stream().map(ReceivedEvent::toJson).collect(joining(",", "[", "]")));

@@ -16,19 +16,29 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Simulates and runs operations as the commands do that the page shows.
- *
- * @param siteArguments what commands need to find the cluster
- */
-record OperationCommands(
-    CommandClient client,
-    List<String> siteArguments,
-    ClusterConnection connection,
-    LiveSimulation simulation)
-    implements OperationPreviews.Cluster {
+/** Simulates and runs operations as the commands do that the page shows. */
+final class OperationCommands implements OperationPreviews.Cluster {
   private static final String CLEANUP_NOTE =
       "The cluster forgets the failures, and probes the resource again. This preview assumes that it is stopped where it has failed, and unchanged elsewhere.";
+
+  private final CommandClient client;
+
+  /** What commands need to find the cluster. */
+  private final List<String> siteArguments;
+
+  private final ClusterConnection connection;
+  private final LiveSimulation simulation;
+
+  OperationCommands(
+      CommandClient client,
+      List<String> siteArguments,
+      ClusterConnection connection,
+      LiveSimulation simulation) {
+    this.client = client;
+    this.siteArguments = siteArguments;
+    this.connection = connection;
+    this.simulation = simulation;
+  }
 
   /** Returns the command for a shell. */
   String describe(Operation operation) {

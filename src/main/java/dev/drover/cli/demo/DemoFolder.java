@@ -15,10 +15,8 @@ import java.util.List;
 /**
  * The directory with all files of a demo cluster: {@code nodes/NAME} for each node and the
  * operator, {@code bin} for programs, and the cluster file.
- *
- * @param root an absolute path without symbolic links
  */
-public record DemoFolder(Path root) {
+public final class DemoFolder {
   /**
    * With the delay, the node that runs the group Peer wins if two nodes fence each other. It must
    * be longer than fencing takes, which is about 100 ms in the demo.
@@ -28,6 +26,17 @@ public record DemoFolder(Path root) {
           + "  fencing-action: \"off\" # a fenced node stays off until the prompt gets `start`";
 
   private static final int MAX_CONCURRENT_OPERATIONS = 8;
+
+  /** An absolute path without symbolic links. */
+  private final Path root;
+
+  public DemoFolder(Path root) {
+    this.root = root;
+  }
+
+  public Path root() {
+    return root;
+  }
 
   /** Returns the directory that contains the directory of each node. */
   public Path nodesFolder() {

@@ -19,9 +19,19 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Sends the requests of a migration to a running Drover cluster. */
-record MigratingCluster(CommandSession session) implements AutoCloseable {
+final class MigratingCluster implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int MAX_POLLS = 240;
+
+  private final CommandSession session;
+
+  MigratingCluster(CommandSession session) {
+    this.session = session;
+  }
+
+  CommandSession session() {
+    return session;
+  }
 
   /** Asks the cluster something. */
   @FunctionalInterface

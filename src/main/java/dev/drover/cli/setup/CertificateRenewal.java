@@ -23,8 +23,16 @@ import java.util.stream.Stream;
  * Renews certificates and keys in the directory of a cluster. The previous files are kept until the
  * next renewal.
  */
-record CertificateRenewal(ClusterFolder clusterFolder, Duration validFor) {
+final class CertificateRenewal {
   private static final String OLD_SUFFIX = ".old";
+
+  private final ClusterFolder clusterFolder;
+  private final Duration validFor;
+
+  CertificateRenewal(ClusterFolder clusterFolder, Duration validFor) {
+    this.clusterFolder = clusterFolder;
+    this.validFor = validFor;
+  }
 
   /**
    * A node or operator with a new certificate.

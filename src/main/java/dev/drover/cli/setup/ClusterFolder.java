@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * The directory contains the certificate authority, and a directory for each node and for each
  * operator.
  */
-public record ClusterFolder(Path path) {
+public final class ClusterFolder {
   /** The name, without extension, of the files with a node's certificate and key. */
   static final String NODE_FILE_NAME = "node";
 
@@ -56,6 +56,16 @@ public record ClusterFolder(Path path) {
       operators. Keep this directory where only authorized people can read it, and never copy
       authority.key to a node. Only `drover cluster renew`, `node add`, `node replace` and `operator add` need it.
       """;
+
+  private final Path path;
+
+  public ClusterFolder(Path path) {
+    this.path = path;
+  }
+
+  public Path path() {
+    return path;
+  }
 
   /** Returns the directory of a node or of the operator. */
   Path nodeFolder(String name) {

@@ -31,9 +31,15 @@ import org.jspecify.annotations.Nullable;
  * Makes the directory of a cluster follow its nodes. Each step can be repeated after an
  * interruption.
  */
-record NodeFolders(ClusterFolder cluster) {
+final class NodeFolders {
   /** Keeps the last directory of each removed node. No node can have this name. */
   static final String REMOVED = ".removed";
+
+  private final ClusterFolder cluster;
+
+  NodeFolders(ClusterFolder cluster) {
+    this.cluster = cluster;
+  }
 
   /** Moves the directories of removed nodes away, and gives all others the list. */
   void follow(NodeList nodes) throws IOException, GeneralSecurityException {

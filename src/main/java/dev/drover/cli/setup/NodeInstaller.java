@@ -26,10 +26,21 @@ import java.util.stream.Collectors;
  * Copies the directories of new nodes to their machines, and starts Drover there. Other machines
  * than this one are reached by SSH.
  */
-record NodeInstaller(
-    List<NewClusterNodes.NewNode> nodes,
-    Predicate<String> isThisMachine,
-    ProgramRunner programRunner) {
+final class NodeInstaller {
+
+  private final List<NewClusterNodes.NewNode> nodes;
+  private final Predicate<String> isThisMachine;
+  private final ProgramRunner programRunner;
+
+  NodeInstaller(
+      List<NewClusterNodes.NewNode> nodes,
+      Predicate<String> isThisMachine,
+      ProgramRunner programRunner) {
+    this.nodes = nodes;
+    this.isThisMachine = isThisMachine;
+    this.programRunner = programRunner;
+  }
+
   /** Runs a program and waits for its result. */
   @FunctionalInterface
   interface ProgramRunner {

@@ -28,10 +28,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Saves the violations of a search as scenario files, each after it has failed in a replay. */
-record FindingFiles(
-    Path folder, ExploredCluster cluster, @Nullable Path rulesFolder, PrintWriter err) {
+final class FindingFiles {
   private static final int MAX_NAME_LENGTH = 80;
   private static final int MAX_NUMBER = 1000;
+
+  private final Path folder;
+  private final ExploredCluster cluster;
+  private final @Nullable Path rulesFolder;
+  private final PrintWriter err;
+
+  FindingFiles(Path folder, ExploredCluster cluster, @Nullable Path rulesFolder, PrintWriter err) {
+    this.folder = folder;
+    this.cluster = cluster;
+    this.rulesFolder = rulesFolder;
+    this.err = err;
+  }
 
   /** Returns the result with the files. A violation that cannot be saved is still reported. */
   Exploration save(Exploration exploration) {

@@ -20,12 +20,19 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * Simulates on this machine, from the present state and rules of a running cluster.
- *
- * @param err receives warnings about the rules
- */
-public record LiveSimulation(SiteOption site, PrintWriter err) {
+/** Simulates on this machine, from the present state and rules of a running cluster. */
+public final class LiveSimulation {
+
+  private final SiteOption site;
+
+  /** Receives warnings about the rules. */
+  private final PrintWriter err;
+
+  public LiveSimulation(SiteOption site, PrintWriter err) {
+    this.site = site;
+    this.err = err;
+  }
+
   /**
    * Tries faults as {@code drover explore} does, but writes no scenarios.
    *

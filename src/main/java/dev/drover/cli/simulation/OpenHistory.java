@@ -29,9 +29,22 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The recordings that a command reads: those of the running cluster, a report or a directory. */
-record OpenHistory(RecordingSource source, UnpackedArchives archives, CommandSpec spec)
-    implements AutoCloseable {
+final class OpenHistory implements AutoCloseable {
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9][\\w.-]*-\\d+");
+
+  private final RecordingSource source;
+  private final UnpackedArchives archives;
+  private final CommandSpec spec;
+
+  OpenHistory(RecordingSource source, UnpackedArchives archives, CommandSpec spec) {
+    this.source = source;
+    this.archives = archives;
+    this.spec = spec;
+  }
+
+  RecordingSource source() {
+    return source;
+  }
 
   /**
    * Opens recordings.

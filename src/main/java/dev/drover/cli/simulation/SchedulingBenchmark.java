@@ -19,16 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Measures how long scheduling takes for each input after a warm-up. The numbers compare with those
  * of {@code crm_simulate --profile}, which also decides about a whole directory in one process. The
  * time for reading an input is reported separately, because Pacemaker does not count it.
- *
- * @param repeat how often to decide about each input; the median is reported
- * @param warmUp how long to decide about all inputs before the measurement; each input is decided
- *     at least once
  */
-record SchedulingBenchmark(
-    Scheduler scheduler,
-    int repeat,
-    Duration warmUp,
-    SimulateCommand.@Nullable FixedTime fixedTime) {
+final class SchedulingBenchmark {
   private static final double NANOS_PER_SECOND = 1e9;
 
   /**
@@ -36,6 +28,30 @@ record SchedulingBenchmark(
    * them, collecting would take longer than deciding.
    */
   private static final int MAX_INPUTS_WITH_GC = 20;
+
+  private final Scheduler scheduler;
+
+  /** How often to decide about each input; the median is reported. */
+  private final int repeat;
+
+  /**
+   * How long to decide about all inputs before the measurement; each input is decided at least
+   * once.
+   */
+  private final Duration warmUp;
+
+  private final SimulateCommand.@Nullable FixedTime fixedTime;
+
+  SchedulingBenchmark(
+      Scheduler scheduler,
+      int repeat,
+      Duration warmUp,
+      SimulateCommand.@Nullable FixedTime fixedTime) {
+    this.scheduler = scheduler;
+    this.repeat = repeat;
+    this.warmUp = warmUp;
+    this.fixedTime = fixedTime;
+  }
 
   int run(List<Path> files, PrintWriter out) throws IOException, InputException {
     long warmUpStart = System.nanoTime();

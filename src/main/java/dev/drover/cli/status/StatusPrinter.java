@@ -7,7 +7,16 @@ import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.format.PrintableText;
 
 /** Prints the response to a request for the status. */
-record StatusPrinter(ShowStatus request, ResponsePrinter printer) {
+final class StatusPrinter {
+
+  private final ShowStatus request;
+  private final ResponsePrinter printer;
+
+  StatusPrinter(ShowStatus request, ResponsePrinter printer) {
+    this.request = request;
+    this.printer = printer;
+  }
+
   /** Returns whether a response has no status. The problems that a check finds are a status. */
   boolean isError(CommandResponse response) {
     return response.exitCode()

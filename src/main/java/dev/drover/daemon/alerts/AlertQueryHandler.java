@@ -22,15 +22,32 @@ import java.util.function.Supplier;
  * <p>The answers come from this member's copy of the state, because many alerts are sent while the
  * cluster has no leader. Alert agents are unprivileged, so they can neither change the cluster nor
  * read the parameters of resources.
- *
- * @param cluster the name of the cluster, unless its configuration has one
- * @param state is called on any thread
  */
-record AlertQueryHandler(
-    String cluster, String node, Supplier<ClusterState> state, InstantSource clock)
-    implements RequestHandler {
+final class AlertQueryHandler implements RequestHandler {
   /** Pacemaker's {@code CRM_EX_INSUFFICIENT_PRIV}. */
   private static final int NOT_PERMITTED = 4;
+
+  /** The name of the cluster, unless its configuration has one. */
+  private final String cluster;
+
+  private final String node;
+
+  /** Is called on any thread. */
+  private final Supplier<ClusterState> state;
+
+  private final InstantSource clock;
+
+  AlertQueryHandler(
+      String cluster, String node, Supplier<ClusterState> state, InstantSource clock) {
+    this.cluster = cluster;
+    this.node = node;
+    this.state = state;
+    this.clock = clock;
+  }
+
+  InstantSource clock() {
+    return clock;
+  }
 
   @Override
   public void handleRequest(Map<String, String> fields, Consumer<AgentToolResponse> respond) {

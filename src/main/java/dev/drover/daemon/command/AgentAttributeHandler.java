@@ -43,13 +43,23 @@ import org.jspecify.annotations.Nullable;
  * Reads and changes what resource agents store in the cluster: attributes and capacities, cluster
  * options, and bans. On the event loop only.
  */
-record AgentAttributeHandler(
-    NodeContext context, StoredConfiguration stored, AttributeCommandHandler attributes) {
+final class AgentAttributeHandler {
   /** The maximum number of transient attributes of a node, and of overrides of the cluster. */
   private static final int MAX_ATTRIBUTES = 10_000;
 
   /** The maximum length of all overrides in characters: each snapshot contains them. */
   private static final int MAX_TOTAL_LENGTH = 1 << 20;
+
+  private final NodeContext context;
+  private final StoredConfiguration stored;
+  private final AttributeCommandHandler attributes;
+
+  AgentAttributeHandler(
+      NodeContext context, StoredConfiguration stored, AttributeCommandHandler attributes) {
+    this.context = context;
+    this.stored = stored;
+    this.attributes = attributes;
+  }
 
   void read(ReadAttribute command, AgentQuery request) {
     AttributeName attribute = command.attribute();

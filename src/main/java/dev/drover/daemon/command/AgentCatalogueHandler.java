@@ -13,7 +13,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Shows operators which agents the nodes have, and what the agents do. On the event loop only. */
-record AgentCatalogueHandler(NodeSurvey survey) {
+final class AgentCatalogueHandler {
+
+  private final NodeSurvey survey;
+
+  AgentCatalogueHandler(NodeSurvey survey) {
+    this.survey = survey;
+  }
 
   /**
    * Responds with a line for each agent. If only some of the nodes that answer have it, their names

@@ -22,11 +22,21 @@ import java.util.stream.Collectors;
  * Asks the nodes for the states of their health checks. These change with every run, so they are
  * not replicated. On the event loop only.
  */
-record CheckStateSurvey(NodeContext context, NodeSurvey survey, NodeProtocolVersions versions) {
+final class CheckStateSurvey {
   /** The status waits this long for a node. */
   private static final Duration TIMEOUT = Duration.ofMillis(400);
 
   private static final int MAX_NODES = 50;
+
+  private final NodeContext context;
+  private final NodeSurvey survey;
+  private final NodeProtocolVersions versions;
+
+  CheckStateSurvey(NodeContext context, NodeSurvey survey, NodeProtocolVersions versions) {
+    this.context = context;
+    this.survey = survey;
+    this.versions = versions;
+  }
 
   CheckStateSurvey(CommandDependencies dependencies) {
     this(

@@ -31,15 +31,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Has nodes run health checks once, and responds with the results. On the event loop only. */
-record CheckTrialHandler(
-    NodeContext context,
-    StoredConfiguration stored,
-    ClusterRules rules,
-    NodeSurvey survey,
-    QueryThread queryThread) {
+final class CheckTrialHandler {
 
   private static final int MAX_TRIALS = 100;
   private static final Duration TIMEOUT = CheckTrial.MAX_TIMEOUT.plusSeconds(5);
+
+  private final NodeContext context;
+  private final StoredConfiguration stored;
+  private final ClusterRules rules;
+  private final NodeSurvey survey;
+  private final QueryThread queryThread;
+
+  CheckTrialHandler(
+      NodeContext context,
+      StoredConfiguration stored,
+      ClusterRules rules,
+      NodeSurvey survey,
+      QueryThread queryThread) {
+    this.context = context;
+    this.stored = stored;
+    this.rules = rules;
+    this.survey = survey;
+    this.queryThread = queryThread;
+  }
 
   /**
    * A check and where to run it.

@@ -11,7 +11,15 @@ import java.time.InstantSource;
 import java.util.Set;
 
 /** Forgets the failures of a resource, so that it is probed again. On the event loop only. */
-record CleanupHandler(InstantSource clock, ClusterRules rules) {
+final class CleanupHandler {
+
+  private final InstantSource clock;
+  private final ClusterRules rules;
+
+  CleanupHandler(InstantSource clock, ClusterRules rules) {
+    this.clock = clock;
+    this.rules = rules;
+  }
 
   void cleanUp(CleanUpResource command, LeaderCommandContext request) {
     String resource = command.resource();

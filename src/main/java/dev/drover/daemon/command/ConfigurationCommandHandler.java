@@ -40,21 +40,45 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Shows and changes the cluster's configuration. On the event loop only. */
-record ConfigurationCommandHandler(
-    NodeContext context,
-    StoredConfiguration stored,
-    ClusterFileCompatibilityCheck compatibilityCheck,
-    WatchdogLevelCheck watchdogLevelCheck,
-    SafeToRunTwiceCheck markCheck,
-    LeadershipManager leadership,
-    PrivateParameterSurvey privateParameters,
-    VerificationHandler verification,
-    LocationCommandHandler locations,
-    MigrationHandler migration) {
+final class ConfigurationCommandHandler {
   private static final String HEADING = "Overrides set by commands:";
 
   /** Clients of 0.2.0 find the comment by this heading. */
   private static final String PARSED_HEADING = "Beside this file, by commands:";
+
+  private final NodeContext context;
+  private final StoredConfiguration stored;
+  private final ClusterFileCompatibilityCheck compatibilityCheck;
+  private final WatchdogLevelCheck watchdogLevelCheck;
+  private final SafeToRunTwiceCheck markCheck;
+  private final LeadershipManager leadership;
+  private final PrivateParameterSurvey privateParameters;
+  private final VerificationHandler verification;
+  private final LocationCommandHandler locations;
+  private final MigrationHandler migration;
+
+  ConfigurationCommandHandler(
+      NodeContext context,
+      StoredConfiguration stored,
+      ClusterFileCompatibilityCheck compatibilityCheck,
+      WatchdogLevelCheck watchdogLevelCheck,
+      SafeToRunTwiceCheck markCheck,
+      LeadershipManager leadership,
+      PrivateParameterSurvey privateParameters,
+      VerificationHandler verification,
+      LocationCommandHandler locations,
+      MigrationHandler migration) {
+    this.context = context;
+    this.stored = stored;
+    this.compatibilityCheck = compatibilityCheck;
+    this.watchdogLevelCheck = watchdogLevelCheck;
+    this.markCheck = markCheck;
+    this.leadership = leadership;
+    this.privateParameters = privateParameters;
+    this.verification = verification;
+    this.locations = locations;
+    this.migration = migration;
+  }
 
   void show(ShowConfiguration command, LeaderCommandContext request) {
     ClusterStateSnapshot snapshot = stored.snapshot();

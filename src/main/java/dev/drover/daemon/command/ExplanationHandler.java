@@ -15,11 +15,23 @@ import dev.drover.model.status.ClusterState;
 import java.time.Instant;
 
 /** Explains to operators why a resource or node is as it is. */
-record ExplanationHandler(
-    NodeContext context,
-    ReplicatedState replicatedState,
-    ClusterRules rules,
-    QueryThread queryThread) {
+final class ExplanationHandler {
+
+  private final NodeContext context;
+  private final ReplicatedState replicatedState;
+  private final ClusterRules rules;
+  private final QueryThread queryThread;
+
+  ExplanationHandler(
+      NodeContext context,
+      ReplicatedState replicatedState,
+      ClusterRules rules,
+      QueryThread queryThread) {
+    this.context = context;
+    this.replicatedState = replicatedState;
+    this.rules = rules;
+    this.queryThread = queryThread;
+  }
 
   void explain(ExplainSubject command, LeaderCommandContext request) {
     ClusterState state = request.state();

@@ -21,9 +21,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Finds a node that nothing could fence because of a change of nodes. On the event loop only. */
-record FenceabilityCheck(NodeContext context, FencingService fencingService) {
+final class FenceabilityCheck {
   /** A device may be asked for its targets. The operator waits for that. */
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(20);
+
+  private final NodeContext context;
+  private final FencingService fencingService;
+
+  FenceabilityCheck(NodeContext context, FencingService fencingService) {
+    this.context = context;
+    this.fencingService = fencingService;
+  }
 
   /**
    * Checks a change.

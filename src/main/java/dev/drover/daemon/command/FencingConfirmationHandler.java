@@ -20,12 +20,26 @@ import org.jspecify.annotations.Nullable;
  * Handles an operator's confirmation that a node is off while this member leads. On the event loop
  * only.
  */
-record FencingConfirmationHandler(
-    NodeContext context,
-    OpenLog log,
-    VoterReachability voters,
-    ReachableNodes reachableNodes,
-    FencingService fencingService) {
+final class FencingConfirmationHandler {
+
+  private final NodeContext context;
+  private final OpenLog log;
+  private final VoterReachability voters;
+  private final ReachableNodes reachableNodes;
+  private final FencingService fencingService;
+
+  FencingConfirmationHandler(
+      NodeContext context,
+      OpenLog log,
+      VoterReachability voters,
+      ReachableNodes reachableNodes,
+      FencingService fencingService) {
+    this.context = context;
+    this.log = log;
+    this.voters = voters;
+    this.reachableNodes = reachableNodes;
+    this.fencingService = fencingService;
+  }
 
   /** Marks the node as down. A member that no site file names any more also loses its vote. */
   void confirm(ConfirmPoweredOff command, LeaderCommandContext request) {

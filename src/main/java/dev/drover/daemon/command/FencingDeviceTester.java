@@ -11,8 +11,18 @@ import java.util.function.Consumer;
  * Asks a fencing device from this member whether it works. Every member does that itself, with or
  * without a leader, because every member may have to fence. On the event loop only.
  */
-record FencingDeviceTester(
-    NodeContext context, ReplicatedState replicatedState, FencingService fencingService) {
+final class FencingDeviceTester {
+
+  private final NodeContext context;
+  private final ReplicatedState replicatedState;
+  private final FencingService fencingService;
+
+  FencingDeviceTester(
+      NodeContext context, ReplicatedState replicatedState, FencingService fencingService) {
+    this.context = context;
+    this.replicatedState = replicatedState;
+    this.fencingService = fencingService;
+  }
 
   /**
    * Tests the device that the command names.

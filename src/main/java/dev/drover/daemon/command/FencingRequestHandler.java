@@ -21,8 +21,18 @@ import java.util.List;
 import java.util.Optional;
 
 /** Has a node fenced for an operator, and reports the result. On the event loop only. */
-record FencingRequestHandler(
-    CommandDependencies dependencies, NodeProtocolVersions versions, NodeStopHandler nodeStops) {
+final class FencingRequestHandler {
+
+  private final CommandDependencies dependencies;
+  private final NodeProtocolVersions versions;
+  private final NodeStopHandler nodeStops;
+
+  FencingRequestHandler(
+      CommandDependencies dependencies, NodeProtocolVersions versions, NodeStopHandler nodeStops) {
+    this.dependencies = dependencies;
+    this.versions = versions;
+    this.nodeStops = nodeStops;
+  }
 
   /** Records the request, unless it would take effect only at some later time. */
   void fence(FenceNode command, LeaderCommandContext request) {

@@ -29,14 +29,26 @@ import java.util.Optional;
  * the configuration. If the command does not have the effect that its name promises, the reason
  * follows on the next lines. On the event loop only.
  */
-record LocationCommandHandler(
-    NodeContext context,
-    StoredConfiguration stored,
-    ClusterRules rules,
-    VerificationHandler verification) {
+final class LocationCommandHandler {
 
   /** Members keep the role of an override since this version of the protocol. */
   private static final int VERSION_WITH_ROLE = 2;
+
+  private final NodeContext context;
+  private final StoredConfiguration stored;
+  private final ClusterRules rules;
+  private final VerificationHandler verification;
+
+  LocationCommandHandler(
+      NodeContext context,
+      StoredConfiguration stored,
+      ClusterRules rules,
+      VerificationHandler verification) {
+    this.context = context;
+    this.stored = stored;
+    this.rules = rules;
+    this.verification = verification;
+  }
 
   /** Carries out or simulates an operator's request. */
   void change(ChangeLocation command, LeaderCommandContext request) {

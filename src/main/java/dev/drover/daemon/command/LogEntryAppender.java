@@ -16,7 +16,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Appends the changes of commands to the replicated log. On the event loop only. */
-record LogEntryAppender(NodeContext context, OpenLog log, ReplicatedState state) {
+final class LogEntryAppender {
+
+  private final NodeContext context;
+  private final OpenLog log;
+  private final ReplicatedState state;
+
+  LogEntryAppender(NodeContext context, OpenLog log, ReplicatedState state) {
+    this.context = context;
+    this.log = log;
+    this.state = state;
+  }
 
   /** Appends an entry, and responds once it is applied. The response contains its log index. */
   void append(LogEntry entry, Consumer<CommandResponse> respond) {

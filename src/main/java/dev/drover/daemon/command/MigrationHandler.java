@@ -44,8 +44,7 @@ import java.util.stream.Stream;
  * Ends a migration from Pacemaker only if the rules find no conflict with it, and if that changes
  * no service. On the event loop only.
  */
-record MigrationHandler(
-    CommandDependencies dependencies, NodeSurvey survey, StoredConfiguration stored) {
+final class MigrationHandler {
   /** Members know the option since this version of the protocol. */
   private static final int REQUIRED_PROTOCOL_VERSION = 2;
 
@@ -63,6 +62,17 @@ record MigrationHandler(
   private static final Overrides WITHOUT_MAINTENANCE =
       new Overrides(
           List.of(new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "maintenance-mode", "false")));
+
+  private final CommandDependencies dependencies;
+  private final NodeSurvey survey;
+  private final StoredConfiguration stored;
+
+  MigrationHandler(
+      CommandDependencies dependencies, NodeSurvey survey, StoredConfiguration stored) {
+    this.dependencies = dependencies;
+    this.survey = survey;
+    this.stored = stored;
+  }
 
   /**
    * Responds with the configuration and the leader's latest status, unmasked, and with the uptimes

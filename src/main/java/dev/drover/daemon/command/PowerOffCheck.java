@@ -14,8 +14,18 @@ import java.util.function.Consumer;
  * command checks that, because the leader may have other links or an older release. On the event
  * loop only.
  */
-record PowerOffCheck(NodeContext context, ReachableNodes reachableNodes, MachineProbe probe) {
+final class PowerOffCheck {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+
+  private final NodeContext context;
+  private final ReachableNodes reachableNodes;
+  private final MachineProbe probe;
+
+  PowerOffCheck(NodeContext context, ReachableNodes reachableNodes, MachineProbe probe) {
+    this.context = context;
+    this.reachableNodes = reachableNodes;
+    this.probe = probe;
+  }
 
   /** Probes the machine, and then either responds with a rejection or lets the command proceed. */
   void run(ConfirmPoweredOff command, Consumer<CommandResponse> respond, Runnable proceed) {

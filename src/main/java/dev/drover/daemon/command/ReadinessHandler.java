@@ -34,12 +34,27 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Tells operators whether the services can fail over, and which ones a command would take down. */
-record ReadinessHandler(
-    NodeContext context, ReadinessMonitor monitor, StoredConfiguration stored, QueryThread thread) {
+final class ReadinessHandler {
   /** The operator's command waits for the prediction. */
   static final Duration TIME_LIMIT = Duration.ofSeconds(15);
 
   private static final int MAX_CAUSES = 10;
+
+  private final NodeContext context;
+  private final ReadinessMonitor monitor;
+  private final StoredConfiguration stored;
+  private final QueryThread thread;
+
+  ReadinessHandler(
+      NodeContext context,
+      ReadinessMonitor monitor,
+      StoredConfiguration stored,
+      QueryThread thread) {
+    this.context = context;
+    this.monitor = monitor;
+    this.stored = stored;
+    this.thread = thread;
+  }
 
   void show(ShowReadiness command, LeaderCommandContext request) {
     ClusterReadiness readiness =

@@ -14,7 +14,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Ends the waits that rules have concluded for a resource. On the event loop only. */
-record SkipWaitHandler(InstantSource clock, ClusterRules rules) {
+final class SkipWaitHandler {
+
+  private final InstantSource clock;
+  private final ClusterRules rules;
+
+  SkipWaitHandler(InstantSource clock, ClusterRules rules) {
+    this.clock = clock;
+    this.rules = rules;
+  }
 
   /** Ends the present waits of a resource, of its members, and of the group or clone around it. */
   void skip(SkipWaits command, LeaderCommandContext request) {

@@ -16,7 +16,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Returns what the cluster knows, for a backup or a simulation. */
-record StateExporter(ReplicatedState replicatedState, ClusterRules rules, QueryThread queryThread) {
+final class StateExporter {
+
+  private final ReplicatedState replicatedState;
+  private final ClusterRules rules;
+  private final QueryThread queryThread;
+
+  StateExporter(ReplicatedState replicatedState, ClusterRules rules, QueryThread queryThread) {
+    this.replicatedState = replicatedState;
+    this.rules = rules;
+    this.queryThread = queryThread;
+  }
 
   /** Responds with a snapshot without events, nodes and what runs there. */
   void export(ExportState command, LeaderCommandContext request) {

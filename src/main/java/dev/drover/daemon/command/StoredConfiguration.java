@@ -18,13 +18,37 @@ import java.util.function.Function;
  * Reads the replicated configuration, tells what a change would make of it, and appends that
  * change. On the event loop only.
  */
-record StoredConfiguration(
-    NodeContext context,
-    ReplicatedState replicatedState,
-    LogEntryAppender appender,
-    NodeProtocolVersions versions) {
+final class StoredConfiguration {
   /** The version of the protocol since which the entry of a file can remove overrides. */
   private static final int REMOVALS_VERSION = 4;
+
+  private final NodeContext context;
+  private final ReplicatedState replicatedState;
+  private final LogEntryAppender appender;
+  private final NodeProtocolVersions versions;
+
+  StoredConfiguration(
+      NodeContext context,
+      ReplicatedState replicatedState,
+      LogEntryAppender appender,
+      NodeProtocolVersions versions) {
+    this.context = context;
+    this.replicatedState = replicatedState;
+    this.appender = appender;
+    this.versions = versions;
+  }
+
+  ReplicatedState replicatedState() {
+    return replicatedState;
+  }
+
+  LogEntryAppender appender() {
+    return appender;
+  }
+
+  NodeProtocolVersions versions() {
+    return versions;
+  }
 
   ClusterStateSnapshot snapshot() {
     return replicatedState.current().snapshot();

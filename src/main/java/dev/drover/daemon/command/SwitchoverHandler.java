@@ -19,14 +19,28 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /** Begins switchovers, and reports their progress. On the event loop only. */
-record SwitchoverHandler(
-    NodeContext context,
-    LiveClusterReader reader,
-    StoredConfiguration stored,
-    QueryThread thread,
-    SwitchoverFinisher finisher) {
+final class SwitchoverHandler {
   /** Since this version of the protocol, a leader ends a switchover before it expires. */
   private static final int SWITCHOVER_VERSION = 5;
+
+  private final NodeContext context;
+  private final LiveClusterReader reader;
+  private final StoredConfiguration stored;
+  private final QueryThread thread;
+  private final SwitchoverFinisher finisher;
+
+  SwitchoverHandler(
+      NodeContext context,
+      LiveClusterReader reader,
+      StoredConfiguration stored,
+      QueryThread thread,
+      SwitchoverFinisher finisher) {
+    this.context = context;
+    this.reader = reader;
+    this.stored = stored;
+    this.thread = thread;
+    this.finisher = finisher;
+  }
 
   void begin(BeginSwitchover command, LeaderCommandContext request) {
     List<String> older =

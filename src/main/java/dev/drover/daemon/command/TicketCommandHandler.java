@@ -9,7 +9,13 @@ import java.time.Instant;
 import java.util.List;
 
 /** Grants and revokes the tickets of this cluster. On the event loop only. */
-record TicketCommandHandler(NodeContext context) {
+final class TicketCommandHandler {
+
+  private final NodeContext context;
+
+  TicketCommandHandler(NodeContext context) {
+    this.context = context;
+  }
 
   /**
    * Changes the state of a ticket that a constraint names. Responds once the change is replicated,

@@ -12,9 +12,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Writes a file to the data directory, syncs it and deletes it, on a thread of its own. */
-public record DiskProbe(Path dataFolder, Executor thread) {
+public final class DiskProbe {
   /** The log grows by 1 MB at a time. */
   private static final int RESERVE_BYTES = 2 << 20;
+
+  private final Path dataFolder;
+  private final Executor thread;
+
+  public DiskProbe(Path dataFolder, Executor thread) {
+    this.dataFolder = dataFolder;
+    this.thread = thread;
+  }
 
   /** Completes when the file was synced, or with the error. */
   public CompletableFuture<Void> run() {

@@ -10,9 +10,19 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A copy of the replicated list of nodes, which can be read without the log. */
-public record NodeListFile(Path path) {
+public final class NodeListFile {
   /** Far more than a log entry can hold. */
   private static final long MAX_BYTES = 4 << 20;
+
+  private final Path path;
+
+  public NodeListFile(Path path) {
+    this.path = path;
+  }
+
+  public Path path() {
+    return path;
+  }
 
   /** Returns the copy in the data directory of a node. */
   public static NodeListFile in(Path dataFolder) {

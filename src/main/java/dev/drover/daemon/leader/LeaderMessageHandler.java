@@ -4,8 +4,16 @@ import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.messaging.MessageHandlers;
 
 /** Passes messages for the leader on if this member leads. On the event loop only. */
-public record LeaderMessageHandler(
-    LeadershipManager leadershipManager, LeadershipTransfer leadershipTransfer) {
+public final class LeaderMessageHandler {
+
+  private final LeadershipManager leadershipManager;
+  private final LeadershipTransfer leadershipTransfer;
+
+  public LeaderMessageHandler(
+      LeadershipManager leadershipManager, LeadershipTransfer leadershipTransfer) {
+    this.leadershipManager = leadershipManager;
+    this.leadershipTransfer = leadershipTransfer;
+  }
 
   /** Registers a handler for each type of message that only a leader handles. */
   public void registerWith(MessageHandlers handlers) {

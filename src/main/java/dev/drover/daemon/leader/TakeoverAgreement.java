@@ -15,11 +15,23 @@ import java.util.List;
  * tell which of its entries the other member has, and after a restart not even its release. On the
  * event loop only.
  */
-public record TakeoverAgreement(
-    NodeContext context,
-    ReplicatedState replicatedState,
-    LeadershipManager leadershipManager,
-    NodeProtocolVersions versions) {
+public final class TakeoverAgreement {
+
+  private final NodeContext context;
+  private final ReplicatedState replicatedState;
+  private final LeadershipManager leadershipManager;
+  private final NodeProtocolVersions versions;
+
+  public TakeoverAgreement(
+      NodeContext context,
+      ReplicatedState replicatedState,
+      LeadershipManager leadershipManager,
+      NodeProtocolVersions versions) {
+    this.context = context;
+    this.replicatedState = replicatedState;
+    this.leadershipManager = leadershipManager;
+    this.versions = versions;
+  }
 
   /** Sets or removes the flag. Called once a second, and after each change of the configuration. */
   public void check() {

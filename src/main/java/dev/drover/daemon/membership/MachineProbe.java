@@ -12,7 +12,18 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Finds out which nodes have a machine that answers now. Called on the event loop only. */
-public record MachineProbe(HostProbe hostProbe, FailureDetector failureDetector, OpenLog log) {
+public final class MachineProbe {
+
+  private final HostProbe hostProbe;
+  private final FailureDetector failureDetector;
+  private final OpenLog log;
+
+  public MachineProbe(HostProbe hostProbe, FailureDetector failureDetector, OpenLog log) {
+    this.hostProbe = hostProbe;
+    this.failureDetector = failureDetector;
+    this.log = log;
+  }
+
   /**
    * The proof that a machine is on.
    *

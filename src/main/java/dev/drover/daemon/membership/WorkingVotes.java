@@ -11,12 +11,24 @@ import java.util.stream.Collectors;
 /**
  * Tells the leader on which votes it can rely before it lets another voter go. A vote counts only
  * if its member stores the entries of the log. On the event loop only.
- *
- * @param self the name of the leader
  */
-public record WorkingVotes(String self, OpenLog log, LinkStates links, HealthExchange health) {
+public final class WorkingVotes {
   /** A voter answers the leader's log several times a second. */
   private static final Duration MAX_SILENCE = Duration.ofSeconds(3);
+
+  /** The name of the leader. */
+  private final String self;
+
+  private final OpenLog log;
+  private final LinkStates links;
+  private final HealthExchange health;
+
+  public WorkingVotes(String self, OpenLog log, LinkStates links, HealthExchange health) {
+    this.self = self;
+    this.log = log;
+    this.links = links;
+    this.health = health;
+  }
 
   /** Returns whether the vote of a voter helps to commit entries. */
   public boolean contains(String voter) {

@@ -182,7 +182,14 @@ public final class NodeTransport implements AutoCloseable {
    * the other direction, or with this node's own certificate, does not come from that node's
    * daemon.
    */
-  public record SiteAdmission(Supplier<SiteConfiguration> site) implements Admission {
+  public static final class SiteAdmission implements Admission {
+
+    private final Supplier<SiteConfiguration> site;
+
+    public SiteAdmission(Supplier<SiteConfiguration> site) {
+      this.site = site;
+    }
+
     @Override
     public @Nullable DisconnectReason rejectionReason(PeerIdentity peer) {
       if (!peer.cluster().equals(site.get().cluster())) {

@@ -12,13 +12,29 @@ import java.util.List;
  * vote, the other one continues alone only after it has cut the power of this machine. On the event
  * loop only.
  */
-public record PartnerRestart(
-    Membership membership,
-    NodeConnections connections,
-    DaemonRestarts restarts,
-    TwoMemberFailover failover,
-    PausableLeadership leadership,
-    PowerFencingCheck powerFencing) {
+public final class PartnerRestart {
+
+  private final Membership membership;
+  private final NodeConnections connections;
+  private final DaemonRestarts restarts;
+  private final TwoMemberFailover failover;
+  private final PausableLeadership leadership;
+  private final PowerFencingCheck powerFencing;
+
+  public PartnerRestart(
+      Membership membership,
+      NodeConnections connections,
+      DaemonRestarts restarts,
+      TwoMemberFailover failover,
+      PausableLeadership leadership,
+      PowerFencingCheck powerFencing) {
+    this.membership = membership;
+    this.connections = connections;
+    this.restarts = restarts;
+    this.failover = failover;
+    this.leadership = leadership;
+    this.powerFencing = powerFencing;
+  }
 
   /** Keeps what is known of the pair up to date. Called once a second. */
   public void check() {

@@ -16,14 +16,33 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reads what the leader knows of the cluster. On the event loop only. */
-public record LiveClusterReader(
-    NodeContext context,
-    ReplicatedState replicatedState,
-    ClusterRules rules,
-    VoterReachability voters,
-    WorkingVotes workingVotes,
-    TwoMemberFailover failover,
-    PowerFencingCheck powerFencing) {
+public final class LiveClusterReader {
+
+  private final NodeContext context;
+  private final ReplicatedState replicatedState;
+  private final ClusterRules rules;
+  private final VoterReachability voters;
+  private final WorkingVotes workingVotes;
+  private final TwoMemberFailover failover;
+  private final PowerFencingCheck powerFencing;
+
+  public LiveClusterReader(
+      NodeContext context,
+      ReplicatedState replicatedState,
+      ClusterRules rules,
+      VoterReachability voters,
+      WorkingVotes workingVotes,
+      TwoMemberFailover failover,
+      PowerFencingCheck powerFencing) {
+    this.context = context;
+    this.replicatedState = replicatedState;
+    this.rules = rules;
+    this.voters = voters;
+    this.workingVotes = workingVotes;
+    this.failover = failover;
+    this.powerFencing = powerFencing;
+  }
+
   public LiveCluster read(ActiveLeader leader) {
     return new LiveCluster(
         leader.clusterController().state(),

@@ -23,18 +23,33 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Tells from the state of the cluster how far a switchover has come.
- *
- * @param effective returns the configuration after changes of the overrides
- * @param isBusy whether any operation or fencing is in progress
- */
-public record SwitchoverJudge(
-    TransitionPlanner planner,
-    Function<List<ConfigurationOverride>, Configuration> effective,
-    ReportedClusterStatus status,
-    boolean isBusy,
-    Instant now) {
+/** Tells from the state of the cluster how far a switchover has come. */
+public final class SwitchoverJudge {
+
+  private final TransitionPlanner planner;
+
+  /** Returns the configuration after changes of the overrides. */
+  private final Function<List<ConfigurationOverride>, Configuration> effective;
+
+  private final ReportedClusterStatus status;
+
+  /** Whether any operation or fencing is in progress. */
+  private final boolean isBusy;
+
+  private final Instant now;
+
+  public SwitchoverJudge(
+      TransitionPlanner planner,
+      Function<List<ConfigurationOverride>, Configuration> effective,
+      ReportedClusterStatus status,
+      boolean isBusy,
+      Instant now) {
+    this.planner = planner;
+    this.effective = effective;
+    this.status = status;
+    this.isBusy = isBusy;
+    this.now = now;
+  }
 
   /**
    * Judges a switchover in progress.

@@ -27,19 +27,33 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Simulates a switchover, and finds the overrides that carry it out.
- *
- * @param effective returns the configuration after changes of the overrides
- * @param stored the present overrides
- */
-public record SwitchoverPlanner(
-    LiveCluster cluster,
-    OutagePredictor predictor,
-    Function<List<ConfigurationOverride>, Configuration> effective,
-    List<ConfigurationOverride> stored,
-    Instant now) {
+/** Simulates a switchover, and finds the overrides that carry it out. */
+public final class SwitchoverPlanner {
   private static final ChangePreview NO_ACTIONS = new ChangePreview(false, List.of(), List.of());
+
+  private final LiveCluster cluster;
+  private final OutagePredictor predictor;
+
+  /** Returns the configuration after changes of the overrides. */
+  private final Function<List<ConfigurationOverride>, Configuration> effective;
+
+  /** The present overrides. */
+  private final List<ConfigurationOverride> stored;
+
+  private final Instant now;
+
+  public SwitchoverPlanner(
+      LiveCluster cluster,
+      OutagePredictor predictor,
+      Function<List<ConfigurationOverride>, Configuration> effective,
+      List<ConfigurationOverride> stored,
+      Instant now) {
+    this.cluster = cluster;
+    this.predictor = predictor;
+    this.effective = effective;
+    this.stored = stored;
+    this.now = now;
+  }
 
   /** The answer to a request. */
   public sealed interface Verdict {}

@@ -21,9 +21,16 @@ import org.jspecify.annotations.Nullable;
  * Runs one HTTP request, TCP connection or shell command. The response is the result's output, and
  * the details of a request are its error output.
  */
-public record RequestAgent(ProgramRunner programs, EndpointClient endpoints)
-    implements ResourceAgent {
+public final class RequestAgent implements ResourceAgent {
   public static final AgentId ID = new AgentId("check", null, "request");
+
+  private final ProgramRunner programs;
+  private final EndpointClient endpoints;
+
+  public RequestAgent(ProgramRunner programs, EndpointClient endpoints) {
+    this.programs = programs;
+    this.endpoints = endpoints;
+  }
 
   /** Returns a call of this agent, with settings as in a check. */
   static AgentCall call(

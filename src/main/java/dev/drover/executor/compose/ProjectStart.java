@@ -16,9 +16,19 @@ import java.util.concurrent.TimeUnit;
  * although the project may then run on another node. So this class creates the containers, disables
  * their restart policies, and then starts them. If a step fails, no container is started.
  */
-record ProjectStart(ComposeProject project, ComposeProgram compose, ComposeOperation operation) {
+final class ProjectStart {
   private static final Executor AFTER_POLL_INTERVAL =
       CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS, Runnable::run);
+
+  private final ComposeProject project;
+  private final ComposeProgram compose;
+  private final ComposeOperation operation;
+
+  ProjectStart(ComposeProject project, ComposeProgram compose, ComposeOperation operation) {
+    this.project = project;
+    this.compose = compose;
+    this.operation = operation;
+  }
 
   void run() {
     operation.run(

@@ -14,14 +14,27 @@ import java.util.stream.Collectors;
  * <p>Compose stops them in the order of their dependencies. Its exit code proves nothing: it skips
  * containers that its file does not describe, and some versions hide errors. So the engine stops
  * what is left, and the stop succeeds only if the engine then lists no active container.
- *
- * @param whenEngineFails receives the reason if the engine cannot list the containers
  */
-record ProjectStop(
-    ComposeProject project,
-    ServiceClaim claim,
-    ComposeOperation operation,
-    Consumer<String> whenEngineFails) {
+final class ProjectStop {
+
+  private final ComposeProject project;
+  private final ServiceClaim claim;
+  private final ComposeOperation operation;
+
+  /** Receives the reason if the engine cannot list the containers. */
+  private final Consumer<String> whenEngineFails;
+
+  ProjectStop(
+      ComposeProject project,
+      ServiceClaim claim,
+      ComposeOperation operation,
+      Consumer<String> whenEngineFails) {
+    this.project = project;
+    this.claim = claim;
+    this.operation = operation;
+    this.whenEngineFails = whenEngineFails;
+  }
+
   void run() {
     ComposeContainer.list(
         operation,

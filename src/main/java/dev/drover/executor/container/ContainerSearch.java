@@ -14,14 +14,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
-/**
- * Asks engines for the containers that clients have left, and ends them.
- *
- * @param since a time before the clients were started
- */
-public record ContainerSearch(CommandRunner commands, Instant since) {
+/** Asks engines for the containers that clients have left, and ends them. */
+public final class ContainerSearch {
   /** Keeps the command line of {@code inspect} and its output within their limits. */
   private static final int MAX_CONTAINERS = 2000;
+
+  private final CommandRunner commands;
+
+  /** A time before the clients were started. */
+  private final Instant since;
+
+  public ContainerSearch(CommandRunner commands, Instant since) {
+    this.commands = commands;
+    this.since = since;
+  }
 
   /** Port: runs a command with the user and the environment of the clients. */
   @FunctionalInterface

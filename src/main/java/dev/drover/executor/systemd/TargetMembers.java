@@ -13,7 +13,16 @@ import java.util.concurrent.CompletableFuture;
  * The units that stop with a target because of {@code PartOf=}. A target is inactive before they
  * are, and whatever their stops do, so each needs its own evidence.
  */
-record TargetMembers(UnitOperation operation, List<String> units) {
+final class TargetMembers {
+
+  private final UnitOperation operation;
+  private final List<String> units;
+
+  TargetMembers(UnitOperation operation, List<String> units) {
+    this.operation = operation;
+    this.units = units;
+  }
+
   /** Returns the members of a unit; none unless it is a target. Nested targets may form a cycle. */
   static TargetMembers of(UnitOperation operation, ServiceState state) {
     return new TargetMembers(

@@ -27,9 +27,7 @@ import org.freedesktop.dbus.types.Variant;
  *
  * <p>Only the agent's thread uses this class.
  */
-record TransientCommands(
-    UnitOperation operation, SystemdConnection connection, ServiceState service)
-    implements CommandRunner {
+final class TransientCommands implements CommandRunner {
   private static final String NAME_PREFIX = "drover-query-";
   private static final int MAX_OUTPUT_BYTES = 1024 * 1024;
 
@@ -37,6 +35,16 @@ record TransientCommands(
       List.of("User", "Group", "SupplementaryGroups", "DynamicUser", "PAMName");
   private static final List<String> ENVIRONMENT_SETTINGS =
       List.of("Environment", "EnvironmentFiles", "PassEnvironment", "UnsetEnvironment");
+
+  private final UnitOperation operation;
+  private final SystemdConnection connection;
+  private final ServiceState service;
+
+  TransientCommands(UnitOperation operation, SystemdConnection connection, ServiceState service) {
+    this.operation = operation;
+    this.connection = connection;
+    this.service = service;
+  }
 
   @Override
   public CompletableFuture<String> run(List<String> command, Duration timeout) {

@@ -6,9 +6,15 @@ import org.jspecify.annotations.Nullable;
  * Keeps the {@link UnitRun} of each service in a file beside its drop-ins. It survives a restart of
  * the daemon, and a reboot removes it.
  */
-record UnitRuns(UnitDropIns files) {
+final class UnitRuns {
   /** systemd ignores a file whose name does not end in {@code .conf}. */
   private static final String FILE_NAME = "drover-run";
+
+  private final UnitDropIns files;
+
+  UnitRuns(UnitDropIns files) {
+    this.files = files;
+  }
 
   /** Records the present state of a service, and returns its run. */
   UnitRun observe(String unit, ServiceState service) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * {@code log} contains one Raft group with the id of that log. The directory {@code previous} has
  * the same layout, and holds a dropped log until its replacement is complete.
  */
-public record LogFolder(Path folder) {
+public final class LogFolder {
   private static final String WITNESS = "witness";
   private static final String VOTER = "voter";
 
@@ -30,6 +30,16 @@ public record LogFolder(Path folder) {
   private static final long MAX_BYTES = 64 * 1024;
 
   private static final int MAX_DAMAGED_LOGS = 3;
+
+  private final Path folder;
+
+  public LogFolder(Path folder) {
+    this.folder = folder;
+  }
+
+  public Path folder() {
+    return folder;
+  }
 
   /**
    * Where a log comes from, as the file {@code lineage} states it.

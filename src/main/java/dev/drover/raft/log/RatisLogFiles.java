@@ -16,8 +16,18 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.MD5FileUtil;
 
 /** The files of one Raft group. Unless a method says otherwise, Ratis must have closed them. */
-public record RatisLogFiles(Path groupFolder) {
+public final class RatisLogFiles {
   private static final String SNAPSHOT_FOLDER_NAME = "sm";
+
+  private final Path groupFolder;
+
+  public RatisLogFiles(Path groupFolder) {
+    this.groupFolder = groupFolder;
+  }
+
+  public Path groupFolder() {
+    return groupFolder;
+  }
 
   /** Returns the directory in which Ratis keeps log, vote and members. */
   public Path currentFolder() {

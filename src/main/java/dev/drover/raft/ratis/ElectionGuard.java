@@ -19,8 +19,16 @@ import org.jspecify.annotations.Nullable;
  * Stands between Ratis and its transport, and fails the vote requests that the listener refuses. It
  * is a proxy because Ratis has no interceptor for the requests that it sends.
  */
-record ElectionGuard(Object target, RaftNode.Listener listener) implements InvocationHandler {
+final class ElectionGuard implements InvocationHandler {
   static final String LISTENER_KEY = "drover.listener";
+
+  private final Object target;
+  private final RaftNode.Listener listener;
+
+  ElectionGuard(Object target, RaftNode.Listener listener) {
+    this.target = target;
+    this.listener = listener;
+  }
 
   static <T> T wrap(Class<T> type, T target, RaftNode.Listener listener) {
     ElectionGuard guard = new ElectionGuard(target, listener);
@@ -28,7 +36,7 @@ record ElectionGuard(Object target, RaftNode.Listener listener) implements Invoc
   }
 
   static GrpcServicesImpl unwrap(RaftServerRpc transport) {
-    return (GrpcServicesImpl) ((ElectionGuard) Proxy.getInvocationHandler(transport)).target();
+    return (GrpcServicesImpl) ((ElectionGuard) Proxy.getInvocationHandler(transport)).target;
   }
 
   @Override

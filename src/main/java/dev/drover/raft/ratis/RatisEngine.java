@@ -21,12 +21,16 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
-/**
- * Keeps logs with Apache Ratis.
- *
- * @param credentials a certificate with the role {@code member} or {@code witness}; can be reloaded
- */
-public record RatisEngine(TlsCredentials credentials) implements RaftEngine {
+/** Keeps logs with Apache Ratis. */
+public final class RatisEngine implements RaftEngine {
+
+  /** A certificate with the role {@code member} or {@code witness}; can be reloaded. */
+  private final TlsCredentials credentials;
+
+  public RatisEngine(TlsCredentials credentials) {
+    this.credentials = credentials;
+  }
+
   @Override
   public void initialize(LogFolder folder, LogOrigin origin) throws IOException {
     if (!origin.initialMembers().isEmpty()) {

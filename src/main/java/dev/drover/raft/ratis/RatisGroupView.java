@@ -24,8 +24,21 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /** This member's view of an open Raft group. */
-public record RatisGroupView(LogIdentity logIdentity, RaftServer.Division division)
-    implements GroupView {
+public final class RatisGroupView implements GroupView {
+
+  private final LogIdentity logIdentity;
+  private final RaftServer.Division division;
+
+  public RatisGroupView(LogIdentity logIdentity, RaftServer.Division division) {
+    this.logIdentity = logIdentity;
+    this.division = division;
+  }
+
+  @Override
+  public LogIdentity logIdentity() {
+    return logIdentity;
+  }
+
   RaftGroupId id() {
     return division.getMemberId().getGroupId();
   }

@@ -14,16 +14,39 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Examines, creates and opens the log of one member.
- *
- * @param obstacle says why the member must not continue alone with a log, whatever that contains;
- *     called on any thread
- */
-public record LogStore(
-    RaftEngine engine,
-    ReplicaDependencies dependencies,
-    Function<LogIdentity, Optional<String>> obstacle) {
+/** Examines, creates and opens the log of one member. */
+public final class LogStore {
+
+  private final RaftEngine engine;
+  private final ReplicaDependencies dependencies;
+
+  /**
+   * Says why the member must not continue alone with a log, whatever that contains; called on any
+   * thread.
+   */
+  private final Function<LogIdentity, Optional<String>> obstacle;
+
+  public LogStore(
+      RaftEngine engine,
+      ReplicaDependencies dependencies,
+      Function<LogIdentity, Optional<String>> obstacle) {
+    this.engine = engine;
+    this.dependencies = dependencies;
+    this.obstacle = obstacle;
+  }
+
+  public RaftEngine engine() {
+    return engine;
+  }
+
+  public ReplicaDependencies dependencies() {
+    return dependencies;
+  }
+
+  public Function<LogIdentity, Optional<String>> obstacle() {
+    return obstacle;
+  }
+
   /** Returns the directory of the log. */
   public LogFolder folder() {
     return new LogFolder(dependencies.settings().folder());

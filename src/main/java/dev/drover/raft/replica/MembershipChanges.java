@@ -11,7 +11,18 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Changes the voters or the leader of an open group, in steps that wait for other members. */
-record MembershipChanges(RaftNode node, GroupView group, RaftMember self) {
+final class MembershipChanges {
+
+  private final RaftNode node;
+  private final GroupView group;
+  private final RaftMember self;
+
+  MembershipChanges(RaftNode node, GroupView group, RaftMember self) {
+    this.node = node;
+    this.group = group;
+    this.self = self;
+  }
+
   /**
    * Adds a member with an empty log. If its name still has a vote, the old vote is removed first.
    * Otherwise the leader would wait for entries that the member no longer has.

@@ -13,15 +13,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the paths, timeouts, agent directories and metrics address of a site file.
- *
- * @param folder directory to which paths are relative
- */
-record SitePathAndTimeoutReader(ProblemCollector problemCollector, Path folder) {
+/** Reads the paths, timeouts, agent directories and metrics address of a site file. */
+final class SitePathAndTimeoutReader {
   private static final int MAX_FOLDERS = 16;
   private static final int MAX_TIMEOUT_MS = (int) SiteConfiguration.Timeouts.MAX.toMillis();
   private static final Duration MIN_PROCESS_CHECK_INTERVAL = Duration.ofMillis(10);
+
+  private final ProblemCollector problemCollector;
+
+  /** Directory to which paths are relative. */
+  private final Path folder;
+
+  SitePathAndTimeoutReader(ProblemCollector problemCollector, Path folder) {
+    this.problemCollector = problemCollector;
+    this.folder = folder;
+  }
 
   SiteConfiguration.TlsFiles readTlsFiles(@Nullable YamlNode node) {
     MapReader mapReader = open(node, "tls", List.of("authority", "certificate", "key"));

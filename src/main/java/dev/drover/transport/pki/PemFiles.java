@@ -15,13 +15,22 @@ import java.util.Base64;
  * Reads and writes certificates and keys as PEM files in one directory. These are {@code
  * authority.pem}, perhaps {@code authority.key}, and {@code NAME.pem} and {@code NAME.key} of a
  * node or operator.
- *
- * @param folder an existing directory
  */
-public record PemFiles(Path folder) {
+public final class PemFiles {
   private static final String AUTHORITY_NAME = "authority";
   private static final String CERTIFICATE_LABEL = "CERTIFICATE";
   private static final String KEY_LABEL = "PRIVATE KEY";
+
+  /** An existing directory. */
+  private final Path folder;
+
+  public PemFiles(Path folder) {
+    this.folder = folder;
+  }
+
+  public Path folder() {
+    return folder;
+  }
 
   /**
    * Writes an authority with its key, for the place where certificates are issued.

@@ -31,11 +31,8 @@ import java.util.stream.Stream;
 /**
  * Rejects a cluster file that a member of an earlier release could not read, because that member
  * would keep the former configuration. All members can read the same settings in a CIB.
- *
- * @param members the names of all members, which must be able to read each file
  */
-public record ClusterFileCompatibilityCheck(
-    Supplier<List<String>> members, NodeProtocolVersions protocolVersions) {
+public final class ClusterFileCompatibilityCheck {
 
   /** The versions since which members read options from a cluster file. */
   private static final Map<String, Integer> NEW_OPTIONS =
@@ -55,6 +52,17 @@ public record ClusterFileCompatibilityCheck(
   private static final int SECRET_FILES_PROTOCOL_VERSION = 4;
   private static final int COMPOUND_DURATION_PROTOCOL_VERSION = 5;
   private static final String UPGRADE = "start or upgrade every member first";
+
+  /** The names of all members, which must be able to read each file. */
+  private final Supplier<List<String>> members;
+
+  private final NodeProtocolVersions protocolVersions;
+
+  public ClusterFileCompatibilityCheck(
+      Supplier<List<String>> members, NodeProtocolVersions protocolVersions) {
+    this.members = members;
+    this.protocolVersions = protocolVersions;
+  }
 
   /**
    * Checks a configuration file.

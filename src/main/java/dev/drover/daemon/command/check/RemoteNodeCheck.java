@@ -17,9 +17,19 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Rejects a configuration whose remote or guest nodes a running cluster cannot serve safely. */
-public record RemoteNodeCheck(
-    List<String> voters, List<String> workerNodes, NodeProtocolVersions versions) {
+public final class RemoteNodeCheck {
   private static final int REQUIRED_PROTOCOL_VERSION = 2;
+
+  private final List<String> voters;
+  private final List<String> workerNodes;
+  private final NodeProtocolVersions versions;
+
+  public RemoteNodeCheck(
+      List<String> voters, List<String> workerNodes, NodeProtocolVersions versions) {
+    this.voters = voters;
+    this.workerNodes = workerNodes;
+    this.versions = versions;
+  }
 
   /**
    * Checks a configuration that is to replace the present one.

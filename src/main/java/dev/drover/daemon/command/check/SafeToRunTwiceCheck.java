@@ -14,10 +14,19 @@ import java.util.function.Supplier;
 /**
  * Rejects marks that must not be set, and changes that are unsafe while a member may still run
  * services by an earlier configuration.
- *
- * @param members the names of all members
  */
-public record SafeToRunTwiceCheck(Supplier<List<String>> members, NodeProtocolVersions versions) {
+public final class SafeToRunTwiceCheck {
+
+  /** The names of all members. */
+  private final Supplier<List<String>> members;
+
+  private final NodeProtocolVersions versions;
+
+  public SafeToRunTwiceCheck(Supplier<List<String>> members, NodeProtocolVersions versions) {
+    this.members = members;
+    this.versions = versions;
+  }
+
   /**
    * Checks what a change adds to the present configuration.
    *

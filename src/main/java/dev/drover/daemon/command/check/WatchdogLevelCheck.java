@@ -15,7 +15,15 @@ import java.util.List;
 import java.util.Map;
 
 /** Rejects a new fencing level with the watchdog if the cluster could not rely on it. */
-public record WatchdogLevelCheck(NodeContext context, NodeProtocolVersions versions) {
+public final class WatchdogLevelCheck {
+
+  private final NodeContext context;
+  private final NodeProtocolVersions versions;
+
+  public WatchdogLevelCheck(NodeContext context, NodeProtocolVersions versions) {
+    this.context = context;
+    this.versions = versions;
+  }
 
   /**
    * Checks the levels that a file adds. A level without effect only fails to fence, so a backup may
