@@ -25,11 +25,24 @@ import org.jspecify.annotations.Nullable;
  * wherever its connection is placed, so the leader answers all operations of the connection from
  * the cluster state. Only a start may have to wait: for the node's daemon.
  */
-record ConnectionAgent(
-    WorkingState current,
-    OperationTracker operationTracker,
-    ActionDispatcher dispatcher,
-    TimeoutListener timeoutListener) {
+final class ConnectionAgent {
+
+  private final WorkingState current;
+  private final OperationTracker operationTracker;
+  private final ActionDispatcher dispatcher;
+  private final TimeoutListener timeoutListener;
+
+  ConnectionAgent(
+      WorkingState current,
+      OperationTracker operationTracker,
+      ActionDispatcher dispatcher,
+      TimeoutListener timeoutListener) {
+    this.current = current;
+    this.operationTracker = operationTracker;
+    this.dispatcher = dispatcher;
+    this.timeoutListener = timeoutListener;
+  }
+
   /** Port: ends an operation as failed, unless it has ended already. */
   @FunctionalInterface
   interface TimeoutListener {
@@ -65,11 +78,7 @@ record ConnectionAgent(
     PlannedOperation operation = assignment.operation();
     String node = operation.entry().resource();
     return switch (operation.entry().task().known()) {
-      case START ->
-          isFollowedByStop(assignment)
-              ? new OperationResult(
-                  OperationResult.CANCELLED, OcfExitCode.GENERIC_ERROR, "superseded by a stop")
-              : sessionOf(node).isUp() ? OK : null;
+      case START -> resultOfStart(assignment, node);
       // Once the connection is stopped, the loss of the node is no reason to fence it.
       case STOP -> sessionOf(node).isUp() && isBeingProbed(node) ? null : OK;
       case MONITOR ->
@@ -79,6 +88,14 @@ record ConnectionAgent(
               : OperationResult.exited(OcfExitCode.NOT_RUNNING);
       default -> OK;
     };
+  }
+
+  private @Nullable OperationResult resultOfStart(OperationAssignment assignment, String node) {
+    if (isFollowedByStop(assignment)) {
+      return new OperationResult(
+          OperationResult.CANCELLED, OcfExitCode.GENERIC_ERROR, "superseded by a stop");
+    }
+    return sessionOf(node).isUp() ? OK : null;
   }
 
   private boolean isFollowedByStop(OperationAssignment start) {

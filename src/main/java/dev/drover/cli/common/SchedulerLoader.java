@@ -31,12 +31,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Loads rules, in the background if requested, and creates schedulers with them. */
 public final class SchedulerLoader {
-  /**
-   * Loads rules for a daemon, and creates transition planners with them.
-   *
-   * @param restartTimeout how long the daemon of another node may take to restart
-   */
-  public record TransitionPlannerLoader(Duration restartTimeout) implements RuleLoader {
+  /** Loads rules for a daemon, and creates transition planners with them. */
+  public static final class TransitionPlannerLoader implements RuleLoader {
+
+    /** How long the daemon of another node may take to restart. */
+    private final Duration restartTimeout;
+
+    public TransitionPlannerLoader(Duration restartTimeout) {
+      this.restartTimeout = restartTimeout;
+    }
+
     @Override
     public TransitionPlanner load(Path folder) {
       return new Scheduler(RuleEngine.load(folder), optionDefaults(restartTimeout))
@@ -124,12 +128,8 @@ public final class SchedulerLoader {
    * @return a supplier that waits for the scheduler, and throws if the rules are invalid
    */
   public static Supplier<Scheduler> loadInBackground(@Nullable Path folder, PrintWriter err) {
-    FutureTask<RuleEngine> preloaded = folder == null ? preloadedRules : null;
     FutureTask<RuleEngine> loading =
-        preloaded != null
-            ? preloaded
-            : startLoading(
-                folder == null ? DefaultScheduler.installationFolder().resolve("rules") : folder);
+        folder == null ? startLoadingBuiltInRules() : startLoading(folder);
     return () -> {
       RuleEngine engine = waitForRules(loading);
       if (folder != null) {
@@ -138,6 +138,13 @@ public final class SchedulerLoader {
       }
       return new Scheduler(engine, DefaultScheduler.optionDefaults());
     };
+  }
+
+  private static FutureTask<RuleEngine> startLoadingBuiltInRules() {
+    FutureTask<RuleEngine> preloaded = preloadedRules;
+    return preloaded != null
+        ? preloaded
+        : startLoading(DefaultScheduler.installationFolder().resolve("rules"));
   }
 
   /** Returns the built-in rules, which may have been preloaded. */
