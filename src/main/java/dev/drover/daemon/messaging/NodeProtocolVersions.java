@@ -83,7 +83,8 @@ public final class NodeProtocolVersions {
     if (node.equals(self)) {
       return version <= MessageCodec.VERSION;
     }
-    int assumedVersion = isNodeListReplicated.getAsBoolean() ? NODE_LIST_VERSION : UNREPORTED_VERSION;
+    int assumedVersion =
+        isNodeListReplicated.getAsBoolean() ? NODE_LIST_VERSION : UNREPORTED_VERSION;
     return version <= versions.getOrDefault(node, assumedVersion);
   }
 
