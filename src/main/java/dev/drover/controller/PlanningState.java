@@ -26,7 +26,7 @@ package dev.drover.controller;
  * checkFinished          the change is deferred
  * planMade               no plan or sequel is needed, no change is deferred, no decision has failed
  * decisionFailed         the decision has failed, and a plan is needed
- * transitionEnded        a plan is needed if, and only if, a change is deferred
+ * transitionEnded        a plan is needed if a change is deferred; requests stay open
  * endlessLoopStopped     no plan or sequel is needed
  * </pre>
  */
@@ -88,7 +88,7 @@ final class PlanningState {
   }
 
   void transitionEnded() {
-    needsPlan = hasDeferredChange;
+    needsPlan |= hasDeferredChange;
   }
 
   void endlessLoopStopped() {

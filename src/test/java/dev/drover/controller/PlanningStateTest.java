@@ -69,12 +69,12 @@ class PlanningStateTest {
   }
 
   @Test
-  void endOfTransitionWithoutDeferredChangeKeepsOnlySequel() {
+  void endOfTransitionKeepsOpenRequests() {
     state.requestPlan();
     state.requestSequel();
     state.transitionEnded();
 
-    assertFalse(state.needsPlan());
+    assertTrue(state.needsPlan());
     assertTrue(state.needsSequel());
   }
 
