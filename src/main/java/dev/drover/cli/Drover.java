@@ -37,7 +37,9 @@ import dev.drover.cli.status.MinimalStatusClient;
 import dev.drover.cli.status.QuorumCommand;
 import dev.drover.cli.status.StatusCommand;
 import dev.drover.cli.watch.WatchingStrategy;
+import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
+import dev.drover.protocol.MessageCodec;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -120,6 +122,8 @@ public final class Drover implements Runnable {
       Set.of(HelpCommand.class, GenerateCompletion.class, CompletionNamesCommand.class);
 
   private static final Set<String> HELP_OPTIONS = Set.of("-h", "--help", "-V", "--version");
+  private static final Set<String> CHANGING_COMMANDS =
+      Set.of("resource", "node", "constraint", "property");
 
   /** These are found without loading all other commands. */
   private static final Map<String, Class<?>> COMMON_COMMANDS =
@@ -149,6 +153,7 @@ public final class Drover implements Runnable {
               err));
     }
     SchedulerLoader.preloadIfSimulating(args);
+    preloadIfChangingCluster(List.of(args));
     // Otherwise picocli searches all libraries for Groovy, and loads converters that no option
     // needs.
     System.setProperty("picocli.disable.closures", "true");
@@ -159,6 +164,13 @@ public final class Drover implements Runnable {
     int exitCode = run(out, err, args);
     isEndExpected.set(true);
     System.exit(exitCode);
+  }
+
+  /** Loads the decoder of the daemon's responses while the command line is parsed. */
+  private static void preloadIfChangingCluster(List<String> args) {
+    if (args.size() > 1 && CHANGING_COMMANDS.contains(args.get(0)) && !args.contains("-f")) {
+      DaemonThreads.named("preload-codec").newThread(MessageCodec::prepareForResponseData).start();
+    }
   }
 
   private static void reportEnd(boolean isExpected, PrintWriter err) {

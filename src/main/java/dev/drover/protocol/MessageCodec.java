@@ -193,6 +193,11 @@ public final class MessageCodec {
     return decode(STRICT_JSON, bytes, 0, ResponseData.class);
   }
 
+  /** Does the part of {@link #decodeResponseData} that only the first call needs. */
+  public static void prepareForResponseData() {
+    var unused = STRICT_JSON.readerFor(ResponseData.class);
+  }
+
   public static byte[] encode(EntryResult entryResult) {
     return toJson(entryResult);
   }

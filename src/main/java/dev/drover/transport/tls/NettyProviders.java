@@ -13,6 +13,11 @@ public final class NettyProviders {
 
   private static final List<String> PARTS = List.of("BcProv", "BcPkix", "BcTls");
 
+  static {
+    // Netty also encrypts its sample key, in 10,000 rounds. Drover puts no key into such a store.
+    System.getProperties().putIfAbsent("keystore.pkcs12.keyPbeIterationCount", "1");
+  }
+
   private NettyProviders() {}
 
   /**
