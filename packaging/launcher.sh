@@ -135,14 +135,14 @@ profile_options() {
 # G1 enlarges the heap without a full collection, whose pause could cost a busy machine its heartbeats. HeapShrinker returns that
 # memory when the cluster is quiet. The occupancy that starts a marking is above that of a heap which has just shrunk
 choose_daemon_collector() {
-  collector='-XX:MinHeapFreeRatio=30 -XX:MaxHeapFreeRatio=35'
+  collector=
   for option in ${DROVER_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}; do
     case $option in
       # Java does not start with two collectors
       -XX:+UseSerialGC | -XX:+UseParallelGC | -XX:+UseZGC | -XX:+UseShenandoahGC) return ;;
     esac
   done
-  collector="$collector -XX:+UseG1GC -XX:ParallelGCThreads=2 -XX:+ExplicitGCInvokesConcurrent"
+  collector='-XX:+UseG1GC -XX:ParallelGCThreads=2 -XX:+ExplicitGCInvokesConcurrent -XX:MinHeapFreeRatio=30 -XX:MaxHeapFreeRatio=35'
   collector="$collector -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=75"
 }
 

@@ -193,12 +193,16 @@ public final class ClusterStateMachine {
   }
 
   private void applyStatus(long index, LogEntry.StatusChange change) {
-    replaceSnapshot(
+    snapshot =
         snapshot.withStatus(
             index,
             change.patch().applyTo(snapshot.status()),
             append(events(index, change)),
-            appendFencingRecords(change.fencingRecords())));
+            appendFencingRecords(change.fencingRecords()));
+    // Readers keep what they have derived from a state for as long as it is the same object.
+    if (!snapshot.status().equals(state.status())) {
+      state = new ClusterState(state.configuration(), snapshot.status());
+    }
   }
 
   private static Stream<ClusterEvent> events(long index, LogEntry.StatusChange change) {

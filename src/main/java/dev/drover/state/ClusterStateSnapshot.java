@@ -137,7 +137,7 @@ public record ClusterStateSnapshot(
         nodes);
   }
 
-  ClusterStateSnapshot withStatus(
+  public ClusterStateSnapshot withStatus(
       long newIndex,
       ReportedClusterStatus newStatus,
       List<ClusterEvent> newEvents,

@@ -1,5 +1,6 @@
 package dev.drover.raft;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -168,6 +169,27 @@ class RaftContractTest {
     assertEquals(follower, cluster.leader());
     follower.appendAndWait("two");
     leader.awaitEntries(List.of("one", "two"));
+  }
+
+  @Test
+  void leaderThatIsElectedAgainRejectsEntryOfItsFormerTerm() throws Exception {
+    TestNode leader = start(2);
+    TestNode other = cluster.followers().get(0);
+    EpochAndTerm formerTerm = term(leader);
+    leader.appendAndWait("one");
+    result(leader.replica().transferLeadership(Set.of(other.name())));
+    leader.awaitNotification("follows " + other.name());
+    awaitLeadership(other);
+    other.appendAndWait("two");
+    result(other.replica().transferLeadership(Set.of(leader.name())));
+    awaitLeadership(leader);
+
+    assertFails(
+        NotLeaderAppendException.class,
+        leader.replica().appendInTerm(formerTerm, "outdated".getBytes(UTF_8)));
+    result(leader.replica().appendInTerm(term(leader), "three".getBytes(UTF_8)));
+
+    other.awaitEntries(List.of("one", "two", "three"));
   }
 
   @Test

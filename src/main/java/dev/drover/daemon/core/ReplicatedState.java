@@ -20,7 +20,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicatedState implements ReplicatedStateMachine {
   /** The state after one log entry, both as it is stored and as the rules read it. */
-  public record View(ClusterStateSnapshot snapshot, ClusterState state) {}
+  public record View(ClusterStateSnapshot snapshot, ClusterState state) {
+
+    /** Whether this view has further entries, other than empty ones. */
+    public boolean hasChangedSince(View earlier) {
+      ClusterStateSnapshot before = earlier.snapshot;
+      ClusterStateSnapshot afterEmptyEntries =
+          before.withStatus(
+              snapshot.index(), before.status(), before.events(), before.fencingRecords());
+      return snapshot.index() > before.index() && !snapshot.equals(afterEmptyEntries);
+    }
+  }
 
   /** Port: handles entries of the log, on a thread of the replication. */
   @FunctionalInterface

@@ -23,7 +23,7 @@ public final class CommitWarmUp {
   /** A real commit could have to wait for an empty one that takes longer than this. */
   private static final Duration SLOW_COMMIT = Duration.ofMillis(50);
 
-  /** So many slow commits in a row end a series, because the disk or the network is the cause. */
+  /** So many slow commits in a row end a series. */
   private static final int MAX_SLOW_COMMITS = 5;
 
   /** The pause after a commit is this multiple of its duration, so that the log is mostly idle. */
@@ -108,6 +108,7 @@ public final class CommitWarmUp {
     slowCommits++;
     if (slowCommits == MAX_SLOW_COMMITS) {
       remainingEntries = 0;
+      needsSeries = true; // the machine may only be busy for now
     }
     loop.schedule(RETRY_INTERVAL, this::appendIfDue);
   }

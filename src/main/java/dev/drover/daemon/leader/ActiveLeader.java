@@ -27,6 +27,7 @@ import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.NodeReport;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.protocol.OperationReport;
+import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.transport.peer.NodeList;
@@ -152,9 +153,14 @@ public final class ActiveLeader
             transitionPlanner, this, TransitionListener.NONE, token, correction.apply(state));
     this.shutdownApprover =
         new ShutdownApprover(dependencies, replica, clusterController::state, () -> isClosed);
+    EpochAndTerm term = new EpochAndTerm(token.epoch(), token.term());
     this.stateReplicator =
         new StateReplicator(
-            dependencies.loop(), dependencies.clock(), replica::append, state.status(), this);
+            dependencies.loop(),
+            dependencies.clock(),
+            entry -> replica.appendInTerm(term, entry),
+            state.status(),
+            this);
     this.watchdogFencing =
         new WatchdogFencing(dependencies, replica, clusterController, this::finishFencing);
   }

@@ -58,15 +58,15 @@ final class InPlaceRecovery {
             rules.planner(Decider.SURVIVOR),
             known.state(),
             peer,
-            () -> mayContinueAlone(known.snapshot().index()));
+            () -> mayContinueAlone(known));
     controller.start(fencingService.hasOnlyPowerDevices(known.state()));
   }
 
   /** A member whose daemon keeps crashing counts as lost, but may still commit changes. */
-  private boolean mayContinueAlone(long knownIndex) {
+  private boolean mayContinueAlone(ReplicatedState.View known) {
     RaftReplica replica = log.replica();
     return !isHandingOver
-        && replicatedState.current().snapshot().index() <= knownIndex
+        && !replicatedState.current().hasChangedSince(known)
         && replica != null
         && replica.continueAloneProblem().isEmpty();
   }

@@ -207,6 +207,18 @@ public final class RaftReplica implements AutoCloseable {
     }
   }
 
+  /**
+   * Appends an entry that builds on the state of a term. If this member has been elected again
+   * since then, the append fails: another leader may have changed the state meanwhile.
+   */
+  public CompletableFuture<AppendResult> appendInTerm(EpochAndTerm term, byte[] entry) {
+    String self = replicaDependencies.self().name();
+    if (self.equals(leader()) && !isLeader(self, term)) {
+      return CompletableFuture.failedFuture(new NotLeaderAppendException(null));
+    }
+    return append(entry);
+  }
+
   /** Returns the leader that this member knows, which may be itself, or null if it is unknown. */
   public @Nullable String leader() {
     GroupView openGroup = group();
