@@ -40,6 +40,7 @@
     <ratis.version>3.3.0</ratis.version>
     <dbus.version>5.2.2</dbus.version>
     <junit.version>6.1.3</junit.version>
+    <surefire.version>3.5.4</surefire.version>
     <!-- The parsers of Cucumber 8 have other signatures: built with them, Drover would fail in projects with Cucumber 7. -->
     <cucumber.version>7.34.3</cucumber.version>
     <!-- Warnings fail no build, but their checks take time. `-Derrorprone.warnings=` shows them. -->
@@ -410,7 +411,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>${surefire.version}</version>
         <configuration>
           <properties>
             <!-- A spare thread would take the place of one that waits for a lock, which then holds the lock without running. -->
@@ -492,13 +493,54 @@
 
   <profiles>
     <profile>
-      <!-- The three packages, their documents, and the integration tests; `-Dfast` leaves them out. -->
-      <id>packaging</id>
+      <!-- The tests of the jar and its launcher; `-Dfast` leaves them out. -->
+      <id>integration</id>
       <activation>
         <property>
           <name>!fast</name>
         </property>
       </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <version>${surefire.version}</version>
+            <configuration>
+              <!-- these need the profile `packaging` -->
+              <excludes>
+                <exclude>dev/drover/cli/ManualIT.java</exclude>
+                <exclude>dev/drover/packaging/CompletionIT.java</exclude>
+                <exclude>dev/drover/packaging/PackageIT.java</exclude>
+              </excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <properties>
+                    <configurationParameters>
+                      junit.jupiter.execution.parallel.enabled = true
+                    </configurationParameters>
+                  </properties>
+                  <systemPropertyVariables>
+                    <drover.built>${project.build.directory}</drover.built>
+                    <drover.version>${project.version}</drover.version>
+                    <drover.repository>${settings.localRepository}</drover.repository>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- `-Ppackaging` adds the three packages, their documents, and the tests of their contents. -->
+      <id>packaging</id>
       <properties>
         <unpacked>${project.build.directory}/package/unpacked/drover-${project.version}</unpacked>
       </properties>
@@ -1158,30 +1200,13 @@ and fence agents.</description>
             </executions>
           </plugin>
           <plugin>
-            <!-- tests of what `package` made -->
+            <!-- adds the tests that the profile `integration` excludes -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
-            <version>3.5.4</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <properties>
-                    <configurationParameters>
-                      junit.jupiter.execution.parallel.enabled = true
-                    </configurationParameters>
-                  </properties>
-                  <systemPropertyVariables>
-                    <drover.built>${project.build.directory}</drover.built>
-                    <drover.version>${project.version}</drover.version>
-                    <drover.repository>${settings.localRepository}</drover.repository>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
+            <version>${surefire.version}</version>
+            <configuration>
+              <excludes combine.self="override"/>
+            </configuration>
           </plugin>
         </plugins>
       </build>
