@@ -153,7 +153,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   }
 
   /** Changes how long {@link #waitUntil} waits. */
-  TestCluster withTimeout(Duration longer) {
+  public TestCluster withTimeout(Duration longer) {
     timeout = longer;
     return this;
   }

@@ -19,6 +19,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,11 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @ResourceLock(TestCluster.SECOND_LOCK)
 class ConfigApplyTest {
+  /** Only ends a test that hangs. On a busy machine, a new process can need minutes. */
+  private static final Duration LIMIT = Duration.ofMinutes(10);
+
+  private static final String WAIT = "--wait=" + LIMIT.toSeconds() + "s";
+
   private static final String CONFIGURATION =
       TestScripts.TWO_NODE_CONFIGURATION.replace("cluster: ring", "cluster: lamps");
   private static final String LAMP =
@@ -64,7 +70,10 @@ class ConfigApplyTest {
 
   @BeforeEach
   void start(TestInfo test) throws Exception {
-    cluster = new TestCluster("lamps", folder, "a", "b", "agent1").withSlowFailureDetection();
+    cluster =
+        new TestCluster("lamps", folder, "a", "b", "agent1")
+            .withSlowFailureDetection()
+            .withTimeout(LIMIT);
     TestScripts.write(folder, "ocf/resource.d/test/lamp", LAMP);
     cluster.start("a", "b", "agent1");
     if (!test.getTags().contains("unconfigured")) {
@@ -150,7 +159,7 @@ class ConfigApplyTest {
   @Test
   void guardsAgainstWrongAndTruncatedFiles() throws Exception {
     String text = CONFIGURATION;
-    assertThat(apply(text.replace("monitor: 1s", "monitor: 2s"), "--safe", "--wait=1min"))
+    assertThat(apply(text.replace("monitor: 1s", "monitor: 2s"), "--safe", WAIT))
         .startsWith("0 ")
         .contains("web runs on a");
     assertThat(config("diff", "--exit-code")).isEqualTo("0 There is no difference.\n");
@@ -218,6 +227,7 @@ class ConfigApplyTest {
             List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 Drover.class.getName()));
@@ -229,7 +239,7 @@ class ConfigApplyTest {
 
   private String finish(Process process) throws Exception {
     try {
-      assertTrue(process.waitFor(1, TimeUnit.MINUTES));
+      assertTrue(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), cluster::log);
     } finally {
       process.destroyForcibly();
     }
@@ -245,7 +255,7 @@ class ConfigApplyTest {
   @Test
   void listsFieldsAsJson() throws Exception {
     String text = CONFIGURATION;
-    assertThat(apply(text, "--wait=1min")).startsWith("0 ");
+    assertThat(apply(text, WAIT)).startsWith("0 ");
     live("attribute set a rack r1");
     live("attribute set --transient a rack r2");
     live("attribute set a password abc");
@@ -296,7 +306,7 @@ class ConfigApplyTest {
   @Test
   void servesScripts() throws Exception {
     String text = CONFIGURATION;
-    assertThat(apply(text, "--wait=1min")).startsWith("0 ");
+    assertThat(apply(text, WAIT)).startsWith("0 ");
     assertThat(live("attribute set a rack r1")).startsWith("0 done");
     assertThat(live("attribute set a rack r1 --output-as json"))
         .isEqualTo(
@@ -310,7 +320,7 @@ class ConfigApplyTest {
         .doesNotContain("exitCode");
     assertThat(live("resource meta web resource-stickyness=5"))
         .contains("error: the configuration: found");
-    assertThat(live("resource move web b --for 7200 --wait=1min")).contains("expires after 7200s");
+    assertThat(live("resource move web b --for 7200 " + WAIT)).contains("expires after 7200s");
     assertThat(live("history web wbe"))
         .contains("move web from a to b: an operator's command", "did you mean `web`?");
     assertThat(apply(text.substring(0, text.indexOf("resources:")), "--dry-run"))
@@ -329,14 +339,19 @@ class ConfigApplyTest {
           *) [ -e "$state" ] || exit 7 ;;
         esac
         """);
+    String slow =
+        """
+          - primitive: slow
+            agent: ocf:test:slow
+            operations: [{operation: stop, timeout: %ds}]
+        """
+            .formatted(LIMIT.toSeconds());
     Path input =
         Files.writeString(
-            folder.resolve("input"),
-            text.replace(
-                "constraints:", "  - {primitive: slow, agent: 'ocf:test:slow'}\nconstraints:"));
+            folder.resolve("input"), text.replace("constraints:", slow + "constraints:"));
     assertThat(
             finish(
-                process("config apply --force --wait=1min -")
+                process("config apply --force " + WAIT + " -")
                     .redirectInput(input.toFile())
                     .start()))
         .startsWith("0 ")
