@@ -2,6 +2,7 @@ package dev.drover.docs;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -122,15 +123,24 @@ class ReferenceTest {
   /** File readers and plans may name an option that nothing else uses. */
   @Test
   void optionsWithoutEffectAreReadNowhere() throws IOException {
-    List<Path> sources;
+    Map<Path, String> sources = new TreeMap<>();
     try (Stream<Path> files = Files.walk(MAIN)) {
-      sources = files.filter(ReferenceTest::canHaveEffect).toList();
+      for (Path file : files.filter(ReferenceTest::canHaveEffect).toList()) {
+        sources.put(file, Files.readString(file));
+      }
     }
     for (ReferenceRow row : rows.stream().filter(ReferenceTest::inCatalogue).toList()) {
-      Pattern read = Pattern.compile("(?<!put\\()" + Pattern.quote("\"" + row.name() + "\""));
-      for (Path file : row.hasNoReader() ? sources : List.<Path>of()) {
-        assertTrue(!read.matcher(Files.readString(file)).find(), row + " is read by " + file);
+      if (!row.hasNoReader()) {
+        continue;
       }
+      String literal = "\"" + row.name() + "\"";
+      Pattern read = Pattern.compile("(?<!put\\()" + Pattern.quote(literal));
+      sources.forEach(
+          (file, text) -> {
+            // The plain search is much faster than the pattern, and excludes most files.
+            boolean isRead = text.contains(literal) && read.matcher(text).find();
+            assertFalse(isRead, () -> row + " is read by " + file);
+          });
     }
   }
 

@@ -49,7 +49,8 @@ public final class VirtualProcess {
 
   /** Whether a thread with this name waits for a disk or the like. */
   public boolean isBlocked(String thread) {
-    return threads.getOrDefault(thread, List.of()).stream().anyMatch(blockedThreads::contains);
+    return !blockedThreads.isEmpty()
+        && threads.getOrDefault(thread, List.of()).stream().anyMatch(blockedThreads::contains);
   }
 
   boolean isBlocked(VirtualThread thread) {
