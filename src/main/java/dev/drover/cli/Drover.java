@@ -169,7 +169,7 @@ public final class Drover implements Runnable {
   /** Loads the decoder of the daemon's responses while the command line is parsed. */
   private static void preloadIfChangingCluster(List<String> args) {
     if (args.size() > 1 && CHANGING_COMMANDS.contains(args.get(0)) && !args.contains("-f")) {
-      DaemonThreads.named("preload-codec").newThread(MessageCodec::prepareForResponseData).start();
+      DaemonThreads.start("preload-codec", MessageCodec::prepareForResponseData);
     }
   }
 

@@ -36,6 +36,6 @@ public final class JvmHeap implements Heap {
   @Override
   public void beginCollection() {
     // The call returns only when the collection has ended.
-    DaemonThreads.named("heap-collection").newThread(System::gc).start();
+    DaemonThreads.start("heap-collection", System::gc);
   }
 }

@@ -43,7 +43,9 @@ final class RatisProperties {
   private static final Duration KEEP_ALIVE_TIME = Duration.ofSeconds(30);
 
   private static final SizeInBytes PREALLOCATED_SIZE = SizeInBytes.valueOf("1MB");
-  private static final SizeInBytes WRITE_BUFFER_SIZE = SizeInBytes.valueOf("8MB");
+
+  /** Ratis requires a little more than the entries of one append. */
+  private static final SizeInBytes WRITE_BUFFER_SIZE = SizeInBytes.valueOf("4100KB");
 
   /** The total size of pending appends. */
   private static final SizeInBytes MAX_PENDING_SIZE = SizeInBytes.valueOf("64MB");
