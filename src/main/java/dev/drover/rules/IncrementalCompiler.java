@@ -133,10 +133,11 @@ final class IncrementalCompiler {
   }
 
   private String key(Part part) {
-    return isPrecompiled(part)
-        ? part.id()
-        : parts.cacheKey(
-            part, strictness + " " + (packaged == null ? "" : packaged.compatibilityHash()));
+    if (isPrecompiled(part)) {
+      return part.id();
+    }
+    String compatibilityHash = packaged == null ? "" : packaged.compatibilityHash();
+    return parts.cacheKey(part, strictness + " " + compatibilityHash);
   }
 
   /**

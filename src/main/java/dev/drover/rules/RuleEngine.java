@@ -94,8 +94,7 @@ public final class RuleEngine {
       Path rulesDir, @Nullable RuleCache cache, @Nullable RuleCoverage coverage) {
     RuleFolder folder = RuleFolder.read(rulesDir);
     PrecompiledRules packaged = PrecompiledRules.find();
-    if (packaged != null
-        && packaged.rulesHash().equals(folder.hash(packaged.compatibilityHash()))) {
+    if (packaged != null && packaged.wereCompiledFrom(folder)) {
       return new RuleEngine(
           new Loaded(RuleModels.precompiled(packaged), coverage, folder, List.of(), true));
     }

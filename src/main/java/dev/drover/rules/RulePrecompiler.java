@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -82,10 +83,13 @@ public final class RulePrecompiler {
     }
     Files.createDirectories(listFile.getParent());
     Path outlineFile = classes.resolve(PackagedOutlines.RESOURCE);
+    Path sourceFile = classes.resolve(PrecompiledRules.SOURCE_RESOURCE);
     if (folder == null || models.isEmpty()) {
       Files.deleteIfExists(outlineFile);
+      Files.deleteIfExists(sourceFile);
     } else {
       Files.write(outlineFile, PackagedOutlines.encode(folder));
+      Files.write(sourceFile, folder.toBytes());
     }
     Files.writeString(classListFile, String.join("\n", classNames));
     Files.writeString(
@@ -144,6 +148,9 @@ public final class RulePrecompiler {
      */
     static final String LIST_RESOURCE = "META-INF/drover/rules";
 
+    /** The resource with the text of the rules. */
+    static final String SOURCE_RESOURCE = "META-INF/drover/rule-sources";
+
     /** Reads the list; null if there is none yet, as during the build. */
     static @Nullable PrecompiledRules find() {
       try (InputStream list = PrecompiledRules.class.getResourceAsStream("/" + LIST_RESOURCE)) {
@@ -156,6 +163,15 @@ public final class RulePrecompiler {
             lines.get(0), lines.get(1), lines.get(2), lines.subList(3, lines.size()));
       } catch (IOException unreadable) {
         return null;
+      }
+    }
+
+    /** Compares the texts, which a new process does much faster than it computes their hash. */
+    boolean wereCompiledFrom(RuleFolder folder) {
+      try (InputStream source = PrecompiledRules.class.getResourceAsStream("/" + SOURCE_RESOURCE)) {
+        return source != null && Arrays.equals(source.readAllBytes(), folder.toBytes());
+      } catch (IOException unreadable) {
+        return false;
       }
     }
 

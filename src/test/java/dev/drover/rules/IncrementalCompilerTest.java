@@ -55,6 +55,13 @@ class IncrementalCompilerTest {
   }
 
   @Test
+  void recognizesOnlyTheTextOfThePrecompiledRules() {
+    assertThat(PACKAGED.wereCompiledFrom(BUILT_IN)).isTrue();
+    assertThat(PACKAGED.wereCompiledFrom(editBuiltIn(text -> text.replace("==", "!=")))).isFalse();
+    assertThat(PACKAGED.wereCompiledFrom(with(HOT))).isFalse();
+  }
+
+  @Test
   void precompiledRulesAreInTheOrderOfTheirFiles() {
     assertThat(RuleModels.precompiled(PACKAGED).rules())
         .map(Rule::getName)

@@ -1,5 +1,6 @@
 package dev.drover.cli.common;
 
+import dev.drover.format.DaemonThreads;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.ResourceKind;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /** Warns of rules that compile, but are probably wrong. */
@@ -41,6 +43,24 @@ public final class RuleWarnings {
 
   /** Prints a warning for each such rule in a directory, and returns their number. */
   public static int print(Path folder, PrintWriter err) {
+    List<String> warnings = find(folder);
+    warnings.forEach(warning -> Diagnostics.warning(err, warning));
+    return warnings.size();
+  }
+
+  /**
+   * Starts the search of {@link #print} on another thread.
+   *
+   * @return waits for the warnings and prints them, or throws what the search has thrown
+   */
+  public static Runnable findInBackground(Path folder, PrintWriter err) {
+    FutureTask<List<String>> search = new FutureTask<>(() -> find(folder));
+    DaemonThreads.start("rule warnings", search);
+    return () ->
+        SchedulerLoader.waitForRules(search).forEach(warning -> Diagnostics.warning(err, warning));
+  }
+
+  private static List<String> find(Path folder) {
     RuleFolder builtIn = BuiltInRules.read();
     RuleFolder rules = RuleFolder.readAccepted(folder);
     List<String> warnings = new ArrayList<>();
@@ -61,8 +81,7 @@ public final class RuleWarnings {
                           .formatted(
                               folder, gaps.describe(), ShellCommand.quote(folder.toString()))));
     }
-    warnings.forEach(warning -> Diagnostics.warning(err, warning));
-    return warnings.size();
+    return warnings;
   }
 
   /**

@@ -22,6 +22,12 @@ import java.util.stream.Stream;
 public final class RulesTrialProcess {
   private static final String HEAP_LIMIT = "-Xmx384m";
 
+  private static final List<Path> NICE_PROGRAMS =
+      List.of(Path.of("/usr/bin/nice"), Path.of("/bin/nice"));
+
+  /** A third of the usual share of a busy processor. With less, a trial could run out of time. */
+  private static final String NICENESS = "5";
+
   /** An archive fits only the permissions of its creation, which the daemon has too. */
   private static final List<String> PERMISSIONS =
       List.of("--enable-native-access=", "--sun-misc-unsafe-memory-access=");
@@ -54,12 +60,13 @@ public final class RulesTrialProcess {
 
   /** Returns the command that starts this process. */
   static List<String> command() {
-    List<String> command = new ArrayList<>();
+    List<String> command = new ArrayList<>(lowerPriority(NICE_PROGRAMS));
     command.addAll(
         List.of(
             JavaProgram.find(),
             HEAP_LIMIT,
             "-XX:TieredStopAtLevel=1",
+            "-XX:CICompilerCount=1",
             "-XX:+UseSerialGC",
             "-XX:-UseContainerSupport"));
     command.addAll(archiveOptions());
@@ -72,6 +79,19 @@ public final class RulesTrialProcess {
     return command;
   }
 
+  /**
+   * Returns the beginning of a command that runs with a lower priority; empty if none of the
+   * programs exists. Otherwise a trial could prolong a garbage collection of the daemon until the
+   * other members miss its heartbeats.
+   */
+  static List<String> lowerPriority(List<Path> nicePrograms) {
+    return nicePrograms.stream()
+        .filter(Files::isExecutable)
+        .findFirst()
+        .map(nice -> List.of(nice.toString(), "-n", NICENESS))
+        .orElse(List.of());
+  }
+
   /** Returns the options for the class archive of commands, which the launcher names. */
   private static List<String> archiveOptions() {
     String archive = System.getenv("DROVER_COMMAND_ARCHIVE");
@@ -80,7 +100,13 @@ public final class RulesTrialProcess {
     }
     // Java ignores an archive that does not fit. Its warning would become part of the result.
     Stream<String> sharing =
-        Stream.of("-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:disable");
+        Stream.of(
+            "-XX:SharedArchiveFile=" + archive,
+            "-Xshare:auto",
+            "-Xlog:disable",
+            // Like a command, this process accepts no connections, and need not move the archive.
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:ArchiveRelocationMode=0");
     Stream<String> permissions =
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(option -> PERMISSIONS.stream().anyMatch(option::startsWith));

@@ -167,7 +167,8 @@ public final class SchedulerLoader {
     return loading;
   }
 
-  private static RuleEngine waitForRules(FutureTask<RuleEngine> loading) {
+  /** Returns the result of a task that reads rules, or throws its unchecked exception. */
+  static <T> T waitForRules(FutureTask<T> loading) {
     try {
       return loading.get();
     } catch (ExecutionException failed) {

@@ -67,7 +67,7 @@ final class RulesDeployment {
     if (rules.isPolicy()) {
       checkNames(sender, folder);
     }
-    return run(sender, rules, ANY_INDEX, () -> RuleWarnings.print(folder, sender.err()));
+    return run(sender, rules, ANY_INDEX, RuleWarnings.findInBackground(folder, sender.err()));
   }
 
   /**

@@ -28,6 +28,11 @@ public final class FileWatcher {
   private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(2);
 
+  /** The files of the last change are checked this often, because they are likely to be next. */
+  private static final Duration RECENT_FILES_INTERVAL = Duration.ofMillis(20);
+
+  private static final int MAX_RECENT_FILES = 4;
+
   /** An editor may need several operations to save a file. */
   private static final Duration QUIET_TIME = Duration.ofMillis(40);
 
@@ -43,6 +48,7 @@ public final class FileWatcher {
   private final List<Path> roots;
   private final Set<Path> otherFiles = new HashSet<>();
   private Map<Path, Version> known;
+  private List<Path> recentFiles = List.of();
   private long nextScanNanos = System.nanoTime();
   private boolean hasChanges;
 
@@ -82,8 +88,8 @@ public final class FileWatcher {
   synchronized Set<Path> awaitChanges() throws InterruptedException {
     Set<Path> changed = new TreeSet<>();
     while (changed.isEmpty()) {
-      while (!hasChanges()) {
-        wait(QUIET_TIME.toMillis());
+      while (!hasChanges() && !hasRecentFileChanged()) {
+        wait(RECENT_FILES_INTERVAL.toMillis());
       }
       Map<Path, Version> current = scanWhenQuiet();
       changed.addAll(known.keySet());
@@ -91,8 +97,17 @@ public final class FileWatcher {
       changed.removeIf(file -> Objects.equals(known.get(file), current.get(file)));
       known = current;
       hasChanges = false;
+      recentFiles = changed.stream().limit(MAX_RECENT_FILES).toList();
     }
     return changed;
+  }
+
+  /** Returns whether a file of the last change has changed again. */
+  synchronized boolean hasRecentFileChanged() {
+    Map<Path, Version> current = new HashMap<>();
+    recentFiles.forEach(file -> scan(file, 0, current));
+    return recentFiles.stream()
+        .anyMatch(file -> !Objects.equals(known.get(file), current.get(file)));
   }
 
   private Map<Path, Version> scanWhenQuiet() throws InterruptedException {

@@ -133,7 +133,10 @@ final class RulesWithFallback implements TransitionPlanner {
 
   /** Returns the rules that have decided last. They are thread-safe, and do not fall back. */
   TransitionPlanner provenRules() {
-    return problem != null ? guard(fallbackRules) : hasDecided ? clusterRules : fallbackRules;
+    if (problem != null) {
+      return guard(fallbackRules);
+    }
+    return hasDecided ? clusterRules : fallbackRules;
   }
 
   /** Returns a thread-safe planner that starts nothing that the cluster's policy guards. */
@@ -222,14 +225,16 @@ final class RulesWithFallback implements TransitionPlanner {
         fallbackRules == shippedRules ? "the built-in rules" : "the previous rules";
     onFailure.accept(
         "the cluster's rules are not in use: %s%nThe cluster uses %s until %s"
-            .formatted(
-                problem,
-                replacement,
-                needsReload
-                    ? "it can load them; it keeps trying"
-                    : isRetried
-                        ? "they work again; each decision tries them"
-                        : "you replace them with `drover policy apply`"));
+            .formatted(problem, replacement, describeEndOfFallback()));
+  }
+
+  private String describeEndOfFallback() {
+    if (needsReload) {
+      return "it can load them; it keeps trying";
+    }
+    return isRetried
+        ? "they work again; each decision tries them"
+        : "you replace them with `drover policy apply`";
   }
 
   private static boolean hasCause(Throwable error, Class<?> type) {

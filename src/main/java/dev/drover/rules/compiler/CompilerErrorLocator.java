@@ -179,9 +179,10 @@ final class CompilerErrorLocator {
 
   private static @Nullable String findRuleName(KnowledgeBuilderResult error) {
     if (error instanceof DescrBuildError built) {
-      return built.getParentDescr() instanceof RuleDescr rule
-          ? rule.getName()
-          : built.getDescr() instanceof RuleDescr self ? self.getName() : null;
+      if (built.getParentDescr() instanceof RuleDescr rule) {
+        return rule.getName();
+      }
+      return built.getDescr() instanceof RuleDescr self ? self.getName() : null;
     }
     Matcher match = Pattern.compile("rule [\"']([^\"']+)[\"']").matcher(error.getMessage());
     return match.find() ? match.group(1) : null;

@@ -43,7 +43,7 @@ final class DeclaredFacts {
 
   private DeclaredFacts(FactVocabulary model, List<RuleProblem> problems) {
     this.model = model;
-    this.formerNames = new FormerFactNames(model);
+    this.formerNames = model.formerNames();
     this.problems = problems;
   }
 

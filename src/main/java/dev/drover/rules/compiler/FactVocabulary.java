@@ -9,6 +9,7 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Enumeration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the facts and members that rules can use. It serves to explain wrong names and to translate
@@ -30,10 +32,14 @@ final class FactVocabulary {
   private static final String MODEL_PACKAGE = "dev.drover.model.";
   private static final String CLASS_SUFFIX = ".class";
 
+  /** Listed once, because that reads the directory of the whole jar. */
+  private static @Nullable FactVocabulary model;
+
   /** The binary name of each class by its simple name. */
   private final Map<String, String> classes;
 
   private final ClassLoader classLoader;
+  private @Nullable FormerFactNames formerNames;
 
   private FactVocabulary(Map<String, String> classes, ClassLoader classLoader) {
     this.classes = classes;
@@ -41,8 +47,11 @@ final class FactVocabulary {
   }
 
   /** Lists the classes of the model; the vocabulary is empty if they cannot be listed. */
-  static FactVocabulary ofModel() {
-    return ofModel(FactVocabulary.class.getClassLoader());
+  static synchronized FactVocabulary ofModel() {
+    if (model == null || model.classes.isEmpty()) {
+      model = ofModel(FactVocabulary.class.getClassLoader());
+    }
+    return model;
   }
 
   /** Lists the classes of the model that a class loader finds. */
@@ -75,6 +84,14 @@ final class FactVocabulary {
     return new FactVocabulary(all, new RuleClassLoader(declaredFacts, classLoader));
   }
 
+  /** Returns the names that earlier releases used. The first call inspects every class. */
+  synchronized FormerFactNames formerNames() {
+    if (formerNames == null) {
+      formerNames = new FormerFactNames(this);
+    }
+    return formerNames;
+  }
+
   /** Returns a class loader that finds all facts. */
   ClassLoader classLoader() {
     return classLoader;
@@ -82,7 +99,7 @@ final class FactVocabulary {
 
   /** Returns the simple names of all facts and of the types of their members. */
   Set<String> typeNames() {
-    return classes.keySet();
+    return Collections.unmodifiableSet(classes.keySet());
   }
 
   /** Returns whether a rule file declares a fact of this name. */

@@ -65,7 +65,7 @@ final class FormerNameReplacer {
 
   FormerNameReplacer(FactVocabulary vocabulary) {
     this.vocabulary = vocabulary;
-    this.names = new FormerFactNames(vocabulary);
+    this.names = vocabulary.formerNames();
   }
 
   /** Replaces one former name in a file. */

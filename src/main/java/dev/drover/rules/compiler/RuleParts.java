@@ -9,13 +9,13 @@ import dev.drover.rules.source.TaskConstants;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -45,6 +45,8 @@ public final class RuleParts {
 
   /** All files share their imports. */
   private final SortedSet<String> allImports = new TreeSet<>();
+
+  private final Map<String, Set<String>> importsByFile = new HashMap<>();
 
   public RuleParts(RuleFolder folder) {
     this.folder = folder;
@@ -99,7 +101,7 @@ public final class RuleParts {
         }
         files.add(original.withText(text));
       } else {
-        otherImports.addAll(importsIn(new RuleSourceText(original.text()).code()));
+        otherImports.addAll(importsByFile.getOrDefault(original.name(), Set.of()));
       }
     }
     if (!otherImports.isEmpty()) {
@@ -115,15 +117,15 @@ public final class RuleParts {
     RuleSourceText source = new RuleSourceText(file.text());
     SortedSet<String> imports = importsIn(source.code());
     allImports.addAll(imports);
+    importsByFile.put(file.name(), imports);
     List<Part> rules = new ArrayList<>();
     StringBuilder rest = new StringBuilder();
-    Matcher rule = RuleSourceText.START_OF_RULE.matcher(source.code());
     int end = 0;
-    while (rule.find(end)) {
-      rest.append(file.text(), end, rule.start(1)).append('\n');
-      end = source.endOfRule(rule.end());
-      String text = file.text().substring(rule.start(1), end);
-      rules.add(createPart(file, source.line(rule.start(1)), rule.start(1), end, text, imports));
+    for (int start = source.startOfRule(0); start >= 0; start = source.startOfRule(end)) {
+      rest.append(file.text(), end, start).append('\n');
+      end = source.endOfRule(start + RuleSourceText.RULE.length());
+      String text = file.text().substring(start, end);
+      rules.add(createPart(file, source.line(start), start, end, text, imports));
     }
     String header = RuleSourceText.blankComments(rest + file.text().substring(end));
     if (STATEMENT.matcher(header).replaceAll("").isBlank()) {

@@ -108,7 +108,7 @@ public final class ShadowedFacts {
       return newNames;
     }
     FactVocabulary model = FactVocabulary.ofModel();
-    FormerFactNames former = new FormerFactNames(model);
+    FormerFactNames former = model.formerNames();
     List<String> reserved = RuleResources.read(RESERVED_NAMES).lines().toList();
     for (String name : declared.stream().sorted().toList()) {
       if ((model.typeNames().contains(name) || former.contains(name)) && !reserved.contains(name)) {

@@ -78,10 +78,16 @@ public final class RetiredRules {
 
   /** Returns the files that translate the retired facts which some of a user's files name. */
   static List<RuleFile> aliasesFor(Collection<RuleFile> files) {
-    if (files.stream().noneMatch(file -> CONNECTION_STATE.matcher(file.text()).find())) {
+    if (files.stream().noneMatch(file -> namesConnectionState(file.text()))) {
       return List.of();
     }
     return CONNECTION_STATE_FILES.stream().map(name -> readAdded("aliases/", name)).toList();
+  }
+
+  /** The search for the plain words is much faster, and rules out most files. */
+  private static boolean namesConnectionState(String text) {
+    return (text.contains("RemoteConnectionState") || text.contains("Link"))
+        && CONNECTION_STATE.matcher(text).find();
   }
 
   private static RuleFile readAdded(String directory, String name) {

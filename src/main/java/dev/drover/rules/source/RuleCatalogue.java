@@ -31,6 +31,8 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
       Pattern.compile("\\s+(?:\"([^\"\\n]*)\"|'([^'\\n]*)'|([\\w-]+))");
   private static final Pattern HEADER =
       Pattern.compile("\\A\\s*(?:/\\*(.*?)\\*/|((?:[ \\t]*//[^\\n]*\\n)+))", Pattern.DOTALL);
+  private static final Pattern COMMENT_MARK = Pattern.compile("(?m)^[ \\t]*(?://|\\*+)");
+  private static final Pattern SPACES = Pattern.compile("\\s+");
 
   /** Commands that load or check a policy list the same files many times. */
   private static final Map<RuleFile, Map<Integer, RuleDescription>> RULES_BY_FILE =
@@ -81,20 +83,17 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
     Map<Integer, RuleDescription> rules = new LinkedHashMap<>();
     RuleSourceText source = new RuleSourceText(file.text());
     String header = readHeader(file.text());
-    Matcher keyword = RuleSourceText.START_OF_RULE.matcher(source.code());
     Matcher name = NAME.matcher(file.text());
-    while (keyword.find()) {
-      if (name.region(keyword.end(), file.text().length()).lookingAt()) {
+    for (int start = source.startOfRule(0); start >= 0; start = source.startOfRule(start + 1)) {
+      if (name.region(start + RuleSourceText.RULE.length(), file.text().length()).lookingAt()) {
         String found =
             Stream.of(name.group(1), name.group(2), name.group(3))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElseThrow();
         int line = source.line(name.end());
-        String text = file.text().substring(keyword.start(1), source.endOfRule(name.end())).strip();
-        rules.put(
-            keyword.start(1),
-            new RuleDescription(file.stage(), file.name(), line, found, header, text));
+        String text = file.text().substring(start, source.endOfRule(name.end())).strip();
+        rules.put(start, new RuleDescription(file.stage(), file.name(), line, found, header, text));
       }
     }
     return rules;
@@ -116,7 +115,7 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
       return "";
     }
     String words = header.group(1) != null ? header.group(1) : header.group(2);
-    return words.replaceAll("(?m)^[ \\t]*(?://|\\*+)", "").replaceAll("\\s+", " ").strip();
+    return SPACES.matcher(COMMENT_MARK.matcher(words).replaceAll("")).replaceAll(" ").strip();
   }
 
   /**

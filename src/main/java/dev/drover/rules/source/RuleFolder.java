@@ -4,7 +4,6 @@ import dev.drover.format.Prose;
 import dev.drover.format.Sha256;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
@@ -29,6 +28,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   static final int MAX_FILE_BYTES = 1 << 20;
   private static final long MAX_BYTES = 16 << 20;
 
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
   private static final Pattern STAGE_NAME = Pattern.compile("[1-9][0-9]?-[a-z]+");
   static final String PATH_FORM = "`<number>-<word>/<concern>.drl`, such as `3-score/location.drl`";
 
@@ -125,12 +125,21 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   }
 
   static String hash(String salt, List<RuleFile> files) {
-    StringBuilder all = new StringBuilder(salt);
+    return HexFormat.of().formatHex(Sha256.of(salt + join(files)));
+  }
+
+  /** Returns all names and texts as bytes, which are equal only for equal rules. */
+  public byte[] toBytes() {
+    return join(files).getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static String join(List<RuleFile> files) {
+    StringBuilder all = new StringBuilder();
     for (RuleFile file : files) {
       int size = file.text().getBytes(StandardCharsets.UTF_8).length;
       all.append("\n" + file.name() + "\n" + size + "\n").append(file.text());
     }
-    return HexFormat.of().formatHex(Sha256.of(all.toString()));
+    return all.toString();
   }
 
   private static List<Path> listRuleFiles(Path folder) {
@@ -196,11 +205,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
                 null));
         return;
       }
-      String text =
-          StandardCharsets.UTF_8
-              .newDecoder()
-              .decode(ByteBuffer.wrap(Files.readAllBytes(file)))
-              .toString();
+      String text = Files.readString(file);
       String name = relative.getName(0) + "/" + relative.getName(1);
       files.add(RuleFile.of(name, displayPath, text));
     } catch (CharacterCodingException notText) {
@@ -234,8 +239,8 @@ public record RuleFolder(Path path, List<RuleFile> files) {
     /** Creates a file from its text as an editor saved it. */
     static RuleFile of(String name, String displayPath, String text) {
       String stage = name.substring(0, Math.max(0, name.indexOf('/')));
-      return new RuleFile(
-          stage, name, displayPath, text.replaceFirst("\\A\\x{FEFF}", "").replace("\r\n", "\n"));
+      String content = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+      return new RuleFile(stage, name, displayPath, content.replace("\r\n", "\n"));
     }
   }
 }

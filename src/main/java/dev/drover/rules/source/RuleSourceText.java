@@ -1,5 +1,6 @@
 package dev.drover.rules.source;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -12,23 +13,19 @@ import java.util.stream.Stream;
  * Finds positions in the text of a rule file, and separates its code from comments and quoted text.
  */
 public final class RuleSourceText {
-  /** Finds the keyword that begins a rule in {@link #code}, as its first group. */
-  public static final Pattern START_OF_RULE =
-      Pattern.compile("(?m)(?:^|\\bend|;)[ \\t]*\\b(rule)\\b");
+  /** The keyword that begins a rule. */
+  public static final String RULE = "rule";
+
+  private static final String END = "end";
+
+  private static final Pattern START_OF_RULE =
+      Pattern.compile("(?m)(?:^|\\bend|;)[ \\t]*\\brule\\b");
 
   private static final String COMMENT = "/\\*.*?\\*/|//[^\\r\\n]*";
   private static final String QUOTED = "\"(?:\\\\.|[^\"\\\\\\n])*+\"|'(?:\\\\.|[^'\\\\\\n])*+'";
 
   /** The first group is a comment. */
   static final Pattern COMMENT_OR_QUOTED = Pattern.compile("(?s)(" + COMMENT + ")|" + QUOTED);
-
-  /** After a quote that is not closed in its line, the rest of the text counts as it is written. */
-  private static final Pattern TOKEN =
-      Pattern.compile(
-          COMMENT_OR_QUOTED
-              + "|[\"'].*|\\d[\\p{L}\\w$.]*|[\\p{L}\\p{Nd}_$]+|(?:(?!"
-              + COMMENT
-              + ")[-+*/%<>=!&|^:.?])++|[^ \\t\\r\\n]");
 
   private static final Pattern END_OF_RULE = Pattern.compile("(?m)^\\s*end\\b");
 
@@ -38,14 +35,28 @@ public final class RuleSourceText {
   private final int[] lineStarts;
 
   public RuleSourceText(String text) {
-    this.lineStarts =
-        IntStream.concat(
-                IntStream.of(0),
-                IntStream.range(0, text.length())
-                    .filter(at -> text.charAt(at) == '\n')
-                    .map(at -> at + 1))
-            .toArray();
-    this.code = COMMENT_OR_QUOTED.matcher(text).replaceAll(found -> blank(found.group()));
+    this.lineStarts = findLineStarts(text);
+    this.code = blankCommentsAndQuoted(text);
+  }
+
+  private static int[] findLineStarts(String text) {
+    IntStream.Builder starts = IntStream.builder().add(0);
+    for (int at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) {
+      starts.add(at + 1);
+    }
+    return starts.build().toArray();
+  }
+
+  private static String blankCommentsAndQuoted(String text) {
+    RuleLexer lexer = new RuleLexer(text);
+    char[] code = text.toCharArray();
+    int at = lexer.skipCode(0);
+    while (at < code.length) {
+      int end = Math.max(lexer.endOfComment(at), lexer.endOfQuoted(at));
+      blank(code, at, end);
+      at = lexer.skipCode(Math.max(end, at + 1));
+    }
+    return new String(code);
   }
 
   /** Returns the text with spaces in place of comments and quoted text, at the same offsets. */
@@ -53,10 +64,28 @@ public final class RuleSourceText {
     return code;
   }
 
+  /** Returns the offset of the next keyword that begins a rule; -1 if there is none. */
+  public int startOfRule(int offset) {
+    return findKeyword(RULE, START_OF_RULE, offset);
+  }
+
   /** Returns the offset behind the {@code end} of a rule; the end of the text if it has none. */
   public int endOfRule(int offset) {
-    Matcher end = END_OF_RULE.matcher(code);
-    return end.find(offset) ? end.end() : code.length();
+    int keyword = findKeyword(END, END_OF_RULE, offset);
+    return keyword < 0 ? code.length() : keyword + END.length();
+  }
+
+  /** Finds a keyword at the end of a pattern, which is only tried in lines with that keyword. */
+  private int findKeyword(String keyword, Pattern context, int offset) {
+    Matcher matcher = context.matcher(code).useTransparentBounds(true).useAnchoringBounds(false);
+    int searched = offset;
+    for (int at = code.indexOf(keyword, offset); at >= 0; at = code.indexOf(keyword, at + 1)) {
+      if (matcher.region(Math.max(searched, offset(line(at))), at + keyword.length()).find()) {
+        return at;
+      }
+      searched = at;
+    }
+    return -1;
   }
 
   /** Returns the line of an offset, from 1. */
@@ -77,7 +106,18 @@ public final class RuleSourceText {
 
   /** Returns the tokens without comments and white space. Quoted text is one token. */
   public static List<String> tokens(String text) {
-    return tokens(text, TOKEN).toList();
+    RuleLexer lexer = new RuleLexer(text);
+    List<String> tokens = new ArrayList<>();
+    int at = lexer.skipSpace(0);
+    while (at < text.length()) {
+      int end = lexer.endOfComment(at);
+      if (end == at) {
+        end = lexer.endOfToken(at);
+        tokens.add(text.substring(at, end));
+      }
+      at = lexer.skipSpace(end);
+    }
+    return tokens;
   }
 
   static Stream<String> tokens(String text, Pattern token) {
@@ -90,17 +130,29 @@ public final class RuleSourceText {
 
   /** Returns the text with spaces in place of comments, at the same offsets. */
   public static String blankComments(String text) {
-    return TOKEN
-        .matcher(text)
-        .replaceAll(found -> found.group(1) == null ? "$0" : blank(found.group()));
+    RuleLexer lexer = new RuleLexer(text);
+    char[] code = text.toCharArray();
+    int at = lexer.skipCode(0);
+    while (at < code.length) {
+      int end = lexer.endOfComment(at);
+      blank(code, at, end);
+      at = lexer.skipCode(end > at ? end : lexer.endOfToken(at));
+    }
+    return new String(code);
   }
 
   /** Replaces everything except line breaks by spaces. */
   public static String blank(String found) {
-    char[] blanks = new char[found.length()];
-    for (int at = 0; at < blanks.length; at++) {
-      blanks[at] = found.charAt(at) == '\n' ? '\n' : ' ';
-    }
+    char[] blanks = found.toCharArray();
+    blank(blanks, 0, blanks.length);
     return new String(blanks);
+  }
+
+  private static void blank(char[] text, int start, int end) {
+    for (int at = start; at < end; at++) {
+      if (text[at] != '\n') {
+        text[at] = ' ';
+      }
+    }
   }
 }

@@ -33,9 +33,24 @@ import org.junit.jupiter.api.Test;
 
 class RulesTrialProcessTest {
   private static final int HARMFUL = 3;
+  private static final int MAX_NICENESS = 19;
 
   /** Far more than a daemon allows, so that a busy machine fails no test. */
   private static final Duration LIMIT = Duration.ofMinutes(15);
+
+  @Test
+  void runsWithALowerPriorityIfPossible() throws Exception {
+    List<String> command = RulesTrialProcess.command();
+    List<String> prefix = command.subList(0, command.indexOf(JavaProgram.find()));
+
+    assertEquals(Math.min(MAX_NICENESS, niceness(List.of()) + 5), niceness(prefix));
+    assertEquals(List.of(), RulesTrialProcess.lowerPriority(List.of(Path.of("missing/nice"))));
+  }
+
+  private static int niceness(List<String> prefix) throws Exception {
+    List<String> command = Stream.concat(prefix.stream(), Stream.of("nice")).toList();
+    return Integer.parseInt(TimeLimitedProgram.run(command, new byte[0], LIMIT).output());
+  }
 
   @Test
   void acceptsValidRulesAndNamesARuleThatNeverEnds() throws Exception {
