@@ -35,21 +35,43 @@ import org.jspecify.annotations.Nullable;
  * Has every member compile new rules, then switches the cluster to them at one log index. On the
  * event loop only.
  */
-record RulesUpdateHandler(
-    NodeContext context,
-    ReplicatedState replicatedState,
-    ClusterRules rules,
-    PlannerLoader plannerLoader,
-    NodeProtocolVersions protocolVersions,
-    ReachableNodes reachableNodes,
-    PendingRequests pendingRequests,
-    LogEntryAppender logEntryAppender,
-    PreviewedRules previewed) {
+final class RulesUpdateHandler {
   /** The verb by which the leader has a member compile rules; its arguments are the files. */
   static final String CHECK_VERB = "member-check-policy";
 
   private static final int POLICY_PROTOCOL_VERSION = 2;
   private static final int FAIL_CLOSED_PROTOCOL_VERSION = 3;
+
+  private final NodeContext context;
+  private final ReplicatedState replicatedState;
+  private final ClusterRules rules;
+  private final PlannerLoader plannerLoader;
+  private final NodeProtocolVersions protocolVersions;
+  private final ReachableNodes reachableNodes;
+  private final PendingRequests pendingRequests;
+  private final LogEntryAppender logEntryAppender;
+  private final PreviewedRules previewed;
+
+  RulesUpdateHandler(
+      NodeContext context,
+      ReplicatedState replicatedState,
+      ClusterRules rules,
+      PlannerLoader plannerLoader,
+      NodeProtocolVersions protocolVersions,
+      ReachableNodes reachableNodes,
+      PendingRequests pendingRequests,
+      LogEntryAppender logEntryAppender,
+      PreviewedRules previewed) {
+    this.context = context;
+    this.replicatedState = replicatedState;
+    this.rules = rules;
+    this.plannerLoader = plannerLoader;
+    this.protocolVersions = protocolVersions;
+    this.reachableNodes = reachableNodes;
+    this.pendingRequests = pendingRequests;
+    this.logEntryAppender = logEntryAppender;
+    this.previewed = previewed;
+  }
 
   /**
    * Responds with the decisions that new rules would change. If that harms a service, the response
