@@ -19,6 +19,9 @@ public interface ReplicatedStateMachine {
    */
   byte[] apply(long index, byte[] entry);
 
+  /** Checks whether a snapshot should follow the entry that was applied last, before one is due. */
+  boolean needsSnapshot();
+
   /** Returns the whole current state. */
   byte[] snapshot();
 

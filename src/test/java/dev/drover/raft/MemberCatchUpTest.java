@@ -49,6 +49,32 @@ class MemberCatchUpTest {
   }
 
   @Test
+  void restartedMemberAppliesNoEntryBeforeRequestedSnapshot() throws Exception {
+    try (TestCluster cluster = TestCluster.of(root, 3)) {
+      cluster.createCluster();
+      TestNode leader = cluster.leader();
+      TestNode follower = cluster.followers().get(0);
+      String request = RecordingStateMachine.NEEDS_SNAPSHOT;
+      List<String> entries = List.of("one", request, request);
+      for (String entry : entries) {
+        leader.appendAndWait(entry);
+      }
+      for (TestNode member : List.of(leader, follower)) {
+        Waiting.await().ignoreExceptions().until(() -> readSnapshot(member).equals(entries));
+      }
+      follower.stop();
+      leader.appendAndWait("two");
+      follower.open();
+      follower.awaitEntries(List.of("one", request, request, "two"));
+      assertEquals(List.of("two"), List.copyOf(follower.stateMachine.appliedByIndex().values()));
+    }
+  }
+
+  private static List<String> readSnapshot(TestNode member) throws Exception {
+    return Files.readAllLines(ratisLogFiles(member).lastSnapshot().orElseThrow());
+  }
+
+  @Test
   void memberFarBehindReceivesSnapshot() throws Exception {
     TestCluster cluster = new TestCluster(root, 90);
     for (int i = 0; i < 3; i++) {

@@ -9,6 +9,9 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Keeps every entry as text, and replies with the number of entries. */
 public final class RecordingStateMachine implements ReplicatedStateMachine {
+  /** The entry that a snapshot must follow. */
+  static final String NEEDS_SNAPSHOT = "needs a snapshot";
+
   private final ChangeSignal changeSignal;
   private final List<String> entries = new ArrayList<>();
   private final Map<Long, String> appliedByIndex = new HashMap<>();
@@ -36,6 +39,11 @@ public final class RecordingStateMachine implements ReplicatedStateMachine {
     }
     changeSignal.signal();
     return String.valueOf(entries().size()).getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public synchronized boolean needsSnapshot() {
+    return entries.get(entries.size() - 1).equals(NEEDS_SNAPSHOT);
   }
 
   @Override

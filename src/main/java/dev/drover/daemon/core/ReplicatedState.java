@@ -41,6 +41,9 @@ public final class ReplicatedState implements ReplicatedStateMachine {
   /** The state after entries that are not known to be committed; null if none are assumed. */
   private volatile @Nullable View assumed;
 
+  /** Whether the last applied entry has replaced an earlier configuration file. */
+  private boolean hasReplacedFile;
+
   /** Creates an empty state. */
   public ReplicatedState(ClusterStateMachine.ConfigurationReader reader, EntryListener listener) {
     this.stateMachine = new ClusterStateMachine(reader);
@@ -125,10 +128,23 @@ public final class ReplicatedState implements ReplicatedStateMachine {
       throw new UncheckedIOException("the log has an invalid entry at index " + index, e);
     }
     byte[] reply = MessageCodec.encode(stateMachine.apply(index, entry));
+    String formerFile = current.snapshot().configurationText();
+    hasReplacedFile =
+        !formerFile.isEmpty() && !formerFile.equals(stateMachine.snapshot().configurationText());
     ClusterState before = current.state();
     publish();
     listener.entryApplied(entry, before);
     return reply;
+  }
+
+  /**
+   * Requests a snapshot when the configuration file was replaced, so that no later start reads the
+   * former file. After a downgrade, that file may be invalid. In a snapshot, it would prevent the
+   * start. In the log, it would be rejected, and so would each edit that expects its index.
+   */
+  @Override
+  public boolean needsSnapshot() {
+    return hasReplacedFile;
   }
 
   @Override

@@ -15,10 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -38,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 public final class RatisStateMachine extends BaseStateMachine {
   /** A disk that takes longer has stalled, and the member must not be blocked with it. */
   private static final Duration MAX_WAIT_FOR_WRITES = Duration.ofSeconds(30);
+
+  /** Without this, Ratis ignores a request for a snapshot that closely follows another one. */
+  private static final long MIN_ENTRIES_PER_SNAPSHOT = 1;
 
   private final IndexedStateMachine stateMachine;
   private final RaftNode.Listener groupListener;
@@ -164,7 +169,26 @@ public final class RatisStateMachine extends BaseStateMachine {
       throw e;
     }
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+    if (stateMachine.needsSnapshotAt(entry.getIndex())) {
+      requestSnapshot(entry.getIndex());
+    }
     return CompletableFuture.completedFuture(Message.valueOf(ByteString.copyFrom(reply)));
+  }
+
+  /**
+   * Asks Ratis for a snapshot, without waiting. If that fails, the log still has the entry, and the
+   * next start applies it and asks again.
+   */
+  private void requestSnapshot(long index) {
+    SnapshotManagementRequest request =
+        SnapshotManagementRequest.newCreate(
+            ClientId.randomId(),
+            getId(),
+            getGroupId(),
+            index,
+            MAX_WAIT_FOR_WRITES.toMillis(),
+            MIN_ENTRIES_PER_SNAPSHOT);
+    var unused = getServer().thenCompose(server -> server.snapshotManagementAsync(request));
   }
 
   @Override
@@ -260,6 +284,10 @@ public final class RatisStateMachine extends BaseStateMachine {
     /** Checks that no entry after the index was applied. */
     synchronized boolean hasAppliedAtMost(long index) {
       return lastIndex <= index;
+    }
+
+    synchronized boolean needsSnapshotAt(long index) {
+      return index == lastIndex && stateMachine.needsSnapshot();
     }
 
     synchronized byte[] snapshot() {
