@@ -62,6 +62,7 @@ final class ModelNode implements RaftNode, GroupView {
 
   private final VirtualTime time;
   private final ReplicatedStateMachine stateMachine;
+  private boolean isSnapshotRequested;
   private final LogCopier copier;
   private final Listener listener;
   private final List<Runnable> syncsOfHungDisk = new ArrayList<>();
@@ -382,6 +383,7 @@ final class ModelNode implements RaftNode, GroupView {
       hasMajorityContact = true;
       byte[] content = log.get(++appliedIndex).content();
       byte[] reply = content == null ? new byte[0] : stateMachine.apply(appliedIndex, content);
+      isSnapshotRequested |= content != null && stateMachine.needsSnapshot();
       if (leadership != null) {
         leadership.applied(new AppendResult(appliedIndex, reply));
       }
@@ -389,8 +391,9 @@ final class ModelNode implements RaftNode, GroupView {
         listener.leaderChanged();
       }
     }
-    if (appliedIndex - log.snapshotIndex >= raft.entriesPerSnapshot
-        && appliedIndex <= log.syncedIndex) {
+    boolean isSnapshotDue = appliedIndex - log.snapshotIndex >= raft.entriesPerSnapshot;
+    if ((isSnapshotDue || isSnapshotRequested) && appliedIndex <= log.syncedIndex) {
+      isSnapshotRequested = false;
       log.snapshot = stateMachine.snapshot();
       log.snapshotIndex = appliedIndex;
     }
