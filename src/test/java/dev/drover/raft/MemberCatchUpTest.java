@@ -70,6 +70,29 @@ class MemberCatchUpTest {
     }
   }
 
+  @Test
+  void memberThatWasKilledBeforeItWroteAChecksumAppliesNoEntryTwice() throws Exception {
+    try (TestCluster cluster = TestCluster.of(root, 3)) {
+      cluster.createCluster();
+      TestNode leader = cluster.leader();
+      TestNode follower = cluster.followers().get(0);
+      String request = RecordingStateMachine.NEEDS_SNAPSHOT;
+      leader.appendAndWait("one");
+      leader.appendAndWait(request);
+      Waiting.await().ignoreExceptions().until(() -> readSnapshot(follower).contains(request));
+      follower.stop();
+      Path snapshot = ratisLogFiles(follower).lastSnapshot().orElseThrow();
+      Files.delete(snapshot.resolveSibling(snapshot.getFileName() + ".md5"));
+      leader.appendAndWait("two");
+
+      follower.open();
+
+      cluster.changeSignal.await(
+          "it has the last", () -> follower.stateMachine.entries().contains("two"));
+      assertEquals(List.of("one", request, "two"), follower.stateMachine.entries());
+    }
+  }
+
   private static List<String> readSnapshot(TestNode member) throws Exception {
     return Files.readAllLines(ratisLogFiles(member).lastSnapshot().orElseThrow());
   }

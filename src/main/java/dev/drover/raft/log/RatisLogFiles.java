@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.MD5FileUtil;
 
@@ -174,6 +176,14 @@ public final class RatisLogFiles {
       throw new DamagedLogException(file, "the snapshot does not match its checksum");
     }
     return true;
+  }
+
+  /** Stores the checksum of a snapshot on disk, and returns it. */
+  public static MD5Hash writeChecksum(Path snapshot) throws IOException {
+    MD5Hash checksum = MD5FileUtil.computeMd5ForFile(snapshot.toFile());
+    MD5FileUtil.saveMD5File(snapshot.toFile(), checksum);
+    DurableFiles.syncFolder(Objects.requireNonNull(snapshot.getParent()));
+    return checksum;
   }
 
   private static List<Path> listFiles(Path folder) throws IOException {

@@ -51,6 +51,8 @@ public final class RatisEngine implements RaftEngine {
     Optional<Path> snapshot = files(folder, complete.logIdentity()).lastSnapshot();
     if (snapshot.isPresent() && !RatisLogFiles.verifySnapshot(snapshot.get())) {
       requireReadable(snapshot.get(), dependencies);
+      // Otherwise Ratis would prefer an older snapshot, and apply the entries since then again.
+      RatisLogFiles.writeChecksum(snapshot.get());
     }
     try {
       return new RatisNode(dependencies, credentials, folder, complete, listener);

@@ -6,6 +6,8 @@ import dev.drover.raft.engine.RaftNode;
 import dev.drover.raft.log.InitialSnapshot;
 import dev.drover.raft.log.RatisLogFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
@@ -26,6 +29,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -33,7 +37,6 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
-import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the state machine to one Ratis group. */
@@ -52,6 +55,8 @@ public final class RatisStateMachine extends BaseStateMachine {
 
   private final SimpleStateMachineStorage snapshotStorage = new SimpleStateMachineStorage();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private final SnapshotRequester snapshotRequester =
+      new SnapshotRequester(this::requestSnapshot, this::latestSnapshotIndex);
   private volatile boolean hasMajorityContact;
   private volatile @Nullable RaftStorage raftStorage;
 
@@ -80,6 +85,7 @@ public final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public void close() {
+    snapshotRequester.close();
     closed.complete(null);
   }
 
@@ -106,8 +112,26 @@ public final class RatisStateMachine extends BaseStateMachine {
     } catch (IOException groupIsClosed) {
       // Nothing writes the log any more.
     }
+    syncReceivedSnapshot();
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
+  }
+
+  /** Ratis replaces the log by the leader's snapshot without syncing that file. */
+  private void syncReceivedSnapshot() {
+    try (Stream<Path> received = Files.walk(storageDirectory().getTmpDir().toPath())) {
+      for (Path path : received.toList()) {
+        try (FileChannel channel = FileChannel.open(path)) {
+          channel.force(true);
+        }
+      }
+    } catch (IOException | UncheckedIOException e) {
+      groupListener.failed(e);
+    }
+  }
+
+  private RaftStorageDirectory storageDirectory() {
+    return Objects.requireNonNull(raftStorage).getStorageDir();
   }
 
   @Override
@@ -115,6 +139,7 @@ public final class RatisStateMachine extends BaseStateMachine {
     getLifeCycle()
         .startAndTransition(
             () -> {
+              DurableFiles.syncFolder(storageDirectory().getRoot().toPath());
               snapshotStorage.loadLatestSnapshot();
               loadSnapshot();
             },
@@ -170,25 +195,26 @@ public final class RatisStateMachine extends BaseStateMachine {
     }
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
     if (stateMachine.needsSnapshotAt(entry.getIndex())) {
-      requestSnapshot(entry.getIndex());
+      snapshotRequester.require(entry.getIndex());
     }
     return CompletableFuture.completedFuture(Message.valueOf(ByteString.copyFrom(reply)));
   }
 
-  /**
-   * Asks Ratis for a snapshot, without waiting. If that fails, the log still has the entry, and the
-   * next start applies it and asks again.
-   */
-  private void requestSnapshot(long index) {
+  private long latestSnapshotIndex() {
+    SingleFileSnapshotInfo snapshot = snapshotStorage.getLatestSnapshot();
+    return snapshot == null ? RaftLog.INVALID_LOG_INDEX : snapshot.getIndex();
+  }
+
+  private void requestSnapshot() throws IOException {
     SnapshotManagementRequest request =
         SnapshotManagementRequest.newCreate(
             ClientId.randomId(),
             getId(),
             getGroupId(),
-            index,
+            /* callId= */ 0,
             MAX_WAIT_FOR_WRITES.toMillis(),
             MIN_ENTRIES_PER_SNAPSHOT);
-    var unused = getServer().thenCompose(server -> server.snapshotManagementAsync(request));
+    getServer().join().snapshotManagement(request);
   }
 
   @Override
@@ -240,7 +266,7 @@ public final class RatisStateMachine extends BaseStateMachine {
       throws IOException {
     Path file = storage.getSnapshotFile(appliedIndex.getTerm(), appliedIndex.getIndex()).toPath();
     DurableFiles.write(file, content);
-    MD5Hash checksum = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
+    MD5Hash checksum = RatisLogFiles.writeChecksum(file);
     storage.updateLatestSnapshot(
         new SingleFileSnapshotInfo(
             new FileInfo(file, checksum), appliedIndex.getTerm(), appliedIndex.getIndex()));

@@ -213,8 +213,10 @@ public final class RaftReplica implements AutoCloseable {
    */
   public CompletableFuture<AppendResult> appendInTerm(EpochAndTerm term, byte[] entry) {
     String self = replicaDependencies.self().name();
-    if (self.equals(leader()) && !isLeader(self, term)) {
-      return CompletableFuture.failedFuture(new NotLeaderAppendException(null));
+    if (!isLeader(self, term)) {
+      String leader = leader();
+      return CompletableFuture.failedFuture(
+          new NotLeaderAppendException(self.equals(leader) ? null : leader));
     }
     return append(entry);
   }
