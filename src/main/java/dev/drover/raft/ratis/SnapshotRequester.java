@@ -15,7 +15,8 @@ import java.util.function.LongSupplier;
  * disk fails.
  */
 final class SnapshotRequester implements AutoCloseable {
-  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+  /** Limits the snapshots while a script makes many changes. */
+  private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
 
   /** Port: requests one snapshot, and waits for the result. */
   @FunctionalInterface
@@ -57,14 +58,14 @@ final class SnapshotRequester implements AutoCloseable {
     } catch (IOException | RuntimeException failure) {
       // The log still has the entry, and the request is repeated.
     }
-    retryIfNeeded();
+    var unused =
+        thread.schedule(this::repeatIfNeeded, MIN_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private synchronized void retryIfNeeded() {
+  private synchronized void repeatIfNeeded() {
     isRequesting = snapshotIndex.getAsLong() < requiredIndex;
     if (isRequesting) {
-      var unused =
-          thread.schedule(this::sendRequest, RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+      thread.execute(this::sendRequest);
     }
   }
 
