@@ -1,5 +1,6 @@
 """The sections of `release` that run in the lab. Each returns a Markdown table."""
 import json
+import statistics
 import subprocess
 import time
 
@@ -67,7 +68,19 @@ def outages(scenarios, results, comparison):
     rounds = comparison.take_rounds(results, measure)
     lines = ((name, *comparison.cells(rounds, 0, lambda rows: rows[name]["outage_ms"])) for name in scenarios)
     problems = list_problems(row for releases in rounds for rows in releases.values() for row in rows.values())
-    return f"{table(('outage in ms, three nodes', *comparison.columns()), *lines)}\n{problems}"
+    times = table(("outage in ms, three nodes", *comparison.columns()), *lines)
+    if scenarios == ("cold",):
+        return f"{times}\n{problems}"
+    return f"{times}\n\n{idle_memory(rounds, scenarios[0], comparison)}\n{problems}"
+
+
+def idle_memory(rounds, scenario, comparison):
+    """Returns a table of the daemons' memory at the end of the quiet time."""
+    def cells(combine):
+        return comparison.cells(rounds, 0, lambda rows: combine(rows[scenario]["idle_megabytes"]))
+
+    return table(("private memory of an idle daemon, MB", *comparison.columns()),
+                 ("the largest of three members", *cells(max)), ("their mean", *cells(statistics.mean)))
 
 
 def database(name, results):

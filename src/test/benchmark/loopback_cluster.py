@@ -1,7 +1,6 @@
 """Runs the daemons of a small cluster on loopback."""
 import contextlib
 import os
-import re
 import subprocess
 import tempfile
 import time
@@ -75,11 +74,6 @@ class Cluster:
     def processor_seconds(self):
         fields = (Path(f"/proc/{daemon.pid}/stat").read_text().rsplit(")", 1)[1].split() for daemon in self.daemons)
         return sum(int(each[11]) + int(each[12]) for each in fields) / os.sysconf("SC_CLK_TCK")
-
-    def private_megabytes(self):
-        """Returns the anonymous memory of each daemon. Unchanged pages of files, such as the class archive, can be shared or dropped."""
-        summaries = (Path(f"/proc/{daemon.pid}/smaps_rollup").read_text() for daemon in self.daemons)
-        return [int(re.search(r"(?m)^Anonymous:\s*(\d+)", summary)[1]) / 1024 for summary in summaries]
 
     def stop(self):
         for daemon in self.daemons:

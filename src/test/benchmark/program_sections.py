@@ -5,7 +5,6 @@ import os
 import shutil
 import statistics
 import tempfile
-import time
 from pathlib import Path
 
 from loopback_cluster import clusters
@@ -112,20 +111,6 @@ def policy_apply(results, comparison):
 
     return comparison.table("seconds", "`drover policy apply` of one rule, on three members",
                             comparison.take(results, f"{results.runs}-runs", measure), 1)
-
-
-def memory(results, comparison):
-    """Measures new clusters of three members, which idle at the same time."""
-    def measure(number):
-        comparison.install()
-        with clusters(comparison.in_turn(number), 3) as running:
-            time.sleep(results.quiet_seconds)
-            return {name: cluster.private_megabytes() for name, cluster in running.items()}
-
-    rounds = [comparison.take(results, f"round-{number + 1}", lambda: measure(number)) for number in range(results.runs)]
-    return table(("private memory of an idle daemon, MB", *comparison.columns()),
-                 ("the largest of three members", *comparison.cells(rounds, 0, max)),
-                 ("their mean", *comparison.cells(rounds, 0, statistics.mean)))
 
 
 def time_first_build(release):
