@@ -1,9 +1,11 @@
 """The sections of `release` that measure single programs. Each returns a Markdown table."""
 import contextlib
+import itertools
 import json
 import os
 import shutil
 import statistics
+import sys
 import tempfile
 from pathlib import Path
 
@@ -17,6 +19,7 @@ ENABLE = ("resource enable web",)
 SIMULATE = (f"simulate {SCENARIO}",)
 COMMANDS = ("--version", "--help", *STATUS, "events", "node unstandby node1", *ENABLE, *SIMULATE)
 WARM_UP_ROUNDS = 2  # for the daemon and the file cache
+APPLY_ATTEMPTS = 4  # a leader of 0.4.0 can lose its members during a garbage collection
 
 
 def edited(file, text, old, new):
@@ -93,24 +96,39 @@ def rule(results, comparison):
 
 
 def policy_apply(results, comparison):
-    """Applies the policy of `drover policy init` to three members, each time with another score."""
-    def apply(cluster, score):
+    """Applies the policy of `drover policy init` to three members, each time with another score. Failed attempts are counted."""
+    scores = itertools.count(101)
+
+    def apply(cluster):
+        score = next(scores)
         policy = f"policy-{score}"
         cluster.drover("policy", "init", policy)
         file = cluster.work / policy / "3-score/fast-disk.drl"
         file.write_text(edited(file, file.read_text(), "Score(100)", f"Score({score})"))
-        seconds = elapsed(cluster.drover, "policy", "apply", policy)
-        cluster.await_quiet()
-        return seconds
+        try:
+            return elapsed(cluster.drover, "policy", "apply", policy)
+        finally:
+            cluster.await_quiet()
+
+    def apply_until_accepted(cluster):
+        for failures in range(APPLY_ATTEMPTS):
+            try:
+                return {"seconds": apply(cluster), "failures": failures}
+            except MeasurementError as failure:
+                print(f"release: {failure}", file=sys.stderr)
+        raise MeasurementError(f"`policy apply` of {cluster.release.name} failed {APPLY_ATTEMPTS} times in a row")
 
     def measure():
         comparison.install()
         with clusters(comparison.both, 3) as running:
-            return [{release.name: apply(running[release.name], 101 + number) for release in comparison.in_turn(number)}
+            return [{release.name: apply_until_accepted(running[release.name]) for release in comparison.in_turn(number)}
                     for number in range(results.runs)]
 
-    return comparison.table("seconds", "`drover policy apply` of one rule, on three members",
-                            comparison.take(results, f"{results.runs}-runs", measure), 1)
+    rounds = comparison.take(results, f"{results.runs}-runs", measure)
+    failed = (str(sum(each[release.name]["failures"] for each in rounds)) for release in comparison.both)
+    return table(("`drover policy apply` of one rule, on three members", *comparison.columns()),
+                 ("seconds", *comparison.cells(rounds, 1, lambda attempt: attempt["seconds"])),
+                 ("failed attempts, which are not timed", *failed, ""))
 
 
 def time_first_build(release):
