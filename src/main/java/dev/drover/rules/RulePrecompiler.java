@@ -22,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +66,9 @@ public final class RulePrecompiler {
     List<String> models = List.of();
     Set<String> classNames = Set.of();
     Map<String, List<String>> ruleNames = new TreeMap<>();
+    Future<byte[]> outlines = null;
     if (folder != null) {
+      outlines = inBackground(() -> PackagedOutlines.encode(folder));
       CompiledRules compiled = compile(folder);
       models = compiled.modelClasses();
       classNames = compiled.classes().keySet();
@@ -84,11 +89,11 @@ public final class RulePrecompiler {
     Files.createDirectories(listFile.getParent());
     Path outlineFile = classes.resolve(PackagedOutlines.RESOURCE);
     Path sourceFile = classes.resolve(PrecompiledRules.SOURCE_RESOURCE);
-    if (folder == null || models.isEmpty()) {
+    if (folder == null || outlines == null || models.isEmpty()) {
       Files.deleteIfExists(outlineFile);
       Files.deleteIfExists(sourceFile);
     } else {
-      Files.write(outlineFile, PackagedOutlines.encode(folder));
+      Files.write(outlineFile, outlines.get());
       Files.write(sourceFile, folder.toBytes());
     }
     Files.writeString(classListFile, String.join("\n", classNames));
@@ -97,6 +102,13 @@ public final class RulePrecompiler {
         new PrecompiledRules(
                 compatibilityHash, rulesHash, PrecompiledRules.encode(ruleNames), models)
             .toText());
+  }
+
+  /** Lets another core do some work while the rules are compiled. */
+  private static <T> Future<T> inBackground(Callable<T> work) {
+    FutureTask<T> task = new FutureTask<>(work);
+    new Thread(task, "precompiler").start();
+    return task;
   }
 
   /**
