@@ -155,7 +155,8 @@ final class ActionStarter {
     Optional<OperationAssignment> assignment =
         operationTracker.assignOperation(action, withDigest, call, transition.token);
     if (assignment.isPresent()) {
-      current.addEvent(EventLine.operationRequested(operation, action.reason(), transition.token));
+      String reason = transition.stopReasons.reasonFor(action);
+      current.addEvent(EventLine.operationRequested(operation, reason, transition.token));
       OperationHistoryWriter.recordStart(
           status.node(operation.node(), operation.remoteNode()),
           operation.entry(),

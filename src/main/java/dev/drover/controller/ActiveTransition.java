@@ -24,6 +24,7 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.StopReasons;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NotificationRound;
@@ -59,6 +60,7 @@ final class ActiveTransition {
 
   final LeaderToken token;
   final ActionRecorder recorder;
+  final StopReasons stopReasons;
   final PlannedNotifications notifications;
   final PlanBasis basis;
   private final ExecutableDecision decision;
@@ -94,6 +96,7 @@ final class ActiveTransition {
     arriving = MigrationTargets.arriving(state);
     basis = new PlanBasis(state, decision);
     recorder = new ActionRecorder(decision.decision());
+    stopReasons = new StopReasons(decision.decision().assessment());
     notifications =
         new PlannedNotifications(decision.decision(), recorder.names(), token.logText());
     agentCalls = new HashMap<>(decision.agentCalls());

@@ -13,6 +13,7 @@ import dev.drover.daemon.messaging.NodeTransport;
 import dev.drover.daemon.messaging.NodeTransport.SiteAdmission;
 import dev.drover.daemon.metrics.MonitoringServer;
 import dev.drover.daemon.rules.PlannerLoader;
+import dev.drover.transport.SocketAddresses;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -130,7 +131,7 @@ public final class MemberDaemon implements Daemon {
     Map<Address, IOException> problems = new LinkedHashMap<>();
     for (Address address : addresses) {
       try {
-        daemonLogger.log("listening at " + listener.listen(address));
+        daemonLogger.log("listening at " + SocketAddresses.format(listener.listen(address)));
       } catch (IOException e) {
         problems.put(address, e);
       }

@@ -7,6 +7,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.PlannedChange;
 import dev.drover.model.plan.PlannedChange.NodeChange;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
+import dev.drover.model.plan.StopReasons;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.transport.peer.PeerIdentity;
 import java.time.Instant;
@@ -89,6 +90,7 @@ public record RecordingSummary(
         token == null ? null : token.logText(),
         changes.stream()
             .limit(MAX_LISTED)
+            .map(new StopReasons(decision.assessment())::explain)
             .map(
                 change -> {
                   String reason = change.reason();

@@ -116,7 +116,7 @@ public final class ClusterStateMachine {
       return EntryResult.rejected(index, String.valueOf(invalid.getMessage()));
     }
     fileConfiguration = configuration;
-    String event = "%s: applied the configuration `%s`".formatted(change.author(), change.name());
+    String event = change.author() + ": " + describe(change);
     replaceSnapshot(
         snapshot.withConfiguration(
             index,
@@ -131,6 +131,14 @@ public final class ClusterStateMachine {
           index, new LogEntry.OverrideChange(change.removals(), change.author(), change.time()));
     }
     return EntryResult.applied(index);
+  }
+
+  /** Omits the file names that commands use for their edits, because no such file need exist. */
+  private static String describe(LogEntry.ConfigurationChange change) {
+    return switch (change.name()) {
+      case "cluster.yaml", "cluster.xml" -> "changed the configuration";
+      default -> "applied the configuration `%s`".formatted(change.name());
+    };
   }
 
   private EntryResult applyRules(long index, LogEntry.RulesChange change) {

@@ -63,7 +63,8 @@ public final class ConnectionAcceptor implements AutoCloseable {
         (reserved == null ? bootstrap.bind(configuredAddress) : bootstrap.register())
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      throw new IOException("cannot listen at `" + configuredAddress + "`", bound.cause());
+      throw new IOException(
+          "cannot listen at `" + SocketAddresses.format(configuredAddress) + "`", bound.cause());
     }
     this.serverChannel = bound.channel();
   }
@@ -78,7 +79,7 @@ public final class ConnectionAcceptor implements AutoCloseable {
       connectionListener.connectFailed(
           new Disconnection(
               DisconnectReason.TOO_MANY_CONNECTIONS,
-              String.valueOf(channel.remoteAddress()),
+              SocketAddresses.format(channel.remoteAddress()),
               null,
               limits.get().maxUnauthenticatedPerHost()
                   + " unauthenticated connections from this host: limit reached"));

@@ -203,7 +203,7 @@ final class ConnectionChannelHandler extends SimpleChannelInboundHandler<Frame> 
       ChannelHandlerContext context, DisconnectReason reason, String detail) {
     PeerIdentity peer = connection == null ? null : connection.peer();
     return new Disconnection(
-        reason, String.valueOf(context.channel().remoteAddress()), peer, detail);
+        reason, SocketAddresses.format(context.channel().remoteAddress()), peer, detail);
   }
 
   @Override

@@ -90,7 +90,7 @@ public final class Dialer implements AutoCloseable {
               scheduleReconnect();
               connectionListener.connectFailed(
                   new Disconnection(
-                      DisconnectReason.UNREACHABLE, address.toString(), null, detail));
+                      DisconnectReason.UNREACHABLE, SocketAddresses.format(address), null, detail));
             }
           });
     }

@@ -75,9 +75,10 @@ class ConnectionFactoryTest {
     assertEquals(
         DisconnectReason.CLOSED_BY_REMOTE,
         RecordingConnectionListener.awaitNext(bobListener.disconnections).reason());
-    assertEquals(
-        DisconnectReason.UNREACHABLE,
-        RecordingConnectionListener.awaitNext(bobListener.disconnections).reason());
+    Disconnection refused = RecordingConnectionListener.awaitNext(bobListener.disconnections);
+    assertEquals(DisconnectReason.UNREACHABLE, refused.reason());
+    assertEquals(address.getHostString() + ":" + address.getPort(), refused.remoteAddress());
+    assertTrue(refused.detail().endsWith("Connection refused"), refused::detail);
     try (ConnectionAcceptor reopenedAcceptor = listen(address.getPort(), aliceListener)) {
       Connection connection = RecordingConnectionListener.awaitNext(bobListener.opened);
       dialer.close();

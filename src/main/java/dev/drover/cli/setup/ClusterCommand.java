@@ -251,6 +251,12 @@ public final class ClusterCommand extends CommandWithSubcommands {
                     INSTALLATION_FOLDER));
       }
       text.append(
+          "%nThen start the daemon on each member and witness (as root):%n  systemctl enable --now drover%n"
+              .formatted());
+      if (clusterNodes.nodes().stream().anyMatch(node -> node.role() == PeerRole.WORKER)) {
+        text.append("Start worker nodes as docs/worker-nodes.md describes.%n".formatted());
+      }
+      text.append(
           "%nCommands then work on members and witnesses. Other machines need the directory `%s`.%n"
               .formatted(NewClusterNodes.OPERATOR));
       text.append(

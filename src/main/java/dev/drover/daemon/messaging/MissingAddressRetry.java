@@ -2,6 +2,7 @@ package dev.drover.daemon.messaging;
 
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.executor.process.TaskTimer;
+import dev.drover.transport.SocketAddresses;
 import dev.drover.transport.peer.Address;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -67,7 +68,8 @@ public final class MissingAddressRetry {
   private void listen(Address address, Duration pause) {
     try {
       daemonLogger.log(
-          "listening at %s: this link works from now on".formatted(listener.listen(address)));
+          "listening at %s: this link works from now on"
+              .formatted(SocketAddresses.format(listener.listen(address))));
       missing.remove(address);
       showMissing();
     } catch (IOException stillMissing) {

@@ -128,10 +128,10 @@ public final class ClusterStatusReport {
     BulletList out = new BulletList().startSection("Cluster Summary");
     String leader = data.leader() == null ? "none" : data.leader();
     out.addItem(
-        "Leader: %s - partition %s quorum (%d of %s)"
+        "Leader: %s - partition %s (%d of %s)"
             .formatted(
                 leader,
-                assessment.quorate() ? "with" : "WITHOUT",
+                quorumText(),
                 data.votes().present(),
                 Prose.count(data.votes().expected(), "vote")));
     out.addItem("Last updated: " + AssessmentReport.date(data.updated()));
@@ -147,6 +147,15 @@ public final class ClusterStatusReport {
       out.addItem("Nodes and resources: unknown until there is a leader");
     }
     text.append(out);
+  }
+
+  private String quorumText() {
+    if (data.assessment().quorate()) {
+      return "with quorum";
+    }
+    boolean lacksOnlyLeader =
+        data.leader() == null && data.votes().present() >= data.votes().majority();
+    return lacksOnlyLeader ? "WITHOUT quorum until a leader is elected" : "WITHOUT quorum";
   }
 
   private static String instanceText(ResourceInstanceTotals count) {

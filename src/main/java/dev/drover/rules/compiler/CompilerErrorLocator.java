@@ -1,7 +1,6 @@
 package dev.drover.rules.compiler;
 
 import com.github.javaparser.JavaParser;
-import com.github.javaparser.TokenRange;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -41,6 +40,10 @@ final class CompilerErrorLocator {
 
   private static final Pattern UNRESOLVED_TYPE =
       Pattern.compile("(\\w+) cannot be resolved to a type");
+
+  private static final String MISSING_TOKEN = "Syntax error, insert";
+
+  private static final Pattern NEXT_TOKEN_IN_LINE = Pattern.compile("\\h*([\\w$]+|\\S)");
 
   private final RuleFolder folder;
   private final RuleCatalogue catalogue;
@@ -115,13 +118,21 @@ final class CompilerErrorLocator {
 
   /** Splits the message about a conclusion, which has a line for each error. */
   private Stream<String> splitMessage(KnowledgeBuilderResult error) {
-    return error instanceof RuleBuildError
-        ? error
+    if (!(error instanceof RuleBuildError)) {
+      return Stream.of(error.getMessage());
+    }
+    List<String> lines =
+        error
             .getMessage()
             .lines()
             .filter(
                 line -> !REPEATED_IMPORT_ERRORS.matcher(line).find() && !missesDeclaredFact(line))
-        : Stream.of(error.getMessage());
+            .toList();
+    // Only the position of the first syntax error is known.
+    String firstSyntaxError =
+        lines.stream().filter(line -> line.contains("Syntax error")).findFirst().orElse("");
+    return lines.stream()
+        .filter(line -> !line.contains(MISSING_TOKEN) || line.equals(firstSyntaxError));
   }
 
   /** The older compiler does not find declared facts in conclusions, although they are correct. */
@@ -162,6 +173,12 @@ final class CompilerErrorLocator {
       if (error instanceof RuleBuildError) {
         from += Math.max(0, ruleText(source, from).indexOf("then"));
         line = source.line(from);
+        if (message.contains(MISSING_TOKEN)) {
+          Optional<Integer> gap = findEndOfValidCode(file, source, from);
+          if (gap.isPresent()) {
+            return toMissingTokenProblem(explanation, file, source, gap.get(), rule);
+          }
+        }
         if (message.contains("Syntax error on") && !explanation.found().equals("then")) {
           from = skipValidLines(file, source, from);
           line = source.line(from);
@@ -198,17 +215,49 @@ final class CompilerErrorLocator {
 
   /** Returns the offset of the last valid token's line in a conclusion with a syntax error. */
   private static int skipValidLines(RuleFile file, RuleSourceText source, int then) {
+    return findEndOfValidCode(file, source, then)
+        .map(end -> Math.max(then, source.offset(source.line(end))))
+        .orElse(then);
+  }
+
+  /** Returns the offset behind the last valid token in a conclusion with a syntax error. */
+  private static Optional<Integer> findEndOfValidCode(
+      RuleFile file, RuleSourceText source, int then) {
     String conclusion =
         file.text()
             .substring(then, source.endOfRule(then))
-            .replaceFirst("\\Athen", "{")
+            .replaceFirst("\\Athen", "   {")
             .replaceFirst("end\\z", "}");
+    String atSamePosition =
+        "\n".repeat(source.line(then) - 1) + " ".repeat(source.column(then) - 1) + conclusion;
     return new JavaParser()
-        .parseBlock(conclusion).getProblems().stream()
-            .flatMap(problem -> problem.getLocation().flatMap(TokenRange::toRange).stream())
+        .parseBlock(atSamePosition).getProblems().stream()
+            .flatMap(problem -> problem.getLocation().stream())
+            .flatMap(tokens -> tokens.getBegin().getRange().stream())
             .findFirst()
-            .map(range -> Math.max(then, source.offset(source.line(then) + range.begin.line - 1)))
-            .orElse(then);
+            .map(range -> source.offset(range.end.line) + range.end.column);
+  }
+
+  /** Reports the text at the offset where a token is missing. */
+  private static RankedProblem toMissingTokenProblem(
+      CompilerErrorExplanation explanation,
+      RuleFile file,
+      RuleSourceText source,
+      int gap,
+      @Nullable String rule) {
+    Matcher next =
+        NEXT_TOKEN_IN_LINE.matcher(RuleSourceText.blankComments(file.text()).substring(gap));
+    String found = next.lookingAt() ? next.group(1) : "end of line";
+    return new RankedProblem(
+        explanation.rank(),
+        new RuleProblem(
+            file.displayPath(),
+            source.line(gap),
+            source.column(gap),
+            rule,
+            found,
+            explanation.expected(),
+            explanation.suggestion()));
   }
 
   private static String ruleText(RuleSourceText source, int start) {

@@ -1,6 +1,7 @@
 package dev.drover.scheduler.actions;
 
 import dev.drover.model.fact.Cause;
+import dev.drover.model.plan.StopReasons;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Words the reasons that reports give for actions. Scenarios of users may quote them. */
 final class ActionReasons {
-  static final String NO_NODE = "node availability";
+  static final String NO_NODE = StopReasons.NO_NODE;
   static final String MULTIPLY_ACTIVE = "being multiply active";
   static final String CHANGED_DEFINITION = "resource definition change";
 

@@ -1,5 +1,6 @@
 package dev.drover.transport.http;
 
+import dev.drover.transport.SocketAddresses;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -81,7 +82,9 @@ final class AddressRace {
       onConnected.accept(connection.channel());
       return;
     }
-    errors.add(Objects.requireNonNullElse(connection.cause().getMessage(), "cannot connect"));
+    String error = Objects.requireNonNullElse(connection.cause().getMessage(), "cannot connect");
+    InetSocketAddress address = addresses.get(attempts.indexOf(connection.channel()));
+    errors.add(SocketAddresses.reformatIn(error, address));
     if (errors.size() == addresses.size()) {
       onFailed.accept(
           new CheckFailure(errors.get(0), String.join("; ", errors.subList(1, errors.size()))));

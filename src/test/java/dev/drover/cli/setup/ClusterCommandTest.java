@@ -222,6 +222,10 @@ class ClusterCommandTest extends ClusterCommandTestBase {
           scp -rp DIR/carol root@[::1]:/etc/drover
           scp -rp DIR/box root@box.example:/etc/drover
 
+        Then start the daemon on each member and witness (as root):
+          systemctl enable --now drover
+        Start worker nodes as docs/worker-nodes.md describes.
+
         Commands then work on members and witnesses. Other machines need the directory `operator`.
 
         The certificates expire in 30 days. Renew them before that:

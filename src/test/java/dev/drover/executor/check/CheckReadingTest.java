@@ -210,7 +210,7 @@ class CheckReadingTest {
     try (Socket idle = new Socket()) {
       idle.bind(new InetSocketAddress("127.0.0.1", 0));
       assertThat(take("tcp", "127.0.0.1:" + idle.getLocalPort()).join())
-          .contains("Connection refused");
+          .contains("Connection refused: 127.0.0.1:");
     }
   }
 

@@ -49,10 +49,23 @@ class RuleProblemTest {
         "insertLogical(dev.drover.model.fact.Standby.afterFailur($n)); | 6:47: found `afterFailur`, expected a field or method of `Standby` | did you mean `afterFailure`?",
         "insertLogical(new Isolate($n, 1 + 30m)); | 6:37: found `30m`, expected a number without a unit | convert it to the unit of the field, such as `30 * 60` for 30 minutes in seconds",
         "insertLogical(new Usable($n))); | 6:31: found `)`, expected valid Java in the conclusion |",
-        "insertLogical(new Usable($n))   | 5:1: found `then`, expected `;` in the conclusion |",
+        "insertLogical(new Usable($n))   | 6:32: found `end of line`, expected `;` in the conclusion |",
+        "insertLogical(new Usable($n);   | 6:31: found `;`, expected `)` in the conclusion |",
       })
   void reportsPositionOfWrongConclusion(String then, String problem, String suggestion) {
     assertProblem(CONDITION, "  " + then, problem, suggestion);
+  }
+
+  @Test
+  void reportsFirstMissingTokenAtItsLine() {
+    String then =
+        """
+        insertLogical(new Usable($n)); // (
+        insertLogical(new Isolate($n + ")",
+        \tMath.max(1, 2));
+        insertLogical(new Usable($n))
+        """;
+    assertProblem(CONDITION, then, "8:17: found `;`, expected `)` in the conclusion", null);
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.drover.model.plan.PlannedChange.NodeChange;
 import dev.drover.model.plan.PlannedChange.NodeChangeKind;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.StopReasons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -46,6 +47,7 @@ public final class ChangeReport {
   /** Writes the changes of a decision and its warnings; says so if there is no change. */
   public static String withWarnings(Decision decision) {
     List<PlannedChange> changes = new ArrayList<>(ChangeSummary.of(decision));
+    changes.replaceAll(new StopReasons(decision.assessment())::explain);
     decision
         .assessment()
         .primitives()

@@ -92,7 +92,7 @@ class CombinedChangesTest {
     assertThat(new ConfigurationChange(store, Mode.PLAIN).run(standby).isApplied()).isTrue();
     assertThat(store.read().text()).contains("standby");
     assertThat(store.overrides()).isEmpty();
-    assertThat(countEntries("applied the configuration|no longer overridden")).isEqualTo(forFile);
+    assertThat(countEntries("changed the configuration|no longer overridden")).isEqualTo(forFile);
   }
 
   @Test

@@ -48,9 +48,7 @@ class PolicyDeploymentTest {
       cluster.succeed("amend", MAINTENANCE);
       cluster.awaitIdle();
       cluster.assertLogged(
-          "applied the configuration `cluster.yaml`",
-          "applied custom rules",
-          "`maintenance` of n1 is `true`");
+          "changed the configuration", "applied custom rules", "`maintenance` of n1 is `true`");
       cluster.machine("n1").shutDown();
       cluster.await("the daemon has exited", () -> cluster.machine("n1").process() == null);
       cluster.runFor(Duration.ofSeconds(5));
