@@ -1,5 +1,7 @@
-# A fresh Debian 12 for machines of the lab: sourced by `fresh-debian` and `ansible`, outside the lab, because it needs the network.
+# A fresh Debian for machines of the lab: sourced by `fresh-debian` and `ansible`, outside the lab, because it needs the network.
 # shellcheck shell=bash
+
+DEBIAN_SUITE=bookworm
 
 # Prints what is missing to create a Debian, or nothing.
 missing_for_debian() {
@@ -9,7 +11,7 @@ missing_for_debian() {
 # fresh_debian PACKAGE: creates a Debian with a systemd, an SSH server and all archives that `apt-get install` needs for this
 # package, and prints its folder. It is kept for a week, unless the package needs others by then.
 fresh_debian() {
-  local cache=${XDG_CACHE_HOME:-$HOME/.cache}/drover-lab needs
+  local cache=${XDG_CACHE_HOME:-$HOME/.cache}/drover-lab/$DEBIAN_SUITE needs
   needs=$(dpkg-deb --field "$1" Depends Recommends)
   [ -n "$(find "$cache/debian/needs" -mtime -7 2>/dev/null)" ] && [ "$(<"$cache/debian/needs")" = "$needs" ] || {
     rm -rf "$cache/debian" "$cache/part"
@@ -32,7 +34,7 @@ create_debian() (
   mirror=${DEBIAN_MIRROR:-$(apt-get indextargets --format '$(REPO_URI)' | head -n 1)}
   debootstrap --variant=minbase --cache-dir="$2" \
     --include=dbus,iproute2,openssh-client,openssh-server,procps,python3-minimal,systemd-sysv \
-    bookworm "$root" "${mirror:-http://deb.debian.org/debian}"
+    "$DEBIAN_SUITE" "$root" "${mirror:-http://deb.debian.org/debian}"
   cp /etc/apt/apt.conf.d/*prox* "$root/etc/apt/apt.conf.d/" 2>/dev/null || true
   cp /etc/resolv.conf "$root/etc/"
   # makes the installation faster
