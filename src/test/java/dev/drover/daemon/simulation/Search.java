@@ -59,7 +59,10 @@ public final class Search implements Callable<Integer> {
       paramLabel = "NAME",
       converter = MixConverter.class,
       description =
-          "Add to the stories: `remote` for remote and guest nodes, `members` for changes of nodes, `checks` for health checks and role commands, `twice` for pairs without fencing.")
+          "Add to the stories: `remote` for remote and guest nodes, `members` for changes of nodes,"
+              + " `checks` for health checks and role commands, `twice` for pairs without fencing,"
+              + " `fencing` for faults of devices, `foreign` for starts from outside the cluster,"
+              + " `warm` for the warm-up, `patience` for a long node timeout.")
   Set<Mix> mixes = EnumSet.noneOf(Mix.class);
 
   @Option(names = "--trace", description = "Print the log of all machines.")
