@@ -50,6 +50,10 @@ public final class ClusterStore implements ConfigurationStore {
     isForced = acceptsMissingAgents;
   }
 
+  Polling.Timer timer() {
+    return session.timer();
+  }
+
   @Override
   public ConfigurationText read() throws IOException {
     shown = ShownConfiguration.read(session);

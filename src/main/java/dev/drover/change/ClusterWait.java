@@ -47,7 +47,7 @@ public final class ClusterWait {
    */
   public boolean awaitCompletion(ConfigurationText configuration, Duration timeout)
       throws IOException, InputException {
-    return Polling.await(timeout, () -> isCompleted(configuration));
+    return Polling.await(store.timer(), timeout, () -> isCompleted(configuration));
   }
 
   private boolean isCompleted(ConfigurationText configuration) throws InputException {

@@ -85,7 +85,8 @@ public final class Switchover {
     InterruptionNotice.set(
         "the cluster completes the switchover by itself, and leaves no constraint%nhint: see `drover status`, or cancel it with `drover resource clear %s`"
             .formatted(ShellCommand.quote(report.id().resource())));
-    if (!Polling.await(request.timeout().plus(GRACE_PERIOD), () -> hasEnded(onProgress))) {
+    if (!Polling.await(
+        store.timer(), request.timeout().plus(GRACE_PERIOD), () -> hasEnded(onProgress))) {
       progress =
           new SwitchoverProgress(
               Stage.TIMED_OUT,

@@ -1,6 +1,7 @@
 package dev.drover.cli;
 
 import dev.drover.change.InterruptionNotice;
+import dev.drover.cli.common.ClusterAccessBinding;
 import dev.drover.cli.common.ColorWriter;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.SchedulerLoader;
@@ -37,6 +38,7 @@ import dev.drover.cli.status.MinimalStatusClient;
 import dev.drover.cli.status.QuorumCommand;
 import dev.drover.cli.status.StatusCommand;
 import dev.drover.cli.watch.WatchingStrategy;
+import dev.drover.client.ClusterAccess;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
 import dev.drover.protocol.MessageCodec;
@@ -189,17 +191,25 @@ public final class Drover implements Runnable {
   }
 
   /** Runs one command, and returns its exit code. */
-  public static int run(PrintWriter out, PrintWriter err, String... givenArgs) {
+  public static int run(PrintWriter out, PrintWriter err, String... args) {
+    return run(ClusterAccess.NETWORK, out, err, args);
+  }
+
+  /** Runs one command that reaches its cluster in a given way, and returns its exit code. */
+  public static int run(
+      ClusterAccess access, PrintWriter out, PrintWriter err, String... givenArgs) {
     boolean isSimulation = givenArgs.length > 0 && givenArgs[0].equals("simulate");
     String[] args = isSimulation ? givenArgs : PacemakerArguments.normalize(givenArgs);
     Class<?> named = args.length == 0 ? null : findCommand(args[0]);
     boolean showsHelp = Stream.of(args).anyMatch(HELP_OPTIONS::contains);
     if (named != null && !showsHelp) {
       CommandLine branch = CommandBranch.create(named, List.of(args).subList(1, args.length));
+      ClusterAccessBinding.bind(branch, access);
       return execute(branch.setCommandName("drover " + args[0]), out, err, args, 1);
     }
     boolean needsOutline = named != null || (showsHelp && args.length == 1);
     CommandLine command = needsOutline ? outline(named) : new CommandLine(new Drover());
+    ClusterAccessBinding.bind(command, access);
     return execute(command, out, err, args, 0);
   }
 
@@ -212,12 +222,15 @@ public final class Drover implements Runnable {
       CommandLine command, PrintWriter out, PrintWriter err, String[] args, int skipped) {
     boolean isSimulation = args.length > 0 && args[0].equals("simulate");
     JsonEnvelope.addOption(command);
+    WatchingStrategy.Program repetition =
+        (nextOut, nextErr, words) ->
+            run(ClusterAccessBinding.find(command), nextOut, nextErr, words);
     command
         .setOut(out)
         .setErr(err)
         .setColorScheme(
             Help.defaultColorScheme(out instanceof ColorWriter ? Help.Ansi.ON : Help.Ansi.OFF))
-        .setExecutionStrategy(new WatchingStrategy(Drover::run, List.of(args).subList(0, skipped)))
+        .setExecutionStrategy(new WatchingStrategy(repetition, List.of(args).subList(0, skipped)))
         .setExecutionExceptionHandler(new ErrorReporter(args))
         .setParameterExceptionHandler(
             (error, parsedArgs) -> ErrorReporter.reportUsageError(error, args))

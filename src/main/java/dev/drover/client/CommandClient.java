@@ -3,6 +3,7 @@ package dev.drover.client;
 import dev.drover.change.ClusterSession;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.InterruptionNotice;
+import dev.drover.change.Polling;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.socket.CommandSocket;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends an operator's command to the first member that answers. */
 public final class CommandClient {
+  private final ClusterAccess access;
   private final SiteConfiguration site;
   private final @Nullable CommandSocket socket;
   private final Consumer<NodeList> onLaterNodes;
@@ -28,22 +30,31 @@ public final class CommandClient {
    *     may use
    */
   public CommandClient(SiteConfiguration site) {
-    this(site, null);
+    this(ClusterAccess.NETWORK, site);
+  }
+
+  /** Creates a client that reaches the members in a given way. */
+  public CommandClient(ClusterAccess access, SiteConfiguration site) {
+    this(access, site, null, nodes -> {});
   }
 
   /** Creates a client that prefers the daemon of this machine, if it has a socket. */
   public CommandClient(SiteConfiguration site, @Nullable CommandSocket socket) {
-    this(site, socket, nodes -> {});
+    this(ClusterAccess.NETWORK, site, socket, nodes -> {});
   }
 
   /** Creates a client that reports a list of nodes if it is later than that of its site file. */
   public CommandClient(
-      SiteConfiguration site, @Nullable CommandSocket socket, Consumer<NodeList> onLaterNodes) {
+      ClusterAccess access,
+      SiteConfiguration site,
+      @Nullable CommandSocket socket,
+      Consumer<NodeList> onLaterNodes) {
     this.onLaterNodes = onLaterNodes;
     if (site.role() != PeerRole.OPERATOR) {
       throw new IllegalArgumentException(
           "the role `" + site.role().text() + "`: expected `operator`");
     }
+    this.access = access;
     this.site = site;
     this.socket = socket;
   }
@@ -79,7 +90,7 @@ public final class CommandClient {
    * @throws IOException if the certificate cannot be read
    */
   public CommandSession open() throws IOException {
-    return new CommandSession(site, localRoute(), onLaterNodes);
+    return new CommandSession(access, site, localRoute(), onLaterNodes);
   }
 
   /**
@@ -122,19 +133,24 @@ public final class CommandClient {
    * the operator, and otherwise over the network. Thread-safe.
    */
   public static final class CommandSession implements ClusterSession {
+    private final ClusterAccess access;
     private final SiteConfiguration site;
     private final @Nullable LocalRoute route;
     private final Consumer<NodeList> onLaterNodes;
-    private @Nullable NetworkSession network;
+    private ClusterAccess.@Nullable Channel network;
 
     private CommandSession(
-        SiteConfiguration site, @Nullable LocalRoute route, Consumer<NodeList> onLaterNodes)
+        ClusterAccess access,
+        SiteConfiguration site,
+        @Nullable LocalRoute route,
+        Consumer<NodeList> onLaterNodes)
         throws IOException {
       this.onLaterNodes = onLaterNodes;
+      this.access = access;
       this.site = site;
       this.route = route;
       // The network reports unreadable credentials at once, before a command could be retried.
-      this.network = route == null ? new NetworkSession(site) : null;
+      this.network = route == null ? access.connect(site) : null;
     }
 
     /**
@@ -176,9 +192,14 @@ public final class CommandClient {
       return response;
     }
 
-    private synchronized NetworkSession network() throws IOException {
+    @Override
+    public Polling.Timer timer() {
+      return access.timer();
+    }
+
+    private synchronized ClusterAccess.Channel network() throws IOException {
       if (network == null) {
-        network = new NetworkSession(site);
+        network = access.connect(site);
       }
       return network;
     }

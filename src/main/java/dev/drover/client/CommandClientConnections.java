@@ -31,12 +31,17 @@ final class CommandClientConnections implements ConnectionListener {
   /**
    * Returns the oldest open connection, and waits until there is one.
    *
+   * @param addressCount how many addresses are being dialed
+   * @param timeout how long to wait if an attempt has failed at each address
+   * @param firstAttemptTimeout how long to wait otherwise, because a handshake is still in progress
    * @throws IOException if there is none in time
    */
-  synchronized Connection awaitConnection(Duration timeout) throws IOException {
-    long end = System.nanoTime() + timeout.toNanos();
+  synchronized Connection awaitConnection(
+      int addressCount, Duration timeout, Duration firstAttemptTimeout) throws IOException {
+    long start = System.nanoTime();
     while (connections.isEmpty()) {
-      long left = (end - System.nanoTime()) / 1_000_000;
+      Duration limit = connectProblems.size() < addressCount ? firstAttemptTimeout : timeout;
+      long left = limit.minusNanos(System.nanoTime() - start).toMillis();
       if (left <= 0) {
         throw new IOException(
             NO_MEMBER_RESPONDS
@@ -130,5 +135,6 @@ final class CommandClientConnections implements ConnectionListener {
     connectProblems.put(
         disconnection.remoteAddress(),
         disconnection.remoteAddress() + ": " + disconnection.detail());
+    notifyAll();
   }
 }

@@ -26,10 +26,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeoutException;
 
 /** Sends commands over TLS connections to all members, which stay open. Thread-safe. */
-final class NetworkSession implements AutoCloseable {
+final class NetworkSession implements ClusterAccess.Channel {
   private static final Duration FIRST_RETRY = Duration.ofMillis(200);
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Exceeds the timeout of a handshake, which a new process on a busy machine may nearly need. */
+  private static final Duration FIRST_ATTEMPT_TIMEOUT = Duration.ofSeconds(15);
 
   private final SiteConfiguration site;
   private final CommandClientConnections connections = new CommandClientConnections();
@@ -67,10 +70,11 @@ final class NetworkSession implements AutoCloseable {
     }
   }
 
-  /** Sends a verb with its arguments, and returns the response as it arrives. */
-  ClusterMessage.CommandResponse send(String verb, Map<String, String> arguments, Duration timeout)
-      throws IOException {
-    Connection connection = connections.awaitConnection(CONNECT_TIMEOUT);
+  @Override
+  public ClusterMessage.CommandResponse send(
+      String verb, Map<String, String> arguments, Duration timeout) throws IOException {
+    Connection connection =
+        connections.awaitConnection(dialers.size(), CONNECT_TIMEOUT, FIRST_ATTEMPT_TIMEOUT);
     CompletableFuture<ClusterMessage.CommandResponse> response = new CompletableFuture<>();
     long number = connections.register(connection, response);
     try {
@@ -86,7 +90,6 @@ final class NetworkSession implements AutoCloseable {
     }
   }
 
-  /** Closes the connections. Commands without a response fail. */
   @Override
   public void close() {
     dialers.forEach(Dialer::close);

@@ -52,13 +52,15 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
    * @param masksSecrets whether to ask for masked recordings; the role {@code read} gets no others
    * @throws IOException if the certificate cannot be read
    */
-  public RecordingClient(SiteConfiguration site, boolean masksSecrets) throws IOException {
+  public RecordingClient(ClusterAccess access, SiteConfiguration site, boolean masksSecrets)
+      throws IOException {
     this.masksSecrets = masksSecrets;
     this.nodes = new AtomicReference<>(site.nodeList());
     for (SiteConfiguration.Member member : site.members()) {
       if (!member.isWitness()) {
         sessions.put(
-            member.name(), new CommandClient(site.withOnlyMember(member), null, nodes::set).open());
+            member.name(),
+            new CommandClient(access, site.withOnlyMember(member), null, nodes::set).open());
       }
     }
   }

@@ -7,17 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.cli.CommandExamples.Example;
 import dev.drover.client.CommandClient;
 import dev.drover.client.CommandClient.CommandSession;
-import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
+import dev.drover.daemon.simulation.CommandCluster;
 import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
 import dev.drover.scheduler.digest.ParameterDigests;
 import dev.drover.transport.peer.OperatorRole;
-import dev.drover.transport.peer.PeerRole;
-import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.peer.SiteFileWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,11 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import picocli.CommandLine;
 
-/** Runs the examples in the help of all commands in one running cluster. */
-@ResourceLock(TestCluster.LOCK)
+/** Runs the examples in the help of all commands in one cluster of simulated daemons. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LiveCommandTreeTest {
@@ -65,15 +60,14 @@ class LiveCommandTreeTest {
   private static final String EXAMPLE_INDEX = "1250";
 
   private Path folder;
-  private TestCluster cluster;
+  private CommandCluster cluster;
   private CommandClient client;
   private String configurationBefore;
 
   @BeforeAll
   void start(@TempDir Path temporaryFolder) throws Exception {
     folder = temporaryFolder;
-    cluster =
-        new TestCluster("examples", folder, "node1", "node2", "witness").withSlowFailureDetection();
+    cluster = new CommandCluster("examples", folder, "node1", "node2", CommandCluster.WITNESS);
     for (String name : List.of("heartbeat/IPaddr2", "heartbeat/pgsql", "heartbeat/Dummy")) {
       TestScripts.write(folder, "ocf/resource.d/" + name, AGENT);
     }
@@ -84,11 +78,9 @@ class LiveCommandTreeTest {
             "<parameter name=\"port\"/>", "<parameter name=\"port\"/><parameter name=\"ip\"/>"));
     // An example removes the operator `ann`.
     cluster.addOperator("rita", OperatorRole.ADMINISTER);
-    SiteConfiguration site = cluster.site("rita", PeerRole.OPERATOR);
-    Files.writeString(folder.resolve("rita.yaml"), SiteFileWriter.write(site));
-    client = new CommandClient(site);
+    client = cluster.client("rita");
     CommandExamples.writeFiles(folder);
-    cluster.start("node1", "node2", "witness").awaitLeader();
+    cluster.start();
     assertRun("applied", "config", "apply", folder.resolve("cluster.yaml").toString());
     assertRun("granted", "ticket", "grant", "siteA");
     assertRun("done", "attribute", "set", "node1", "rack", "r0");
@@ -104,9 +96,7 @@ class LiveCommandTreeTest {
   }
 
   private String run(List<String> words) {
-    List<String> all = new ArrayList<>(words);
-    all.addAll(List.of("--site", folder.resolve("rita.yaml").toString()));
-    return CommandExamples.run(all);
+    return cluster.run("rita", words);
   }
 
   private String assertRun(String expected, String... words) {
@@ -217,7 +207,7 @@ class LiveCommandTreeTest {
                 "--output-dir=" + output));
 
     assertTrue(result.startsWith("1\n") && result.contains("drover test " + output), result);
-    Path saved = output.resolve(cluster.site("rita", PeerRole.OPERATOR).cluster() + "-state.xml");
+    Path saved = output.resolve(cluster.site("rita").cluster() + "-state.xml");
     String state = Files.readString(saved);
     assertTrue(state.contains("192.0.2.101") && !state.contains("hunter22"), state);
     // A digest would let a reader test guesses, so none may be that of the real password.
@@ -242,7 +232,7 @@ class LiveCommandTreeTest {
   @Test
   @Order(4)
   void nodeWithoutPowerIsConfirmed() throws Exception {
-    cluster.powerOff("node2");
+    cluster.resetWithoutDaemon("node2");
     String asInPcs = run(List.of("stonith", "confirm", "node2", "--force"));
     assertTrue(
         asInPcs.startsWith("64\n") && asInPcs.contains("`--it-is-off` instead of `--force`"),
@@ -253,7 +243,7 @@ class LiveCommandTreeTest {
             .findFirst()
             .orElseThrow();
     for (Example example : CommandExamples.of(command)) {
-      // On loopback, every machine answers.
+      // The machine still answers, so the command needs `--force`.
       List<String> words = new ArrayList<>(words(example));
       cluster.waitUntil(
           "`" + example.text() + "` probes the machine",

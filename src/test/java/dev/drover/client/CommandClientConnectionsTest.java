@@ -1,5 +1,6 @@
 package dev.drover.client;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import dev.drover.transport.ConnectionFactory.NetworkThreads;
 import dev.drover.transport.ConnectionLimits;
 import dev.drover.transport.Dialer;
 import dev.drover.transport.Disconnection;
+import dev.drover.transport.Disconnection.DisconnectReason;
 import dev.drover.transport.Frame;
 import dev.drover.transport.TestCertificates;
 import dev.drover.transport.peer.PeerIdentity;
@@ -31,8 +33,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +95,33 @@ class CommandClientConnectionsTest {
     } finally {
       timer.shutdownNow();
     }
+  }
+
+  @Test
+  void waitsBeyondTheTimeoutUntilEachAddressHasFailed() throws Exception {
+    CommandClientConnections connections = new CommandClientConnections();
+    connections.connectFailed(
+        new Disconnection(DisconnectReason.UNREACHABLE, "a", null, "refused"));
+    FutureTask<Connection> waiting =
+        new FutureTask<>(
+            () -> connections.awaitConnection(2, Duration.ZERO, Duration.ofMinutes(10)));
+    new Thread(waiting).start();
+    assertThatThrownBy(() -> waiting.get(200, TimeUnit.MILLISECONDS))
+        .isInstanceOf(TimeoutException.class);
+
+    connections.connectFailed(new Disconnection(DisconnectReason.UNREACHABLE, "b", null, "reset"));
+
+    assertThatThrownBy(() -> waiting.get(1, TimeUnit.MINUTES))
+        .hasMessageContaining("no member responds: a: refused; b: reset");
+  }
+
+  @Test
+  void givesUpOnAnAttemptThatNeverEnds() {
+    assertThatThrownBy(
+            () ->
+                new CommandClientConnections()
+                    .awaitConnection(1, Duration.ZERO, Duration.ofMillis(10)))
+        .hasMessageContaining("none is reachable");
   }
 
   private TlsCredentials credentials(

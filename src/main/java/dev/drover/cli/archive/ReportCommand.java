@@ -65,7 +65,7 @@ public final class ReportCommand implements Callable<Integer> {
     Path chosen = file;
     Path archive = chosen == null ? Path.of(name + ".tar.gz") : chosen;
     Map<String, String> texts =
-        new ReportContent(site.readOperatorSite(), site.file(), start, now)
+        new ReportContent(site.access(), site.readOperatorSite(), site.file(), start, now)
             .collect(new JournalReader()::read);
     TextArchive.write(archive, name, texts, now);
     PrintWriter out = spec.commandLine().getOut();

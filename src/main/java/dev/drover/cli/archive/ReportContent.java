@@ -2,6 +2,7 @@ package dev.drover.cli.archive;
 
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.ShownConfiguration;
+import dev.drover.client.ClusterAccess;
 import dev.drover.client.CommandClient;
 import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
  */
 final class ReportContent {
 
+  private final ClusterAccess access;
   private final SiteConfiguration operatorSite;
   private final Path siteFile;
   private final Instant start;
@@ -46,7 +48,13 @@ final class ReportContent {
    * @param siteFile the site file of this machine
    * @param start the time of the first event to report
    */
-  ReportContent(SiteConfiguration operatorSite, Path siteFile, Instant start, Instant now) {
+  ReportContent(
+      ClusterAccess access,
+      SiteConfiguration operatorSite,
+      Path siteFile,
+      Instant start,
+      Instant now) {
+    this.access = access;
     this.operatorSite = operatorSite;
     this.siteFile = siteFile;
     this.start = start;
@@ -66,7 +74,7 @@ final class ReportContent {
   Map<String, String> collect(Function<Instant, String> journal) throws IOException {
     Map<String, String> texts = new LinkedHashMap<>();
     texts.put("versions.txt", versions());
-    try (CommandSession session = new CommandClient(operatorSite).open()) {
+    try (CommandSession session = new CommandClient(access, operatorSite).open()) {
       add(texts, "configuration.yaml", () -> configuration(session));
       add(texts, "status.txt", () -> secrets.maskText(send(session, ShowStatus.full(false))));
       add(
@@ -78,7 +86,7 @@ final class ReportContent {
     add(
         texts,
         "history.txt",
-        () -> secrets.maskText(ReportedRecordings.addTo(texts, operatorSite, start)));
+        () -> secrets.maskText(ReportedRecordings.addTo(texts, access, operatorSite, start)));
     add(texts, "site.yaml", () -> SiteFileWriter.write(SiteFileReader.read(siteFile)));
     add(texts, "journal.txt", () -> secrets.maskText(journal.apply(start)));
 

@@ -1,6 +1,7 @@
 package dev.drover.cli.archive;
 
 import dev.drover.cli.common.HistoryReport;
+import dev.drover.client.ClusterAccess;
 import dev.drover.client.RecordingClient;
 import dev.drover.format.InputException;
 import dev.drover.recording.Recording;
@@ -33,9 +34,10 @@ final class ReportedRecordings {
    *
    * @return the history for people, which also says what is missing
    */
-  static String addTo(Map<String, String> texts, SiteConfiguration site, Instant since)
+  static String addTo(
+      Map<String, String> texts, ClusterAccess access, SiteConfiguration site, Instant since)
       throws IOException {
-    try (RecordingClient client = new RecordingClient(site, true)) {
+    try (RecordingClient client = new RecordingClient(access, site, true)) {
       RecordingList list = client.list(since);
       StringBuilder history = new StringBuilder();
       List<RecordingSummary> summaries = new ArrayList<>(list.recordings());

@@ -1,6 +1,7 @@
 package dev.drover.cli.common;
 
 import dev.drover.change.ClusterSession;
+import dev.drover.change.Polling;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
@@ -47,6 +48,11 @@ public final class ProgressOption {
           begin(step, err);
         }
         return session.send(request);
+      }
+
+      @Override
+      public Polling.Timer timer() {
+        return session.timer();
       }
 
       @Override

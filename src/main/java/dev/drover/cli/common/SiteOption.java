@@ -1,5 +1,6 @@
 package dev.drover.cli.common;
 
+import dev.drover.client.ClusterAccess;
 import dev.drover.client.CommandClient;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeDirectory;
@@ -74,9 +75,18 @@ public final class SiteOption {
             ? selectedFile
             : selectedFile.ofOperator();
     return new CommandClient(
+        access(),
         operator,
         selected.role() == PeerRole.MEMBER ? CommandSocket.in(selected.dataFolder()) : null,
         operatorFile::tryToFollow);
+  }
+
+  /** Returns how the command reaches the members. Outside a command, that is the network. */
+  public ClusterAccess access() {
+    if (spec == null || spec.commandLine() == null) {
+      return ClusterAccess.NETWORK;
+    }
+    return ClusterAccessBinding.find(spec.commandLine());
   }
 
   /** Returns all files on which {@link #createClient} depends, including missing ones. */

@@ -115,7 +115,10 @@ public final class ClusterStopCommand implements Callable<Integer> {
     boolean stopsAllMembers =
         operatorSite.members().stream()
             .allMatch(member -> member.isWitness() || stopping.contains(member.name()));
-    if (!Polling.await(timeout, () -> haveStopped(stopping, operatorSite, stopsAllMembers))) {
+    if (!Polling.await(
+        site.access().timer(),
+        timeout,
+        () -> haveStopped(stopping, operatorSite, stopsAllMembers))) {
       Diagnostics.error(
           spec.commandLine().getErr(),
           "timed out waiting for %s to stop%nhint: see `drover status` for the reason"
@@ -129,10 +132,10 @@ public final class ClusterStopCommand implements Callable<Integer> {
   }
 
   /** Returns whether the others reach none of the nodes any more, or nobody answers. */
-  private static boolean haveStopped(
+  private boolean haveStopped(
       Set<String> stopping, SiteConfiguration operatorSite, boolean stopsAllMembers)
       throws InputException {
-    try (ClusterStore store = new CommandClient(operatorSite).openStore(false)) {
+    try (ClusterStore store = new CommandClient(site.access(), operatorSite).openStore(false)) {
       for (YamlNode.Mapping daemon :
           YamlNodes.mapItems(YamlNodes.get(store.readStatus(), "daemons"))) {
         if (stopping.contains(YamlNodes.getText(daemon, "node"))

@@ -65,7 +65,7 @@ public final class ClusterWaitCommand implements Callable<Integer> {
   /** A cluster is ready only while it is idle. */
   private int awaitReadiness(Duration timeout) throws IOException, InputException {
     CommandSender sender = site.createSender();
-    if (Polling.await(timeout, () -> isReady(sender))) {
+    if (Polling.await(site.access().timer(), timeout, () -> isReady(sender))) {
       return sender.print(readiness);
     }
     Diagnostics.error(spec.commandLine().getErr(), "timed out: " + readiness.text().strip());

@@ -5,6 +5,7 @@ import dev.drover.cli.common.DecisionFolding.Series;
 import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.console.Route.Parameters;
 import dev.drover.cli.console.Route.RejectedRequestException;
+import dev.drover.client.ClusterAccess;
 import dev.drover.client.RecordingClient;
 import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
@@ -175,7 +176,7 @@ final class DecisionHistory implements AutoCloseable {
   private synchronized Source source() throws IOException {
     Source opened = source;
     if (opened == null) {
-      RecordingClient client = new RecordingClient(site, false);
+      RecordingClient client = new RecordingClient(ClusterAccess.NETWORK, site, false);
       opened = new Source(client, new RecordingReplay(client, null));
       source = opened;
     }

@@ -56,7 +56,8 @@ final class StonithFenceCommand implements Callable<Integer> {
         new OutageGuard(sender.err(), isSafe).check(command, sender::send);
     response = rejection.isPresent() ? rejection.get() : sender.send(command);
     if (response.succeeded()
-        && !Polling.await(Duration.ofSeconds(timeoutSeconds), () -> fetchResult(sender))) {
+        && !Polling.await(
+            site.access().timer(), Duration.ofSeconds(timeoutSeconds), () -> fetchResult(sender))) {
       String text =
           "%s is not known to be fenced: %s%nhint: the cluster keeps trying; to withdraw the request, run `drover attribute unset --transient %1$s '%s'`"
               .formatted(node, response.text(), RequestedFencing.ATTRIBUTE);

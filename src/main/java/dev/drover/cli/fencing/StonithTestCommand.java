@@ -53,7 +53,7 @@ final class StonithTestCommand implements Callable<Integer> {
 
   private CommandResponse test(SiteConfiguration memberSite) {
     try {
-      return new CommandClient(memberSite).send(new TestDevice(device));
+      return new CommandClient(site.access(), memberSite).send(new TestDevice(device));
     } catch (IOException unreachable) {
       return CommandResponse.unavailable(String.valueOf(unreachable.getMessage()));
     }

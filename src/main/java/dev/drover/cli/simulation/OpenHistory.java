@@ -59,7 +59,7 @@ final class OpenHistory implements AutoCloseable {
     try {
       return new OpenHistory(
           path == null
-              ? new RecordingClient(site.readOperatorSite(), masksSecrets)
+              ? new RecordingClient(site.access(), site.readOperatorSite(), masksSecrets)
               : new RecordingFolder(findFolder(archives.unpack(List.of(path)).get(0), path)),
           archives,
           spec);

@@ -5,15 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.drover.cli.Drover;
 import dev.drover.cli.common.TerminalWriter;
-import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
+import dev.drover.daemon.simulation.CommandCluster;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.transport.peer.OperatorRole;
-import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileReader;
-import dev.drover.transport.peer.SiteFileWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -21,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -34,10 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests roles, backups and reports in a running cluster. */
-@ResourceLock(TestCluster.LOCK)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LiveOperatorCommandsTest {
@@ -84,22 +78,17 @@ class LiveOperatorCommandsTest {
       esac
       """;
 
-  private TestCluster cluster;
+  private CommandCluster cluster;
   private Path folder;
 
   @BeforeAll
   void start(@TempDir Path temporaryFolder) throws Exception {
     folder = temporaryFolder;
-    cluster = new TestCluster(folder, "a");
+    cluster = new CommandCluster("ring", folder, "a");
     TestScripts.write(folder, "ocf/resource.d/test/private", AGENT);
     cluster.addOperator("rita", OperatorRole.READ);
     cluster.addOperator("otto", OperatorRole.OPERATE);
-    for (String operator : List.of("ann", "rita", "otto")) {
-      Files.writeString(
-          folder.resolve(operator + ".yaml"),
-          SiteFileWriter.write(cluster.site(operator, PeerRole.OPERATOR)));
-    }
-    cluster.start("a").awaitLeader();
+    cluster.start();
     assertRun(
         0,
         "applied",
@@ -114,13 +103,7 @@ class LiveOperatorCommandsTest {
   }
 
   private String run(String operator, String command) {
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    words.addAll(List.of("--site", folder.resolve(operator + ".yaml").toString()));
-    StringWriter out = new StringWriter();
-    PrintWriter writer = new PrintWriter(out);
-    int exitCode = Drover.run(writer, writer, words.toArray(String[]::new));
-    writer.flush();
-    return exitCode + "\n" + out;
+    return cluster.run(operator, List.of(command.split(" ")));
   }
 
   private String assertRun(int exitCode, String expected, String operator, String command) {
@@ -259,7 +242,7 @@ class LiveOperatorCommandsTest {
       ByteArrayOutputStream terminal = new ByteArrayOutputStream();
       StringWriter output = new StringWriter();
 
-      assertEquals(0, Drover.run(new PrintWriter(output), new TerminalWriter(terminal), words));
+      assertEquals(0, cluster.run(new PrintWriter(output), new TerminalWriter(terminal), words));
 
       String steps = terminal.toString(StandardCharsets.UTF_8);
       assertTrue(steps.contains("simulating") && steps.endsWith(" ...\n"), steps);
@@ -331,6 +314,7 @@ class LiveOperatorCommandsTest {
         """;
     Map<String, String> texts =
         new ReportContent(
+                cluster.access(),
                 SiteFileReader.read(siteFile),
                 folder.resolve("commented.yaml"),
                 Instant.EPOCH,
@@ -385,8 +369,8 @@ class LiveOperatorCommandsTest {
     cluster.waitUntil(
         "a new certificate is accepted",
         () -> {
-          Files.delete(cluster.tls("rita").certificate());
-          Files.delete(cluster.tls("rita").key());
+          Files.delete(cluster.site("rita").tls().certificate());
+          Files.delete(cluster.site("rita").tls().key());
           cluster.addOperator("rita", OperatorRole.READ);
           return run("rita", "status").startsWith("0\n");
         });
@@ -403,10 +387,8 @@ class LiveOperatorCommandsTest {
   @Order(6)
   void restoreIntoNewClusterStartsNothingThatWasBanned(@TempDir Path newFolder) throws Exception {
     cluster.close();
-    cluster = new TestCluster(newFolder, "a");
-    Files.writeString(
-        folder.resolve("ann.yaml"), SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
-    cluster.start("a").awaitLeader();
+    cluster = new CommandCluster("ring", newFolder, "a");
+    cluster.start();
 
     String summary = assertRun(0, "restored", "ann", restore(""));
     assertTrue(summary.matches("(?s).*Start +power .*"), summary);

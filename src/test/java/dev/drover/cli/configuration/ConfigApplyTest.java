@@ -8,21 +8,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.drover.change.ConfigurationCheckpoints;
 import dev.drover.change.ShownConfiguration;
-import dev.drover.cli.Drover;
 import dev.drover.client.CommandClient;
 import dev.drover.client.CommandClient.CommandSession;
-import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
-import dev.drover.transport.peer.PeerRole;
-import dev.drover.transport.peer.SiteFileWriter;
+import dev.drover.daemon.simulation.CommandCluster;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,18 +25,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Applies configurations to a running cluster, and asks it about its agents. The cluster has a name
  * of its own, because checkpoints are kept by that name.
  */
-@ResourceLock(TestCluster.SECOND_LOCK)
 class ConfigApplyTest {
-  /** Only ends a test that hangs. On a busy machine, a new process can need minutes. */
-  private static final Duration LIMIT = Duration.ofMinutes(10);
-
-  private static final String WAIT = "--wait=" + LIMIT.toSeconds() + "s";
+  private static final String WAIT = "--wait=1min";
 
   private static final String CONFIGURATION =
       TestScripts.TWO_NODE_CONFIGURATION.replace("cluster: ring", "cluster: lamps");
@@ -64,20 +54,20 @@ class ConfigApplyTest {
       """;
 
   @TempDir private Path folder;
-  private TestCluster cluster;
+  private CommandCluster cluster;
   private ConfigurationCheckpoints checkpoints;
   private final StringWriter out = new StringWriter();
 
   @BeforeEach
   void start(TestInfo test) throws Exception {
-    cluster =
-        new TestCluster("lamps", folder, "a", "b", "agent1")
-            .withSlowFailureDetection()
-            .withTimeout(LIMIT);
+    cluster = new CommandCluster("lamps", folder, "a", "b", CommandCluster.WORKER);
     TestScripts.write(folder, "ocf/resource.d/test/lamp", LAMP);
-    cluster.start("a", "b", "agent1");
+    cluster.start();
     if (!test.getTags().contains("unconfigured")) {
-      cluster.applyConfiguration(CONFIGURATION);
+      try (CommandSession session = client().open()) {
+        Map<String, String> file = Map.of("name", "c.yaml", "text", CONFIGURATION);
+        assertEquals(0, session.sendRaw("config-apply", file).exitCode(), cluster::log);
+      }
     }
     checkpoints = ConfigurationCheckpoints.of("lamps", System.getenv());
   }
@@ -95,7 +85,7 @@ class ConfigApplyTest {
   }
 
   private CommandClient client() {
-    return new CommandClient(cluster.site("ann", PeerRole.OPERATOR));
+    return cluster.client("ann");
   }
 
   private ShownConfiguration show() throws Exception {
@@ -112,7 +102,6 @@ class ConfigApplyTest {
 
   private String config(String command, String... options) throws Exception {
     Path site = folder.resolve("ann.yaml");
-    Files.writeString(site, SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
     Stream<String> words =
         Stream.of("config", command, "--site=" + site, folder.resolve("c.yaml").toString());
     return drover(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
@@ -120,7 +109,7 @@ class ConfigApplyTest {
 
   private String drover(String... arguments) {
     PrintWriter writer = new PrintWriter(out);
-    return Drover.run(writer, writer, arguments) + " " + takeOutput();
+    return cluster.run(writer, writer, arguments) + " " + takeOutput();
   }
 
   @Test
@@ -194,7 +183,6 @@ class ConfigApplyTest {
     assertTrue(apply(lamp, "--force").startsWith("0 "));
 
     Path site = folder.resolve("ann.yaml");
-    Files.writeString(site, SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
     String options = "--site=" + site;
     assertEquals(
         "0 ocf:test:lamp\nocf:test:service\n", drover("resource", "agents", "ocf:test", options));
@@ -221,31 +209,6 @@ class ConfigApplyTest {
     return drover((command + " --site=" + folder.resolve("ann.yaml")).split(" "));
   }
 
-  private ProcessBuilder process(String command) {
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                System.getProperty("java.home") + "/bin/java",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Drover.class.getName()));
-    words.addAll(List.of((command + " --site=" + folder.resolve("ann.yaml")).split(" ")));
-    return new ProcessBuilder(words)
-        .redirectErrorStream(true)
-        .redirectOutput(folder.resolve("output").toFile());
-  }
-
-  private String finish(Process process) throws Exception {
-    try {
-      assertTrue(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), cluster::log);
-    } finally {
-      process.destroyForcibly();
-    }
-    return process.exitValue() + " " + Files.readString(folder.resolve("output"));
-  }
-
   private JsonNode json(String command) throws Exception {
     String result = live(command + " --output-as=json");
     assertThat(result).startsWith("0 {");
@@ -270,7 +233,7 @@ class ConfigApplyTest {
     assertEquals("{\"format\":1,\"fencing\":[]}", json("stonith history").toString());
     JsonNode nodes = json("cluster node list");
     assertThat(nodes.findValuesAsText("role")).containsExactly("member", "member", "agent");
-    assertThat(nodes.at("/nodes/0/addresses/0").asText()).startsWith("127.");
+    assertThat(nodes.at("/nodes/0/addresses/0").asText()).isEqualTo("10.0.0.1:7800");
 
     assertThat(live("resource refresh web")).startsWith("0 ");
     assertThat(live("events --output-as=json"))
@@ -325,54 +288,11 @@ class ConfigApplyTest {
         .contains("move web from a to b: an operator's command", "did you mean `web`?");
     assertThat(apply(text.substring(0, text.indexOf("resources:")), "--dry-run"))
         .contains("due to removal from the configuration");
-
-    // The stop of this agent lasts until the test deletes a file.
-    TestScripts.write(
-        folder,
-        "ocf/resource.d/test/slow",
-        """
-        #!/bin/sh
-        state="%1$s/slow.$OCF_RESKEY_CRM_meta_on_node"
-        case "$1" in
-          start) touch "$state" ;;
-          stop) touch %1$s/stopping; while [ -e %1$s/stopping ]; do sleep 0.1; done; rm "$state" ;;
-          *) [ -e "$state" ] || exit 7 ;;
-        esac
-        """);
-    String slow =
-        """
-          - primitive: slow
-            agent: ocf:test:slow
-            operations: [{operation: stop, timeout: %ds}]
-        """
-            .formatted(LIMIT.toSeconds());
-    Path input =
-        Files.writeString(
-            folder.resolve("input"), text.replace("constraints:", slow + "constraints:"));
-    assertThat(
-            finish(
-                process("config apply --force " + WAIT + " -")
-                    .redirectInput(input.toFile())
-                    .start()))
-        .startsWith("0 ")
-        .contains("slow runs on")
-        .doesNotContain("interrupted");
-    Process restart = process("resource restart slow --force").start();
-    try {
-      cluster.waitUntil("the stop has begun", () -> Files.exists(folder.resolve("stopping")));
-    } finally {
-      restart.destroy();
-    }
-    assertThat(finish(restart))
-        .startsWith("143 ")
-        .contains("interrupted: slow may stay disabled\nhint: run `drover resource enable slow`");
-    Files.delete(folder.resolve("stopping"));
   }
 
   @Test
   @Tag("unconfigured")
   void firstFileListsItsAdditions() throws Exception {
-    cluster.awaitLeader();
     String text =
         CONFIGURATION.replace(
             "constraints:",

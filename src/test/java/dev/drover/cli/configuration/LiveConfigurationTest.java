@@ -5,17 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.cli.Drover;
-import dev.drover.daemon.TestCluster;
-import dev.drover.daemon.TestEnvironment;
 import dev.drover.daemon.TestScripts;
-import dev.drover.transport.peer.PeerRole;
-import dev.drover.transport.peer.SiteFileWriter;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import dev.drover.daemon.simulation.CommandCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,10 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Sets up a running cluster by commands only, as a guide for {@code pcs} describes it. */
-@ResourceLock(TestCluster.SECOND_LOCK)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LiveConfigurationTest {
@@ -37,24 +28,23 @@ class LiveConfigurationTest {
       """
       #!/bin/sh
       case "$1" in
-        start) while [ -e "$0.held" ]; do sleep 0.1; done; touch "$0.running" ;;
+        start) touch "$0.running" ;;
         stop) rm -f "$0.running" ;;
         status) [ -e "$0.running" ] || exit 3 ;;
       esac
       """;
 
-  private TestCluster cluster;
+  private CommandCluster cluster;
   private Path siteFile;
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
-    cluster = new TestCluster(folder, "a");
+    cluster = new CommandCluster("ring", folder, "a");
     TestScripts.write(folder, "ocf/resource.d/heartbeat/IPaddr2", TestScripts.SERVICE_AGENT);
     TestScripts.write(folder, "init.d/peer", INIT_SCRIPT);
     TestScripts.write(folder, "init.d/ctz", INIT_SCRIPT);
-    siteFile = folder.resolve("operator.yaml");
-    Files.writeString(siteFile, SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
-    cluster.start("a").awaitLeader();
+    siteFile = folder.resolve("ann.yaml");
+    cluster.start();
   }
 
   @AfterAll
@@ -65,13 +55,7 @@ class LiveConfigurationTest {
 
   /** Runs a command, and returns its exit code and output. */
   private String run(String command) {
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    words.addAll(List.of("--site", siteFile.toString()));
-    StringWriter out = new StringWriter();
-    PrintWriter writer = new PrintWriter(out);
-    int exitCode = Drover.run(writer, writer, words.toArray(String[]::new));
-    writer.flush();
-    return exitCode + "\n" + out;
+    return cluster.run("ann", List.of(command.split(" ")));
   }
 
   private void assertOutput(int exitCode, String expected, String command) {
@@ -124,13 +108,13 @@ class LiveConfigurationTest {
   @Order(2)
   void expiredWaitDoesNotSayThatAStartingResourceRuns() throws Exception {
     assertOutput(0, "peerservice is stopped", "resource disable peerservice --wait=1min");
-    Path hold = Files.createFile(siteFile.resolveSibling("init.d/peer.held"));
+    cluster.holdStarts("peerservice");
     assertOutput(0, "", "resource enable peerservice");
     cluster.waitUntil("the start has begun", () -> run("status").contains("Starting"));
 
     assertOutput(75, "peerservice is starting on a", "resource enable peerservice --wait=1s");
 
-    Files.delete(hold);
+    cluster.releaseStarts("peerservice");
     assertOutput(0, "peerservice runs on a", "resource enable peerservice --wait=1min");
   }
 
@@ -195,8 +179,7 @@ class LiveConfigurationTest {
   @Order(3)
   void unitThatStartsAtBootIsNamed() throws Exception {
     TestScripts.write(siteFile.getParent(), "init.d/signer", INIT_SCRIPT);
-    Files.writeString(
-        TestEnvironment.enabledUnitFile(cluster.site("a", PeerRole.MEMBER)), "signer.service");
+    Files.writeString(cluster.enabledUnitFile(), "signer.service");
     assertOutput(
         0,
         "run `systemctl disable signer` there",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.cli.common.CommandSender;
+import dev.drover.client.ClusterAccess;
 import dev.drover.client.CommandClient;
 import dev.drover.client.RecordingClient;
 import dev.drover.daemon.TestCluster;
@@ -100,7 +101,7 @@ class ClusterNodeCommandTest extends ClusterCommandTestBase {
         assertThat(NodeListing.toText(client.nodes(), ""))
             .startsWith("a: member at ")
             .endsWith("\nbox: worker node");
-        try (var recordings = new RecordingClient(operator, false)) {
+        try (var recordings = new RecordingClient(ClusterAccess.NETWORK, operator, false)) {
           assertThat(recordings.list(Instant.MIN).nodesChangedAt()).isPositive();
         }
 

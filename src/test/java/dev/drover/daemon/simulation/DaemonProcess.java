@@ -48,7 +48,6 @@ import org.jspecify.annotations.Nullable;
 public final class DaemonProcess implements DaemonEnvironment {
   public static final String EVENT_LOOP = "drover";
   static final String AGENTS = "agents";
-  private static final Instant START = Instant.parse("2026-01-05T08:00:00Z");
 
   final SimulatedMachine machine;
   public final VirtualProcess threads;
@@ -100,7 +99,7 @@ public final class DaemonProcess implements DaemonEnvironment {
     return new Machine() {
       @Override
       public InstantSource clock() {
-        return () -> START.plusNanos(time.nanos()).plus(machine.clockOffset);
+        return () -> cluster.startTime.plusNanos(time.nanos()).plus(machine.clockOffset);
       }
 
       @Override
@@ -181,6 +180,9 @@ public final class DaemonProcess implements DaemonEnvironment {
   @Override
   public ResourceAgent resourceAgent() {
     VirtualThread results = threads.newThread(AGENTS);
+    if (cluster.scripts != null) {
+      return new SerialResourceAgent(cluster.scripts.resourceAgent(results));
+    }
     return new SerialResourceAgent(
         (call, whenEnded) ->
             machine.services.requests.run(
@@ -200,6 +202,9 @@ public final class DaemonProcess implements DaemonEnvironment {
   @Override
   public FenceAgent fenceAgent() {
     VirtualThread results = threads.newThread("fence-agents");
+    if (cluster.scripts != null) {
+      return cluster.scripts.fenceAgent(results);
+    }
     return call -> {
       var running = cluster.powerSwitch.run(this, call);
       var delivered = running.thenApplyAsync(result -> result, results);
@@ -216,12 +221,12 @@ public final class DaemonProcess implements DaemonEnvironment {
 
   @Override
   public @Nullable InstalledAgents installedAgents() {
-    return null;
+    return cluster.scripts == null ? null : cluster.scripts.installedAgents();
   }
 
   @Override
   public @Nullable AutostartFinder autostartFinder() {
-    return null;
+    return cluster.scripts == null ? null : cluster.scripts.autostartFinder();
   }
 
   @Override
@@ -256,7 +261,7 @@ public final class DaemonProcess implements DaemonEnvironment {
   @Override
   public NodeCondition condition() {
     return new NodeCondition(
-        START.plus(Duration.ofDays(300)), machine.isDiskFull ? 0 : 1L << 33, "/data");
+        cluster.startTime.plus(Duration.ofDays(300)), machine.isDiskFull ? 0 : 1L << 33, "/data");
   }
 
   @Override

@@ -92,6 +92,14 @@ public final class GivenFile {
     }
   }
 
+  /** Returns a file without resources, with the built-in rules and the default site settings. */
+  static GivenFile ofNodes(String cluster, List<String> nodes) throws InputException {
+    String text = "{cluster: %s, nodes: %s}".formatted(cluster, nodes);
+    GivenFile file = new GivenFile("cluster.yaml", text, Setup.of(1, 0).site("n1", Path.of("/")));
+    file.scheduler = SimulatedCluster.SCHEDULER;
+    return file;
+  }
+
   /** Returns another text with the same policy and site settings. */
   public GivenFile withText(String otherText) throws InputException {
     GivenFile other = new GivenFile(path, otherText, site);

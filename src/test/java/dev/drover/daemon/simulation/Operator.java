@@ -81,9 +81,23 @@ public final class Operator {
                 }
               });
       CommandRequest request = new CommandRequest(1, mark, command, new TreeMap<>(arguments));
-      process.networkThread.execute(
-          () -> new OperatorConnection(process, acceptor, mark, observed).open(request));
+      PeerIdentity peer = new PeerIdentity(process.machine.site.cluster(), PeerRole.OPERATOR, mark);
+      deliver(process, new Sender(mark, peer, Instant.EPOCH), request, observed);
     }
+  }
+
+  /** The id of an operator's connection, and what the operator's certificate says. */
+  record Sender(String connectionId, PeerIdentity peer, Instant certificateTime) {}
+
+  /** Encodes a request for a daemon that accepts connections, and decodes its response. */
+  static void deliver(
+      DaemonProcess process,
+      Sender sender,
+      CommandRequest request,
+      Consumer<CommandResponse> respond) {
+    OperatorConnection connection =
+        new OperatorConnection(process, process.acceptor, sender, respond);
+    process.networkThread.execute(() -> connection.open(request));
   }
 
   /** Sends a command to a member, and writes the response to the trace. */
@@ -261,7 +275,7 @@ public final class Operator {
   private record OperatorConnection(
       DaemonProcess process,
       ConnectionListener daemon,
-      String id,
+      Sender sender,
       Consumer<CommandResponse> respond)
       implements Connection {
     void open(CommandRequest request) {
@@ -290,12 +304,17 @@ public final class Operator {
 
     @Override
     public PeerIdentity peer() {
-      return new PeerIdentity(process.machine.site.cluster(), PeerRole.OPERATOR, id);
+      return sender.peer();
+    }
+
+    @Override
+    public String id() {
+      return sender.connectionId();
     }
 
     @Override
     public Instant certificateTime() {
-      return Instant.EPOCH;
+      return sender.certificateTime();
     }
 
     @Override

@@ -254,6 +254,9 @@ public record Setup(
     if (isWitness(name)) {
       return PeerRole.WITNESS;
     }
+    if (numbered("w", workers).anyMatch(name::equals)) {
+      return PeerRole.WORKER;
+    }
     return file != null || name.matches("[mnp]\\d+") ? PeerRole.MEMBER : PeerRole.WORKER;
   }
 

@@ -16,6 +16,7 @@ import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Real daemons with the built-in rules, on simulated machines. The checks run all the time, and
@@ -75,6 +77,12 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /** Whether daemons that start from now on monitor the readiness, which takes many decisions. */
   public boolean monitorsReadiness;
+
+  /** What the clocks of the machines show when the virtual time begins. */
+  Instant startTime = Instant.parse("2026-01-05T08:00:00Z");
+
+  /** Replace the simulated services and the power switch; null if nothing does. */
+  @Nullable ScriptAgents scripts;
 
   /** The heaps that daemons control, by the name of their machine. */
   public final Map<String, Heap> heaps = new HashMap<>();
