@@ -11,10 +11,14 @@ import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StageNames;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -30,6 +34,10 @@ import org.kie.api.runtime.KieSessionsPool;
 public final class RuleEngine {
   private static final int SESSIONS_BEFORE_POOL = 4;
   private static final int WARM_UP_PARTS = 12;
+
+  /** The engines that {@link #load(Path)} has returned. This map keeps none of them in memory. */
+  private static final Map<RuleFolder, WeakReference<RuleEngine>> ENGINES_IN_USE =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   private final Loaded loaded;
   private final Network network;
@@ -71,28 +79,47 @@ public final class RuleEngine {
   }
 
   /**
-   * Loads the rules of a directory, and compiles them if necessary.
+   * Loads the rules of a directory, and compiles them if necessary. If an engine with the same
+   * paths and texts is still in use, that one is returned.
    *
    * @param rulesDir a directory of stages ({@code 3-score/}), each with rule files ({@code
    *     location.drl})
    * @throws InvalidRulesException if the directory or a rule in it cannot be used
    */
   public static RuleEngine load(Path rulesDir) {
-    return load(rulesDir, RuleCache.forCurrentUser());
+    RuleFolder folder = RuleFolder.read(rulesDir);
+    RuleEngine known = findInUse(folder);
+    return known != null ? known : share(load(folder, RuleCache.forCurrentUser(), null));
+  }
+
+  private static @Nullable RuleEngine findInUse(RuleFolder folder) {
+    WeakReference<RuleEngine> engine = ENGINES_IN_USE.get(folder);
+    return engine == null ? null : engine.get();
+  }
+
+  /** Registers a new engine, unless another thread has loaded the same rules meanwhile. */
+  private static synchronized RuleEngine share(RuleEngine engine) {
+    RuleEngine known = findInUse(engine.folder);
+    if (known != null) {
+      return known;
+    }
+    // An equal key would stay, and the entry would not last as long as the engine.
+    ENGINES_IN_USE.remove(engine.folder);
+    ENGINES_IN_USE.put(engine.folder, new WeakReference<>(engine));
+    return engine;
   }
 
   public static RuleEngine load(Path rulesDir, @Nullable RuleCache cache) {
-    return load(rulesDir, cache, null);
+    return load(RuleFolder.read(rulesDir), cache, null);
   }
 
   /** Loads the rules of a directory, and records which of them fire. Decisions then take longer. */
   public static RuleEngine loadWithCoverage(Path rulesDir, RuleCoverage coverage) {
-    return load(rulesDir, RuleCache.forCurrentUser(), coverage);
+    return load(RuleFolder.read(rulesDir), RuleCache.forCurrentUser(), coverage);
   }
 
   private static RuleEngine load(
-      Path rulesDir, @Nullable RuleCache cache, @Nullable RuleCoverage coverage) {
-    RuleFolder folder = RuleFolder.read(rulesDir);
+      RuleFolder folder, @Nullable RuleCache cache, @Nullable RuleCoverage coverage) {
     PrecompiledRules packaged = PrecompiledRules.find();
     if (packaged != null && packaged.wereCompiledFrom(folder)) {
       return new RuleEngine(

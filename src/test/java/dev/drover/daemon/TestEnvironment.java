@@ -1,5 +1,6 @@
 package dev.drover.daemon;
 
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.DaemonLogger;
@@ -37,7 +38,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestEnvironment extends SystemEnvironment {
   private static final Path RULES = Path.of("rules");
-  private static final Scheduler SCHEDULER = SchedulerLoader.create(RULES);
+
+  /** Loaded by the path that commands use, so that the commands of all tests share its engine. */
+  private static final Scheduler SCHEDULER = DefaultScheduler.create();
 
   /**
    * The compilations of other rules by the hash of their texts. All members share them, because

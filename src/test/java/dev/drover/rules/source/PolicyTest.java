@@ -56,6 +56,18 @@ class PolicyTest {
   }
 
   @Test
+  void engineIsSharedUntilThePolicyChanges() throws IOException {
+    write("policy.yaml", "disable: [no-monitor]");
+    RuleEngine first = RuleEngine.load(folder);
+    assertThat(RuleEngine.load(folder)).isSameAs(first);
+
+    write("policy.yaml", "disable:\n  - rule: " + STOP_ALL + "\n    reason: never used\n");
+
+    assertThat(RuleEngine.load(folder).catalogue().checkIds()).contains("no-monitor");
+    assertThat(first.catalogue().checkIds()).doesNotContain("no-monitor");
+  }
+
+  @Test
   void idOfCheckDisablesAllItsRulesAndStaysKnown() throws IOException {
     write("policy.yaml", "disable: [no-monitor]");
     RuleEngine rules = RuleEngine.load(folder);
