@@ -29,8 +29,8 @@ final class JsonEnvelope {
   /** Adds the option to each command for a cluster that lacks it. */
   static void addOption(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
-    if (spec.findOption("--site") != null
-        && spec.findOption(OPTION) == null
+    if (spec.optionsMap().containsKey("--site")
+        && !spec.optionsMap().containsKey(OPTION)
         && !SERVERS.contains(spec.qualifiedName().replace("drover ", ""))) {
       command.addMixin(MIXIN, new OutputOption());
     }

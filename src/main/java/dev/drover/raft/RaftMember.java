@@ -1,6 +1,7 @@
 package dev.drover.raft;
 
 import dev.drover.transport.peer.PeerIdentity;
+import java.util.regex.Pattern;
 
 /**
  * A member that keeps the replicated log.
@@ -11,6 +12,8 @@ import dev.drover.transport.peer.PeerIdentity;
  * @param isWitness whether it votes and keeps the log, but never leads
  */
 public record RaftMember(String name, String host, int port, boolean isWitness) {
+  private static final Pattern HOST = Pattern.compile("[A-Za-z0-9.:_%-]{1,255}");
+
   /**
    * Checks the values.
    *
@@ -18,7 +21,7 @@ public record RaftMember(String name, String host, int port, boolean isWitness) 
    */
   public RaftMember {
     PeerIdentity.checkName("member", name);
-    if (!host.matches("[A-Za-z0-9.:_%-]{1,255}")) {
+    if (!HOST.matcher(host).matches()) {
       throw new IllegalArgumentException(
           "member `" + name + "`: host `" + host + "`: expected a name or an address");
     }

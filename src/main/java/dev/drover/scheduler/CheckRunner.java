@@ -6,9 +6,12 @@ import dev.drover.rules.RuleEngine;
 import dev.drover.rules.RuleSession;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.StageNames;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.WeakHashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,10 @@ final class CheckRunner implements ConfigurationChecks {
   private static final Pattern REPORTED_FACT =
       Pattern.compile(
           "\\b(?:AdvisedTimeout|MigratedAgent|MissingAgent|MissingSecretFile|ParameterMistake|ReportedUnit|StartedByOtherUnit|StartsAtBoot|WithoutReach)\\s*\\(");
+
+  /** Kept for each engine, because the search takes as long as the checks of a small cluster. */
+  private static final Map<RuleEngine, Set<String>> CHECKS_OF_REPORTS =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   private final RuleEngine rules;
 
@@ -43,14 +50,21 @@ final class CheckRunner implements ConfigurationChecks {
       findings = session.facts(Finding.class);
     }
     Set<String> checks = new TreeSet<>(engine.checkIds());
-    Set<String> checksOfReports = new TreeSet<>();
     findings.forEach(finding -> checks.add(finding.check()));
+    Set<String> checksOfReports =
+        CHECKS_OF_REPORTS.computeIfAbsent(engine, CheckRunner::findChecksOfReports);
+    return new Result(findings, checks, checksOfReports);
+  }
+
+  /** Finds the ids of the checks that read facts which nodes report. */
+  private static Set<String> findChecksOfReports(RuleEngine engine) {
+    Set<String> checksOfReports = new TreeSet<>();
     for (RuleDescription rule : engine.catalogue().rules()) {
       if (!rule.checkIds().isEmpty() && REPORTED_FACT.matcher(rule.text()).find()) {
         checksOfReports.addAll(rule.checkIds());
       }
     }
-    return new Result(findings, checks, checksOfReports);
+    return Collections.unmodifiableSet(checksOfReports);
   }
 
   /** Checks are no part of what was decided, so they do not make two decisions differ. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
  */
 record ConfigurationMeaning(Set<String> ids, boolean ordersResources) {
   private static final Set<String> UNORDERED = Set.of("operations", "locations", "fencingLevels");
+
+  /** Java would create the components and their accessors anew for each call. */
+  private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new ConcurrentHashMap<>();
 
   /** Returns a line for each item of each section. */
   List<String> describe(Configuration configuration) {
@@ -51,7 +55,8 @@ record ConfigurationMeaning(Set<String> ids, boolean ordersResources) {
 
   private Map<String, Object> fields(Record value) {
     Map<String, Object> fields = new TreeMap<>();
-    for (RecordComponent component : value.getClass().getRecordComponents()) {
+    for (RecordComponent component :
+        COMPONENTS.computeIfAbsent(value.getClass(), Class::getRecordComponents)) {
       try {
         Object content = normalize(component.getName(), component.getAccessor().invoke(value));
         if (content != null && !content.equals(List.of()) && !content.equals(Map.of())) {

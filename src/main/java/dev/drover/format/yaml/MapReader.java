@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MapReader {
   /** Valid names, which CIBs, log lines and command lines can contain without quotes. */
-  private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}";
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}");
 
   /** Excludes the text after a unit that {@link DurationParser} ignores. */
   private static final Pattern DURATION =
@@ -235,7 +235,7 @@ public final class MapReader {
   }
 
   void checkName(String name, TextPosition position) {
-    if (!name.isEmpty() && !name.matches(NAME)) {
+    if (!name.isEmpty() && !NAME.matcher(name).matches()) {
       problems.add(
           position,
           name,

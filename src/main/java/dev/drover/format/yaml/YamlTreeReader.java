@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -60,7 +61,18 @@ public final class YamlTreeReader {
   /** Some editors begin a file with it. */
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  private static final Resolver RESOLVER = new Resolver();
+  /**
+   * Recognizes only missing values. Numbers and dates stay text, so their patterns are not tried.
+   */
+  private static final Resolver RESOLVER =
+      new Resolver() {
+        @Override
+        public void addImplicitResolver(Tag tag, Pattern pattern, String first, int limit) {
+          if (tag.equals(Tag.NULL)) {
+            super.addImplicitResolver(tag, pattern, first, limit);
+          }
+        }
+      };
 
   private final String source;
   private final LimitedReader input;

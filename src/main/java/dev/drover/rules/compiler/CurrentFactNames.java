@@ -1,6 +1,7 @@
 package dev.drover.rules.compiler;
 
 import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,6 +12,14 @@ public final class CurrentFactNames {
   /** Returns the rules with the current names of facts and their fields. Comments remain. */
   public static RuleFolder applyTo(RuleFolder folder) {
     return applyTo(folder, new ArrayList<>());
+  }
+
+  /**
+   * Returns a file with the current names of types and constants only. That is much faster, because
+   * the rules need not be parsed.
+   */
+  public static RuleFile applyToTypes(RuleFile file) {
+    return new FormerNameReplacer(FactVocabulary.ofModel()).translateTypes(file, new ArrayList<>());
   }
 
   static RuleFolder applyTo(RuleFolder folder, List<FormerNameReplacer.FormerNameUse> uses) {

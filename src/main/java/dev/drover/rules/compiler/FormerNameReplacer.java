@@ -81,12 +81,17 @@ final class FormerNameReplacer {
     if (WORD.matcher(source.code()).results().noneMatch(word -> names.contains(word.group()))) {
       return file;
     }
-    Edits types = new Edits(file, formerNameUses);
-    replaceTypes(source.code(), types);
-    RuleFile typed = types.apply();
+    RuleFile typed = translateTypes(file, formerNameUses);
     Edits members = new Edits(typed, formerNameUses);
     replaceMembers(typed, members);
     return members.apply();
+  }
+
+  /** Returns the file with the current names of types and constants. */
+  RuleFile translateTypes(RuleFile file, List<FormerNameUse> formerNameUses) {
+    Edits types = new Edits(file, formerNameUses);
+    replaceTypes(types.source.code(), types);
+    return types.apply();
   }
 
   private void replaceTypes(String code, Edits edits) {

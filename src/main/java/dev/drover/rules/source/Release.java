@@ -1,10 +1,12 @@
 package dev.drover.rules.source;
 
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -18,6 +20,10 @@ public record Release(String version, Map<String, Set<String>> fingerprints) {
   private static final int FINGERPRINT_LENGTH = 10;
   private static final Pattern TOKEN =
       Pattern.compile(RuleSourceText.COMMENT_OR_QUOTED + "|[\\w$]+|\\S");
+
+  /** Each rule of a copy is compared with every release, some of them several times. */
+  private static final Map<RuleDescription, String> FINGERPRINTS_BY_RULE =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   /** Describes the release that this program is. */
   static Release current(List<RuleDescription> builtIn) {
@@ -36,6 +42,10 @@ public record Release(String version, Map<String, Set<String>> fingerprints) {
    * space, the names of its variables and the spelling of its tasks do not count.
    */
   public static String fingerprint(RuleDescription rule) {
+    return FINGERPRINTS_BY_RULE.computeIfAbsent(rule, Release::computeFingerprint);
+  }
+
+  private static String computeFingerprint(RuleDescription rule) {
     Map<String, String> variables = new HashMap<>();
     String code =
         RuleSourceText.tokens(TaskConstants.inline(rule.text()), TOKEN)

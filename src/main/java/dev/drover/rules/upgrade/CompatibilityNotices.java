@@ -30,11 +30,11 @@ public final class CompatibilityNotices {
   /** Returns a message for each alias that a file uses, and for each shadowed fact. */
   public static List<String> describe(RuleFolder rules) {
     List<String> notices = new ArrayList<>(ShadowedFacts.describe(rules));
-    for (RuleFile file : CurrentFactNames.applyTo(rules).files()) {
+    for (RuleFile file : rules.files()) {
       if (RetiredRules.isAdded(file)) {
         continue;
       }
-      RuleSourceText source = new RuleSourceText(file.text());
+      RuleSourceText source = new RuleSourceText(CurrentFactNames.applyToTypes(file).text());
       Map<String, String> hints = hintsByAlias();
       Matcher found = ALIAS.matcher(source.code());
       while (found.find()) {
