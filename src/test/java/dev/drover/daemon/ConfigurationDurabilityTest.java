@@ -34,7 +34,9 @@ class ConfigurationDurabilityTest {
   private static final Map<String, Integer> CHANGES_PER_MINUTE = Map.of("x", 1040, "y", 60);
 
   private static final int MIN_CHANGES_PER_MINUTE = 1000;
-  private static final int MIN_KILLS = 2;
+
+  /** With fewer restarts, a class archive takes longer to create than it saves. */
+  private static final int MIN_KILLS_FOR_ARCHIVE = 5;
 
   /**
    * A member needs some seconds of processor time to start, which take minutes on a busy machine.
@@ -46,7 +48,7 @@ class ConfigurationDurabilityTest {
   private static final Duration MAX_RECOVERY_TIME = Duration.ofMinutes(4);
 
   /** After this time, a cluster that has acknowledged too few changes is broken, not slow. */
-  private static final Duration MAX_TIME = Duration.ofMinutes(30);
+  private static final Duration MAX_TIME = Duration.ofHours(1);
 
   /** The time from a member's death to its restart. */
   private static final Duration DOWNTIME = Duration.ofSeconds(2);
@@ -55,12 +57,12 @@ class ConfigurationDurabilityTest {
 
   @Test
   void noChangeIsLostInTwentySeconds() throws Exception {
-    run(Duration.ofSeconds(20), Duration.ofSeconds(3), MIN_CHANGES_PER_MINUTE / 20);
+    run(Duration.ofSeconds(20), Duration.ofSeconds(3), 2, MIN_CHANGES_PER_MINUTE / 20);
   }
 
   @Test
   void noChangeIsLostInFiveMinutes() throws Exception {
-    run(Duration.ofMinutes(5), Duration.ofSeconds(8), 5 * MIN_CHANGES_PER_MINUTE);
+    run(Duration.ofMinutes(5), Duration.ofSeconds(8), 20, 5 * MIN_CHANGES_PER_MINUTE);
   }
 
   /**
@@ -69,7 +71,8 @@ class ConfigurationDurabilityTest {
    *
    * @param minChanges the number of changes that must be acknowledged for the test to be valid
    */
-  private void run(Duration time, Duration pauseAfterRecovery, int minChanges) throws Exception {
+  private void run(Duration time, Duration pauseAfterRecovery, int minKills, int minChanges)
+      throws Exception {
     AppendHistory history = new AppendHistory();
     ScheduledExecutorService clock = Executors.newScheduledThreadPool(CHANGES_PER_MINUTE.size());
     try (MemberProcesses processes = new MemberProcesses(folder, NAMES);
@@ -80,6 +83,9 @@ class ConfigurationDurabilityTest {
         processes.start(name);
       }
       awaitAllMembers(observer, processes, NAMES);
+      if (minKills >= MIN_KILLS_FOR_ARCHIVE) {
+        processes.archiveClassesOf(NAMES.get(0));
+      }
       List<ConfigurationEditor> editors =
           List.of(
               new ConfigurationEditor("x", first, history),
@@ -93,10 +99,11 @@ class ConfigurationDurabilityTest {
           });
       int kills = 0;
       while (System.nanoTime() - begin < time.toNanos()
-          || kills < MIN_KILLS
+          || kills < minKills
           || history.size() < minChanges) {
         assertTrue(
-            System.nanoTime() - begin < MAX_TIME.toNanos(), "too few changes: " + history.size());
+            System.nanoTime() - begin < MAX_TIME.toNanos(),
+            "only %d changes and %d kills".formatted(history.size(), kills));
         String victim = NAMES.get(kills % NAMES.size());
         pause(pauseAfterRecovery);
         processes.kill(victim);

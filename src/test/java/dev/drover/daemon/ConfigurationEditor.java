@@ -15,7 +15,9 @@ import java.util.concurrent.locks.LockSupport;
  * always contains all changes in their order.
  */
 final class ConfigurationEditor {
-  private static final String CHANGE_PREFIX = "# change ";
+  /** Lines are short, because each change encrypts, stores and parses all earlier ones again. */
+  private static final String CHANGE_PREFIX = "#";
+
   private static final String INITIAL_CONFIGURATION = "cluster: fire\nnodes: [a, b, c]\n";
   private static final Duration PAUSE = Duration.ofMillis(20);
   private static final int OK = 0;

@@ -27,10 +27,13 @@ import java.util.Random;
 /** Runs cluster members as separate processes, which can be killed with {@code kill -9}. */
 final class MemberProcesses implements AutoCloseable {
   private static final Duration VALID = Duration.ofHours(1);
+  private static final String JAVA =
+      Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
   private final Path folder;
   private final List<SiteConfiguration.Member> members = new ArrayList<>();
   private final Map<String, Process> processes = new LinkedHashMap<>();
+  private List<String> archiveOptions = List.of();
 
   /** Creates the files of all members, but starts none. */
   MemberProcesses(Path folder, List<String> names) throws Exception {
@@ -86,26 +89,39 @@ final class MemberProcesses implements AutoCloseable {
 
   /** Starts a member; its output is appended to {@code NAME.log}. */
   void start(String name) throws IOException {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    List<String> command = new ArrayList<>();
+    // As in the launcher, the size of the metaspace prevents full collections during the start.
+    command.addAll(
+        List.of(
+            JAVA,
+            "-Xmx128m",
+            "-XX:MetaspaceSize=128m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-Ddrover.home=" + System.getProperty("drover.home", ".")));
+    if (archiveOptions.isEmpty()) {
+      command.add("-XX:DumpLoadedClassList=" + classList(name));
+      command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    } else {
+      command.addAll(archiveOptions);
+    }
+    command.add(Drover.class.getName());
+    command.addAll(List.of("daemon", "--site", siteFile(name).toString(), "--stop-within", "0"));
     processes.put(
         name,
-        new ProcessBuilder(
-                java,
-                "-Xmx128m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Ddrover.home=" + System.getProperty("drover.home", "."),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Drover.class.getName(),
-                "daemon",
-                "--site",
-                siteFile(name).toString(),
-                "--stop-within",
-                "0")
+        new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile(name).toFile()))
             .start());
+  }
+
+  /** Archives the classes that a running member has loaded, which shortens all later starts. */
+  void archiveClassesOf(String name) throws Exception {
+    archiveOptions = ClassArchive.create(JAVA, classList(name), folder);
+  }
+
+  private Path classList(String name) {
+    return folder.resolve(name + ".classes");
   }
 
   private Path logFile(String name) {
