@@ -10,6 +10,7 @@ import dev.drover.protocol.LeaderToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +48,7 @@ class AgentToolsTest {
 
   @BeforeAll
   void start() throws Exception {
-    cluster = new TestCluster(folder, "a", "agent1");
+    cluster = new TestCluster(folder, "a", "agent1").withHeartbeat(Duration.ofSeconds(1), 10);
     cluster.start("a", "agent1").applyConfiguration(CLUSTER);
     cluster.waitUntil(
         "both nodes are reachable", () -> runTool("agent1", "crm_node -p").text.equals("a agent1"));

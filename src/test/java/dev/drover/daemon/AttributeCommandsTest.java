@@ -7,6 +7,8 @@ import dev.drover.protocol.ClusterMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,10 +21,22 @@ class AttributeCommandsTest {
       options: {fencing-enabled: false}
       """;
 
-  @TempDir Path folder;
+  /** The cluster of the tests that do not restart its node. */
+  private static TestCluster shared;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    shared = new TestCluster(folder, "a");
+    shared.start("a").applyConfiguration(CLUSTER);
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    shared.close();
+  }
 
   @Test
-  void restartClearsOnlyTransientAttributes() throws Exception {
+  void restartClearsOnlyTransientAttributes(@TempDir Path folder) throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a")) {
       cluster.start("a").applyConfiguration(CLUSTER);
       assertEquals(0, setAttribute(cluster, "pingd", "100").exitCode());
@@ -43,32 +57,26 @@ class AttributeCommandsTest {
 
   @Test
   void dampenedChangeIsAnsweredAfterItApplies() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder, "a")) {
-      cluster.start("a").applyConfiguration(CLUSTER);
-      ClusterMessage.CommandResponse answer =
-          cluster.sendCommand(
-              "attribute-set",
-              Map.of("node", "a", "name", "pingd", "value", "7", "dampening", "200"));
-      assertEquals(0, answer.exitCode(), answer.text());
-      assertEquals("pingd=7 (transient)", showAttributes(cluster));
-      assertEquals(
-          "a dampening of `31000 ms`: expected 0 to 30 s",
-          cluster
-              .sendCommand(
-                  "attribute-set", Map.of("node", "a", "name", "pingd", "dampening", "31000"))
-              .text());
-    }
+    ClusterMessage.CommandResponse answer =
+        shared.sendCommand(
+            "attribute-set",
+            Map.of("node", "a", "name", "pingd", "value", "7", "dampening", "200"));
+    assertEquals(0, answer.exitCode(), answer.text());
+    assertEquals("pingd=7 (transient)", showAttributes(shared));
+    assertEquals(
+        "a dampening of `31000 ms`: expected 0 to 30 s",
+        shared
+            .sendCommand(
+                "attribute-set", Map.of("node", "a", "name", "pingd", "dampening", "31000"))
+            .text());
   }
 
   @Test
   void unknownNodeIsRejected() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder, "a")) {
-      cluster.start("a").applyConfiguration(CLUSTER);
-      ClusterMessage.CommandResponse refused =
-          cluster.sendCommand("attribute-show", Map.of("node", "b"));
-      assertEquals(65, refused.exitCode());
-      assertTrue(refused.text().contains("`b`"), refused.text());
-    }
+    ClusterMessage.CommandResponse refused =
+        shared.sendCommand("attribute-show", Map.of("node", "b"));
+    assertEquals(65, refused.exitCode());
+    assertTrue(refused.text().contains("`b`"), refused.text());
   }
 
   private static ClusterMessage.CommandResponse setAttribute(

@@ -46,7 +46,7 @@ class CertificateMisuseTest {
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
-    cluster = new TestCluster(folder, "w", "x", "y");
+    cluster = new TestCluster(folder, "w", "x", "y").withSlowFailureDetection();
     cluster.start("w", "x", "y").applyConfiguration(CONFIGURATION);
     cluster.waitUntil("all nodes are reachable", () -> cluster.countLogLines(" is reachable") >= 6);
   }

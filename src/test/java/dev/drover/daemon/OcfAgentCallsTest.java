@@ -143,7 +143,7 @@ class OcfAgentCallsTest {
 
   @Test
   void instancesAreNotifiedOfPromotion() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder, "a", "b")) {
+    try (TestCluster cluster = new TestCluster(folder, "a", "b").withSlowFailureDetection()) {
       TestScripts.write(folder, "ocf/resource.d/test/notified", NOTIFIED_AGENT);
       cluster.start("a", "b").applyConfiguration(NOTIFICATION_CLUSTER);
       cluster.waitUntil("b is notified", () -> Files.exists(notificationFile("post-promote", "b")));

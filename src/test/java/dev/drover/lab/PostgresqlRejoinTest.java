@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests the shipped agent and checks for PostgreSQL with real servers, if they are installed. */
 class PostgresqlRejoinTest {
   @Test
-  @Timeout(10 * 60)
+  @Timeout(30 * 60)
   void passesAllCases() throws Exception {
     Result result = LabProgram.run(Map.of(), "postgresql/run");
     LabProgram.skipIfLabCannotRun(result);

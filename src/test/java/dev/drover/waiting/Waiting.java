@@ -1,10 +1,14 @@
 package dev.drover.waiting;
 
+import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /** Waits for conditions that other threads fulfil. */
 public final class Waiting {
+  /** Applies unless a test sets a limit. Awaitility's 10 seconds are too few on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
   private Waiting() {}
 
   /**
@@ -12,11 +16,11 @@ public final class Waiting {
    * belong to another test.
    */
   public static ConditionFactory await() {
-    return Awaitility.await().dontCatchUncaughtExceptions();
+    return Awaitility.await().atMost(TIMEOUT).dontCatchUncaughtExceptions();
   }
 
   /** Waits for a condition with a description. */
   public static ConditionFactory await(String what) {
-    return Awaitility.await(what).dontCatchUncaughtExceptions();
+    return Awaitility.await(what).atMost(TIMEOUT).dontCatchUncaughtExceptions();
   }
 }

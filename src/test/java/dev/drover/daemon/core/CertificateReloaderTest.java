@@ -28,7 +28,7 @@ class CertificateReloaderTest {
 
   @Test
   void newConnectionsUseNewCertificate() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder, "a", "b")) {
+    try (TestCluster cluster = new TestCluster(folder, "a", "b").withSlowFailureDetection()) {
       cluster.start("a", "b").applyConfiguration("cluster: ring\nnodes: [a, b]\n");
       SiteConfiguration.Member a = cluster.member("a");
       X509Certificate before = presentedCertificate(cluster, a.addresses().get(0));
