@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -20,6 +20,7 @@ import org.apache.ratis.util.MD5FileUtil;
 /** The files of one Raft group. Unless a method says otherwise, Ratis must have closed them. */
 public final class RatisLogFiles {
   private static final String SNAPSHOT_FOLDER_NAME = "sm";
+  private static final String FORMER_SNAPSHOT_FOLDER_PREFIX = SNAPSHOT_FOLDER_NAME + ".tmp";
 
   private final Path groupFolder;
 
@@ -80,9 +81,58 @@ public final class RatisLogFiles {
     }
   }
 
+  /**
+   * Moves the former snapshots back if the process ended while Ratis replaced their directory.
+   * Without them, the log lacks its beginning, and no entry is ever applied.
+   */
+  public void restoreSnapshotFolder() throws IOException {
+    if (lastSnapshot().isPresent()) {
+      return;
+    }
+    List<Path> formerFiles = new ArrayList<>();
+    for (Path folder : listFiles(groupFolder)) {
+      if (String.valueOf(folder.getFileName()).startsWith(FORMER_SNAPSHOT_FOLDER_PREFIX)) {
+        formerFiles.addAll(listFiles(folder));
+      }
+    }
+    Optional<Path> formerFolder = lastSnapshotOf(formerFiles).map(Path::getParent);
+    if (formerFolder.isPresent()) {
+      DurableFiles.delete(snapshotFolder());
+      DurableFiles.replace(formerFolder.get(), snapshotFolder());
+    }
+  }
+
+  /**
+   * Deletes the empty checksum files that Ratis leaves on a full disk. If there is one, even of an
+   * older snapshot, Ratis loads no snapshot.
+   */
+  public void deleteEmptyChecksums() throws IOException {
+    for (Path file : listFiles(snapshotFolder())) {
+      if (file.toString().endsWith(MD5FileUtil.MD5_SUFFIX) && Files.size(file) == 0) {
+        DurableFiles.delete(file);
+      }
+    }
+  }
+
+  /**
+   * Deletes all segments if they end before the snapshot, because the process ended just after it
+   * had received that. Ratis would keep the open segment, and could never append to it.
+   */
+  public void deleteSupersededSegments() throws IOException {
+    if (lastSegmentIndex() < lastSnapshotIndex()) {
+      for (LogSegmentFile segment : listSegments()) {
+        DurableFiles.delete(segment.file());
+      }
+    }
+  }
+
   /** Returns the index of the last entry in the log or a snapshot, or -1 if there is none. */
   public long lastIndex() throws IOException {
-    long last = lastSnapshotIndex();
+    return Math.max(lastSnapshotIndex(), lastSegmentIndex());
+  }
+
+  private long lastSegmentIndex() throws IOException {
+    long last = -1;
     for (LogSegmentFile segment : listSegments()) {
       last =
           Math.max(
@@ -149,7 +199,11 @@ public final class RatisLogFiles {
 
   /** Returns the snapshot that Ratis loads when it opens the group. */
   public Optional<Path> lastSnapshot() throws IOException {
-    return listFiles(snapshotFolder()).stream()
+    return lastSnapshotOf(listFiles(snapshotFolder()));
+  }
+
+  private static Optional<Path> lastSnapshotOf(List<Path> files) {
+    return files.stream()
         .filter(file -> snapshotIndex(file) >= 0)
         .max(Comparator.comparingLong(RatisLogFiles::snapshotIndex));
   }
@@ -181,8 +235,11 @@ public final class RatisLogFiles {
   /** Stores the checksum of a snapshot on disk, and returns it. */
   public static MD5Hash writeChecksum(Path snapshot) throws IOException {
     MD5Hash checksum = MD5FileUtil.computeMd5ForFile(snapshot.toFile());
-    MD5FileUtil.saveMD5File(snapshot.toFile(), checksum);
-    DurableFiles.syncFolder(Objects.requireNonNull(snapshot.getParent()));
+    // The format is that of md5sum. On a full disk, the method of Ratis leaves an empty file.
+    String line = checksum + " *" + snapshot.getFileName() + "\n";
+    DurableFiles.write(
+        MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath(),
+        line.getBytes(StandardCharsets.UTF_8));
     return checksum;
   }
 

@@ -47,13 +47,17 @@ public final class RatisEngine implements RaftEngine {
       throws IOException {
     LogOrigin complete = SurvivorLog.copyLog(folder, origin);
     folder.deleteOtherGroups(complete.logIdentity().id());
-    files(folder, complete.logIdentity()).truncateTornEntry();
-    Optional<Path> snapshot = files(folder, complete.logIdentity()).lastSnapshot();
+    RatisLogFiles files = files(folder, complete.logIdentity());
+    files.truncateTornEntry();
+    files.restoreSnapshotFolder();
+    files.deleteEmptyChecksums();
+    Optional<Path> snapshot = files.lastSnapshot();
     if (snapshot.isPresent() && !RatisLogFiles.verifySnapshot(snapshot.get())) {
       requireReadable(snapshot.get(), dependencies);
       // Otherwise Ratis would prefer an older snapshot, and apply the entries since then again.
       RatisLogFiles.writeChecksum(snapshot.get());
     }
+    files.deleteSupersededSegments();
     try {
       return new RatisNode(dependencies, credentials, folder, complete, listener);
     } catch (CompletionException e) {
