@@ -1,6 +1,7 @@
 package dev.drover.raft.engine;
 
 import dev.drover.raft.AppendResult;
+import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.LogPosition;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.log.LogFolder.LogOrigin;
@@ -36,8 +37,10 @@ public interface RaftNode extends Closeable {
   /**
    * Appends an entry. The future completes when this member has applied it, or with an {@link
    * AppendException}.
+   *
+   * @param requiredTerm the only term in which the entry may enter the log; null for any term
    */
-  CompletableFuture<AppendResult> append(byte[] entry);
+  CompletableFuture<AppendResult> append(byte[] entry, @Nullable EpochAndTerm requiredTerm);
 
   /** Changes the voters. The future completes when that is committed. */
   CompletableFuture<Void> setVoters(List<RaftMember> voters);

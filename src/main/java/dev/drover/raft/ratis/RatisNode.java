@@ -3,6 +3,7 @@ package dev.drover.raft.ratis;
 import dev.drover.format.DaemonThreads;
 import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendResult;
+import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.RaftSettings;
 import dev.drover.raft.ReplicaDependencies;
@@ -62,7 +63,7 @@ final class RatisNode implements RaftNode {
             folder,
             origin,
             listener,
-            () -> new RatisStateMachine(stateMachine, listener, pendingAppends::markInLog));
+            () -> new RatisStateMachine(stateMachine, listener, pendingAppends::admit));
     this.group = server.group(origin.logIdentity());
     this.linkFailover = new ReplicationLinkFailover(dependencies, server, this::group);
     this.requestThreads =
@@ -76,11 +77,11 @@ final class RatisNode implements RaftNode {
   }
 
   @Override
-  public CompletableFuture<AppendResult> append(byte[] entry) {
+  public CompletableFuture<AppendResult> append(byte[] entry, @Nullable EpochAndTerm requiredTerm) {
     RatisGroupView openGroup = group;
     return openGroup == null
         ? CompletableFuture.failedFuture(new NotLeaderAppendException(null))
-        : pendingAppends.append(server, openGroup, entry);
+        : pendingAppends.append(server, openGroup, entry, requiredTerm);
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -24,6 +24,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -50,8 +51,8 @@ public final class RatisStateMachine extends BaseStateMachine {
   private final IndexedStateMachine stateMachine;
   private final RaftNode.Listener groupListener;
 
-  /** Receives the call id of each append that is in this member's log. */
-  private final LongConsumer onAppended;
+  /** Decides by its call id whether an append enters this member's log. */
+  private final LongPredicate admission;
 
   private final SimpleStateMachineStorage snapshotStorage = new SimpleStateMachineStorage();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -61,8 +62,8 @@ public final class RatisStateMachine extends BaseStateMachine {
   private volatile @Nullable RaftStorage raftStorage;
 
   public RatisStateMachine(
-      IndexedStateMachine stateMachine, RaftNode.Listener groupListener, LongConsumer onAppended) {
-    this.onAppended = onAppended;
+      IndexedStateMachine stateMachine, RaftNode.Listener groupListener, LongPredicate admission) {
+    this.admission = admission;
     this.stateMachine = stateMachine;
     this.groupListener = groupListener;
   }
@@ -175,9 +176,14 @@ public final class RatisStateMachine extends BaseStateMachine {
     return lastApplied.getIndex();
   }
 
+  /** Admits or rejects an append. Ratis holds its lock, so the term cannot change meanwhile. */
   @Override
-  public TransactionContext preAppendTransaction(TransactionContext transaction) {
-    onAppended.accept(transaction.getClientRequest().getCallId());
+  public TransactionContext preAppendTransaction(TransactionContext transaction)
+      throws StateMachineException {
+    if (!admission.test(transaction.getClientRequest().getCallId())) {
+      throw new StateMachineException(
+          "the term of the entry has ended", /* leaderShouldStepDown= */ false);
+    }
     return transaction;
   }
 

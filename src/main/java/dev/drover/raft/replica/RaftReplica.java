@@ -188,6 +188,11 @@ public final class RaftReplica implements AutoCloseable {
    *     RaftSettings#maxEntryBytes()}
    */
   public CompletableFuture<AppendResult> append(byte[] entry) {
+    return append(entry, null);
+  }
+
+  private CompletableFuture<AppendResult> append(
+      byte[] entry, @Nullable EpochAndTerm requiredTerm) {
     int maxBytes = replicaDependencies.settings().maxEntryBytes();
     if (entry.length > maxBytes) {
       throw new IllegalArgumentException(
@@ -201,7 +206,7 @@ public final class RaftReplica implements AutoCloseable {
       if (replicaDependencies.self().isWitness()) {
         return CompletableFuture.failedFuture(new NotLeaderAppendException(leader()));
       }
-      return node().append(entry);
+      return node().append(entry, requiredTerm);
     } finally {
       logSwitchLock.readLock().unlock();
     }
@@ -213,12 +218,14 @@ public final class RaftReplica implements AutoCloseable {
    */
   public CompletableFuture<AppendResult> appendInTerm(EpochAndTerm term, byte[] entry) {
     String self = replicaDependencies.self().name();
+    // The log checks the term too, but each rejection there lowers the limit of pending appends
+    // in Ratis until the next election.
     if (!isLeader(self, term)) {
       String leader = leader();
       return CompletableFuture.failedFuture(
           new NotLeaderAppendException(self.equals(leader) ? null : leader));
     }
-    return append(entry);
+    return append(entry, term);
   }
 
   /** Returns the leader that this member knows, which may be itself, or null if it is unknown. */

@@ -405,8 +405,8 @@ final class ModelNode implements RaftNode, GroupView {
   }
 
   @Override
-  public CompletableFuture<AppendResult> append(byte[] entry) {
-    return leadership == null
+  public CompletableFuture<AppendResult> append(byte[] entry, @Nullable EpochAndTerm requiredTerm) {
+    return leadership == null || (requiredTerm != null && requiredTerm.term() != log.term)
         ? CompletableFuture.failedFuture(new NotLeaderAppendException(leader))
         : leadership.append(entry);
   }
