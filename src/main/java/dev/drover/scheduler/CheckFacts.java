@@ -20,12 +20,14 @@ import dev.drover.model.fact.ConfiguredCheck;
 import dev.drover.model.fact.DeviceForNode;
 import dev.drover.model.fact.LocationCondition;
 import dev.drover.model.fact.LocationPreference;
+import dev.drover.model.fact.OrderWithoutNextAction;
 import dev.drover.model.fact.OverriddenAttribute;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.fact.WatchdogLevel;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.constraints.ConstraintNameResolver;
+import dev.drover.scheduler.constraints.IgnoredLocationOptionFinder;
 import dev.drover.scheduler.constraints.LocationFacts;
 import dev.drover.scheduler.constraints.LocationFacts.LocationRuleContext;
 import dev.drover.scheduler.facts.DecisionInput;
@@ -89,6 +91,7 @@ final class CheckFacts {
     all.addDevices();
     state.configuration().nodes().forEach(all::addOverrides);
     all.addLocationConditions();
+    all.addMisleadingConstraints();
     return List.copyOf(all.facts);
   }
 
@@ -96,6 +99,15 @@ final class CheckFacts {
     List<String> members = configuration.memberNodes().stream().map(NodeConfig::name).toList();
     Optional<List<String>> witnesses = StatedWitnesses.of(configuration);
     facts.add(new Voters(members, witnesses.orElse(List.of()), witnesses.isEmpty()));
+  }
+
+  private void addMisleadingConstraints() {
+    configuration.orders().stream()
+        .filter(order -> order.sets().isEmpty() && order.thenAction() == null)
+        .forEach(order -> facts.add(new OrderWithoutNextAction(order.id())));
+    configuration.locations().stream()
+        .map(IgnoredLocationOptionFinder::find)
+        .forEach(facts::addAll);
   }
 
   private void addOverrides(NodeConfig node) {

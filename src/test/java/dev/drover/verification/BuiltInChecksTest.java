@@ -445,6 +445,32 @@ class BuiltInChecksTest {
           reports("no-stickiness", "site", "resource-stickiness: 100,  => ")
               .fixed()
               .unless(ofWeb("resource-stickiness: 1")),
+          reports("order-action-omitted", "site", "start site => site")
+              .unless("promote db-clone => start db-clone")
+              .unless("promote db-clone => db-clone"),
+          reports("order-action-omitted", "off-b", "{order: [stop off-a, off-b]}")
+              .butNot("{order: [stop off-a, stop off-b]}")
+              .butNot("{order: [off-b, off-a]}"),
+          reports(
+                  "location-option-ignored",
+                  "",
+                  "{locate: db-clone, role: Promoted, rules: [{where: {attribute: rack, is: r1}, score: -INFINITY}]}")
+              .unless("where: => role: Promoted, where:")
+              .unless("Promoted, rules => Started, rules")
+              .butNot(
+                  "{locate: db-clone, role: Promoted, where: {attribute: rack, is: r1}, score: -INFINITY}"),
+          reports(
+                  "location-option-ignored",
+                  "",
+                  "{locate-sets: [{resources: [db-clone], role: Promoted}], where: {attribute: rack, is: r1}, score: 5}")
+              .unless("where: => role: Promoted, where:")
+              .unless("where: {attribute: rack, is: r1} => on: a"),
+          reports(
+                  "location-option-ignored",
+                  "",
+                  "{locate-sets: [{resources: [site], score: 7}], where: {attribute: rack, is: r1}, score: 5}")
+              .unless("score: 7 => score: 5")
+              .unless("where: {attribute: rack, is: r1} => on: a"),
           reports("no-order-after-promotion", "site", NO_ORDER)
               .fixed()
               .unless("{order: [promote db-clone, start ip], kind: Optional}")
@@ -540,6 +566,17 @@ class BuiltInChecksTest {
           reports("no-monitor", "web", "monitor: 30s => monitor: {interval: 10s, enabled: false}")
               .fixed(),
           reports("no-monitor", "db", "role: Unpromoted => role: Stopped").fixed(),
+          reports("no-monitor", "db", "role: Unpromoted => role: Started")
+              .fixed()
+              .unless(", role: Started => "),
+          reports("no-monitor", "web", "monitor: 30s => monitor: {interval: 30s, role: Unpromoted}")
+              .fixed()
+              .butNot("monitor: 30s => monitor: {interval: 30s, role: Started}"),
+          reports(
+                  "no-monitor",
+                  "p",
+                  "resource: {clone: c, options: {promotable: true}, of: {group: g, members: [{primitive: p, agent: \"ocf:test:p\", operations: {monitor: {interval: 5s, role: Started}}}]}}")
+              .unless("role: Started => role: Unpromoted"),
           reports("no-promoted-monitor", "db", "10s, role: Promoted => 10s, role: Stopped").fixed(),
           reports("stop-timeout-too-short", "ip", new AdvisedTimeout("ip", "stop", 60_000))
               .fixed()

@@ -87,11 +87,7 @@ final class ComparableContent {
     Score.parse(String.valueOf(content.get("score")))
         .ifPresent(score -> content.put("score", score));
     content.computeIfPresent(
-        "order",
-        (key, actions) ->
-            YamlNodes.items(YamlNodes.get(map, key)).stream()
-                .map(action -> of(action).toString().trim().replaceFirst("^start\\s+", ""))
-                .toList());
+        "order", (key, actions) -> ofActions(YamlNodes.items(YamlNodes.get(map, key))));
     for (String sets : List.of("locate-sets", "colocate-sets", "order-sets", "sets", "rules")) {
       content.computeIfPresent(
           sets,
@@ -101,5 +97,14 @@ final class ComparableContent {
                   .toList());
     }
     return content;
+  }
+
+  /** Omits {@code start} from an order that begins with a start: only there is it the default. */
+  private static List<String> ofActions(List<YamlNode> actions) {
+    List<String> texts = actions.stream().map(action -> of(action).toString().trim()).toList();
+    if (!texts.isEmpty() && !texts.get(0).matches("(start\\s+)?\\S+")) {
+      return texts;
+    }
+    return texts.stream().map(text -> text.replaceFirst("^start\\s+", "")).toList();
   }
 }

@@ -195,7 +195,11 @@ public final class ConfigurationListing {
     }
     List<YamlNode> actions = YamlNodes.items(YamlNodes.get(constraint, "order"));
     if (actions.size() == 2) {
-      return "%s then %s".formatted(action(actions.get(0)), action(actions.get(1)))
+      String first = action(actions.get(0));
+      // After any other action, an omitted second action need not be a start.
+      String second =
+          first.startsWith("start ") ? action(actions.get(1)) : writtenAction(actions.get(1));
+      return "%s then %s".formatted(first, second)
           + (constraint.entries().containsKey("kind") ? "" : " (kind:Mandatory)")
           + settings(constraint, List.of("order"));
     }
@@ -212,8 +216,12 @@ public final class ConfigurationListing {
         .collect(Collectors.joining());
   }
 
+  private static String writtenAction(YamlNode node) {
+    return node instanceof YamlNode.Scalar scalar ? scalar.value().trim() : "";
+  }
+
   private static String action(YamlNode node) {
-    String text = node instanceof YamlNode.Scalar scalar ? scalar.value().trim() : "";
+    String text = writtenAction(node);
     return text.contains(" ") ? text : "start " + text;
   }
 }

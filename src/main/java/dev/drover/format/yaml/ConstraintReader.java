@@ -223,7 +223,8 @@ public final class ConstraintReader {
   }
 
   /**
-   * An action of an order constraint, written {@code stop web}, or only {@code web} to start it.
+   * An action of an order constraint, written {@code stop web}, or only {@code web} for the default
+   * of {@link OrderConstraint}.
    */
   private record ActionOfResource(@Nullable String action, String resource) {}
 
