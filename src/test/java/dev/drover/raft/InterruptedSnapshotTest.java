@@ -3,7 +3,6 @@ package dev.drover.raft;
 import static dev.drover.raft.RecordingStateMachine.NEEDS_SNAPSHOT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.format.DurableFiles;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.RatisLogFiles;
 import dev.drover.waiting.Waiting;
@@ -19,30 +18,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(TestCluster.LOCK)
 class InterruptedSnapshotTest {
   @TempDir Path root;
-
-  @Test
-  void memberThatKeptItsLogBesideAReceivedSnapshotCatchesUp() throws Exception {
-    try (TestCluster cluster = TestCluster.of(root, 3)) {
-      cluster.createCluster();
-      TestNode leader = cluster.leader();
-      TestNode follower = cluster.followers().get(0);
-      leader.appendAndWait("one");
-      follower.awaitEntries(List.of("one"));
-      follower.stop();
-      Path snapshot = takeSnapshot(leader);
-      Path folder = files(follower).lastSnapshot().orElseThrow().getParent();
-      DurableFiles.delete(folder);
-      Files.createDirectory(folder);
-      for (Path file : List.of(snapshot, checksumOf(snapshot))) {
-        Files.copy(file, folder.resolve(file.getFileName()));
-      }
-      leader.appendAndWait("two");
-
-      follower.open();
-
-      follower.awaitEntries(List.of("one", NEEDS_SNAPSHOT, "two"));
-    }
-  }
 
   @Test
   void memberThatHadMovedItsSnapshotsAsideUsesThemAgain() throws Exception {

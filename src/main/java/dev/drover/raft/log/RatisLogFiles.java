@@ -114,25 +114,9 @@ public final class RatisLogFiles {
     }
   }
 
-  /**
-   * Deletes all segments if they end before the snapshot, because the process ended just after it
-   * had received that. Ratis would keep the open segment, and could never append to it.
-   */
-  public void deleteSupersededSegments() throws IOException {
-    if (lastSegmentIndex() < lastSnapshotIndex()) {
-      for (LogSegmentFile segment : listSegments()) {
-        DurableFiles.delete(segment.file());
-      }
-    }
-  }
-
   /** Returns the index of the last entry in the log or a snapshot, or -1 if there is none. */
   public long lastIndex() throws IOException {
-    return Math.max(lastSnapshotIndex(), lastSegmentIndex());
-  }
-
-  private long lastSegmentIndex() throws IOException {
-    long last = -1;
+    long last = lastSnapshotIndex();
     for (LogSegmentFile segment : listSegments()) {
       last =
           Math.max(

@@ -57,7 +57,6 @@ public final class RatisEngine implements RaftEngine {
       // Otherwise Ratis would prefer an older snapshot, and apply the entries since then again.
       RatisLogFiles.writeChecksum(snapshot.get());
     }
-    files.deleteSupersededSegments();
     try {
       return new RatisNode(dependencies, credentials, folder, complete, listener);
     } catch (CompletionException e) {
