@@ -1,5 +1,6 @@
 package dev.drover.transport;
 
+import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,7 @@ public final class SocketAddresses {
     if (!(address instanceof InetSocketAddress internet)) {
       return "an unknown address";
     }
-    String host = internet.getHostString();
-    return (host.contains(":") ? "[" + host + "]" : host) + ":" + internet.getPort();
+    return NetUtil.toSocketAddressString(internet.getHostString(), internet.getPort());
   }
 
   /**
