@@ -29,6 +29,7 @@ import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.daemon.membership.MachineProbe;
 import dev.drover.daemon.membership.Membership;
+import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.membership.NodeListExchange;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.membership.WorkingVotes;
@@ -169,6 +170,8 @@ final class MemberParts {
             membership.reachableNodes()::contains,
             sender);
 
+    NetworkCheck networkCheck =
+        new NetworkCheck(context, environment.hostProbe(), FencingService.RECONNECT_TIME);
     failover =
         new TwoMemberFailover(
             context,
@@ -177,7 +180,7 @@ final class MemberParts {
             membership,
             nodeWorker,
             fencing,
-            environment.hostProbe(),
+            networkCheck,
             messaging.protocolVersions(),
             member,
             peer -> member.reachabilityChanged(peer, false),
@@ -199,7 +202,7 @@ final class MemberParts {
             replicatedState,
             log,
             new ActiveLeaderFactory(
-                context, rules, messaging, membership, runtime.leaseClock, fencing),
+                context, rules, messaging, membership, networkCheck, runtime.leaseClock, fencing),
             failover,
             leaderLossHandler,
             member::isClosed);

@@ -12,11 +12,13 @@ import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.PauseDetector;
+import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
@@ -81,6 +83,7 @@ public final class ActiveLeader
       Supplier<Set<String>> reachableNodes,
       Supplier<Set<String>> fencingMembers,
       NodeLossConfirmation lossConfirmation,
+      NetworkCheck networkCheck,
       Duration heartbeatTimeout,
       Duration reportTimeout,
       Duration bootTimeout,
@@ -332,6 +335,16 @@ public final class ActiveLeader
   @Override
   public boolean isFollowedBy(String node) {
     return replica.hasResponded(node, dependencies.heartbeatTimeout().dividedBy(2));
+  }
+
+  @Override
+  public boolean takesOverUnchecked() {
+    return replica.isOnlyVoter() && SafeToRunTwice.permitsTakeover(state().configuration());
+  }
+
+  /** Returns whether this leader takes over from no node, because it has no network itself. */
+  public boolean isWithoutNetwork() {
+    return reportCollector.isWaitingForNetwork() && dependencies.networkCheck().hasFailed();
   }
 
   /** Handles a node's report. */

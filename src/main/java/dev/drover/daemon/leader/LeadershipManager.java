@@ -11,6 +11,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.membership.Membership;
+import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.ReachableNodes;
@@ -385,6 +386,7 @@ public final class LeadershipManager implements PausableLeadership {
     private final Messaging messaging;
     private final ReachableNodes reachableNodes;
     private final NodeLossConfirmation lossConfirmation;
+    private final NetworkCheck networkCheck;
     private final LeaseClock leaseClock;
     private final FencingService fencingService;
 
@@ -393,6 +395,7 @@ public final class LeadershipManager implements PausableLeadership {
         ClusterRules rules,
         Messaging messaging,
         Membership membership,
+        NetworkCheck networkCheck,
         LeaseClock leaseClock,
         FencingService fencingService) {
       this.context = context;
@@ -400,6 +403,7 @@ public final class LeadershipManager implements PausableLeadership {
       this.messaging = messaging;
       this.reachableNodes = membership.reachableNodes();
       this.lossConfirmation = membership.lossConfirmation();
+      this.networkCheck = networkCheck;
       this.leaseClock = leaseClock;
       this.fencingService = fencingService;
     }
@@ -428,6 +432,7 @@ public final class LeadershipManager implements PausableLeadership {
               reachableNodes::names,
               reachableNodes::members,
               lossConfirmation,
+              networkCheck,
               context.site().heartbeat().timeout(),
               reportTimeout(),
               lossConfirmation.bootTimeout(),

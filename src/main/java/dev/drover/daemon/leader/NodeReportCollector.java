@@ -7,8 +7,11 @@ import dev.drover.model.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +29,9 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     /** Asks a node for a report. */
     void announceLeadership(String node);
 
+    /** Returns whether neither a majority nor a fencing would confirm that a node is lost. */
+    boolean takesOverUnchecked();
+
     void declareLost(String node);
 
     /** Runs a task after a delay, once the events that arrived meanwhile are handled. */
@@ -42,6 +48,10 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   /** The nodes that were reachable at their deadline, and have not reported since. */
   private final Set<String> overdueNodes = new TreeSet<>();
 
+  /** The nodes that are lost unless this member has lost its network, with the loss's number. */
+  private final Map<String, Long> uncheckedLosses = new TreeMap<>();
+
+  private long lossCount;
   private boolean isCheckScheduled;
   private boolean isClosed;
 
@@ -84,9 +94,52 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
 
   private void expect(String node) {
     if (!deadlines.expect(node, now())) {
-      leader.declareLost(node);
+      giveUp(node);
     }
     scheduleCheck();
+  }
+
+  /** Declares a node lost, as soon as it is certain that this member is not the one cut off. */
+  private void giveUp(String node) {
+    if (!leader.takesOverUnchecked()
+        || !isOnline(node)
+        || !dependencies.networkCheck().hasAddresses()) {
+      leader.declareLost(node);
+      return;
+    }
+    Long loss = ++lossCount;
+    uncheckedLosses.put(node, loss);
+    BooleanSupplier isCurrent =
+        () -> !isClosed && loss.equals(uncheckedLosses.get(node)) && isOnline(node);
+    dependencies
+        .networkCheck()
+        .runWhenReachable(
+            isCurrent,
+            () -> {
+              leader.handleQueuedEvents();
+              if (isCurrent.getAsBoolean()) {
+                networkConfirmed(node);
+              }
+            });
+  }
+
+  private void networkConfirmed(String node) {
+    uncheckedLosses.remove(node);
+    if (isReachable(node)) {
+      expect(node);
+    } else {
+      leader.declareLost(node);
+    }
+    leader.handleQueuedEvents();
+  }
+
+  private boolean isOnline(String node) {
+    return leader.state().status().findNode(node).filter(NodeState::belongsToCluster).isPresent();
+  }
+
+  /** Returns whether a node will be declared lost once this member has a network. */
+  boolean isWaitingForNetwork() {
+    return uncheckedLosses.keySet().stream().anyMatch(this::isOnline);
   }
 
   /** Handles that a node is unreachable, and that its daemon did not return in time. */
@@ -105,6 +158,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   /** Handles a node's report. */
   void reported(String node) {
     deadlines.reported(node);
+    uncheckedLosses.remove(node);
     overdueNodes.remove(node);
   }
 
@@ -121,7 +175,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     leader.state().status().nodes().stream()
         .filter(node -> node.session() == SessionState.ABSENT)
         .forEach(node -> awaited.remove(node.name()));
-    return awaited.isEmpty();
+    return awaited.isEmpty() && !isWaitingForNetwork();
   }
 
   private void scheduleCheck() {
@@ -137,7 +191,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
       return;
     }
     ReportDeadlines.Outcome outcome = deadlines.check(now());
-    outcome.lost().forEach(leader::declareLost);
+    outcome.lost().forEach(this::giveUp);
     overdueNodes.addAll(outcome.withoutReport());
     if (!outcome.withoutReport().isEmpty()) {
       dependencies

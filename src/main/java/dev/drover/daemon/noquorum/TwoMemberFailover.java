@@ -8,8 +8,8 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
-import dev.drover.daemon.membership.HostProbe;
 import dev.drover.daemon.membership.Membership;
+import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.membership.StartupLogSelection;
@@ -55,8 +55,6 @@ public final class TwoMemberFailover {
   /** The limit while this leader adds the other member, which may be slow to receive the log. */
   private static final int NO_LOG_REPORT_LIMIT_WHILE_ADDED = 30;
 
-  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
-
   /** A member that has joined takes over only after it has stored its contact. */
   private static final Duration CATCH_UP_CHECK_INTERVAL = Duration.ofMillis(100);
 
@@ -75,7 +73,7 @@ public final class TwoMemberFailover {
   private final PausableLeadership leadership;
   private final Consumer<PeerIdentity> onAbsentMember;
   private final BooleanSupplier isClosed;
-  private final HostProbe hostProbe;
+  private final NetworkCheck networkCheck;
   private final ReachableNodes heartbeats;
   private final NodeProtocolVersions versions;
   private final InPlaceRecovery recovery;
@@ -127,13 +125,13 @@ public final class TwoMemberFailover {
       Membership membership,
       NodeWorker nodeWorker,
       FencingService fencingService,
-      HostProbe hostProbe,
+      NetworkCheck networkCheck,
       NodeProtocolVersions versions,
       PausableLeadership leadership,
       Consumer<PeerIdentity> onAbsentMember,
       BooleanSupplier isClosed) {
     this.context = context;
-    this.hostProbe = hostProbe;
+    this.networkCheck = networkCheck;
     this.heartbeats = membership.reachableNodes();
     this.versions = versions;
     this.blockingTasks = context.machine().newThread("replication");
@@ -457,7 +455,7 @@ public final class TwoMemberFailover {
     }
     PairState checking = new PairState.CheckingNetwork(waiting);
     state = checking;
-    checkNetwork(
+    networkCheck.check(
         isReachable -> {
           if (state != checking) {
             return;
@@ -550,7 +548,7 @@ public final class TwoMemberFailover {
       return false;
     }
     PairState before = state;
-    checkNetwork(
+    networkCheck.check(
         isReachable -> {
           // A member that had no network cannot tell yet whether the other one is well.
           if (!partnerFailure.hasLasted(isReachable, context.monotonicClock().instant())
@@ -648,35 +646,12 @@ public final class TwoMemberFailover {
     state = new PairState.Waiting(before.loss(), obstacle, isWithoutNetwork);
   }
 
-  /** Checks the network, and passes the result to the event loop. */
-  private void checkNetwork(Consumer<Boolean> whenChecked) {
-    context
-        .loop()
-        .whenComplete(
-            hostProbe.isAnyReachable(context.site().networkCheckAddresses()), whenChecked);
-  }
-
   /**
    * Runs a task once this node reaches its network. A node that loses the network while its fencing
    * attempts fail must not fence the other one later, nor before that one could reconnect.
    */
-  private void runWhenNetworkIsReachable(Runnable task, boolean wasWithoutNetwork) {
-    if (context.site().networkCheckAddresses().isEmpty()) {
-      task.run();
-    } else if (state instanceof PairState.Fencing) {
-      checkNetwork(
-          isReachable -> {
-            if (isReachable && !wasWithoutNetwork) {
-              task.run();
-            } else {
-              context
-                  .loop()
-                  .schedule(
-                      isReachable ? RECONNECT_TIME : RETRY_INTERVAL,
-                      () -> runWhenNetworkIsReachable(task, !isReachable));
-            }
-          });
-    }
+  private void runWhenNetworkIsReachable(Runnable task) {
+    networkCheck.runWhenReachable(() -> state instanceof PairState.Fencing, task);
   }
 
   private void startFencing(PairState.Loss loss) {
@@ -696,7 +671,7 @@ public final class TwoMemberFailover {
                     context.node(),
                     loss.cause() == PairState.Cause.UNREACHABLE,
                     ended),
-            task -> runWhenNetworkIsReachable(task, false),
+            this::runWhenNetworkIsReachable,
             (action, reason) -> continueAlone(peer, action, reason, false, false));
     // A fencing that a leader has assigned would be joined, and then cancelled with its term.
     fencingService.cancelFencing(peer, "this member fences it without a leader");

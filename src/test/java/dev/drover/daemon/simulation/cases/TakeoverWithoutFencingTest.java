@@ -473,6 +473,42 @@ class TakeoverWithoutFencingTest {
   }
 
   @Test
+  void onlyVoterTakesOverOnlyOnceItHasANetwork() {
+    try (ScriptedCluster cluster = markedPair()) {
+      Runnable reconnect = isolateOnlyVoter(cluster);
+      cluster.cutPower("n1");
+
+      assertWaits(cluster);
+      assertThat(cluster.sendTo("n2", "status", Map.of()).text())
+          .contains("n2 has lost the other member, but does not take over");
+
+      reconnect.run();
+      cluster.awaitRunning("web", "n2");
+      assertThat(cluster.status()).doesNotContain("does not take over");
+    }
+  }
+
+  @Test
+  void pulledCableOfTheOnlyVoterLeavesTheServiceAlone() {
+    try (ScriptedCluster cluster = markedPair()) {
+      Runnable reconnect = isolateOnlyVoter(cluster);
+      assertWaits(cluster);
+
+      reconnect.run();
+
+      assertWaits(cluster);
+      assertThat(cluster.countCalls("stop web n1")).as(cluster::log).isZero();
+    }
+  }
+
+  private static Runnable isolateOnlyVoter(ScriptedCluster cluster) {
+    cluster.begin(Kind.FILL_DISK, "n1");
+    cluster.awaitLog("n2 continues without the vote of n1");
+    cluster.runFor(Duration.ofSeconds(10));
+    return cluster.begin(Kind.ISOLATE, "n2");
+  }
+
+  @Test
   void unmarkedServiceOfAMemberWithoutAVoteIsNotStartedAgain() {
     try (ScriptedCluster cluster = pair("unmark")) {
       cluster.begin(Kind.FILL_DISK, "n1");

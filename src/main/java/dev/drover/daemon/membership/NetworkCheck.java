@@ -1,0 +1,81 @@
+package dev.drover.daemon.membership;
+
+import dev.drover.daemon.core.NodeContext;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Finds out whether this node has a network, from the {@code reach} addresses of its site file. On
+ * the event loop only.
+ */
+public final class NetworkCheck {
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+  private final NodeContext context;
+  private final HostProbe hostProbe;
+  private final Duration reconnectTime;
+  private boolean hasFailed;
+
+  /**
+   * Creates a check that has not run yet.
+   *
+   * @param reconnectTime how long other nodes may take to connect after the network has returned
+   */
+  public NetworkCheck(NodeContext context, HostProbe hostProbe, Duration reconnectTime) {
+    this.context = context;
+    this.hostProbe = hostProbe;
+    this.reconnectTime = reconnectTime;
+  }
+
+  public boolean hasAddresses() {
+    return !context.site().networkCheckAddresses().isEmpty();
+  }
+
+  /** Reports whether one of the addresses answers. */
+  public void check(Consumer<Boolean> whenChecked) {
+    context
+        .loop()
+        .whenComplete(
+            hostProbe.isAnyReachable(context.site().networkCheckAddresses()),
+            isReachable -> {
+              hasFailed = !isReachable;
+              whenChecked.accept(isReachable);
+            });
+  }
+
+  /** Returns whether no address has answered the latest check. */
+  public boolean hasFailed() {
+    return hasFailed;
+  }
+
+  /**
+   * Runs a task once this node has a network, or at once if it has no addresses. If the network was
+   * missing, other nodes first get the time to reconnect.
+   *
+   * @param isWanted the checks end without the task when this is false
+   */
+  public void runWhenReachable(BooleanSupplier isWanted, Runnable task) {
+    runWhenReachable(isWanted, task, false);
+  }
+
+  private void runWhenReachable(
+      BooleanSupplier isWanted, Runnable task, boolean wasWithoutNetwork) {
+    if (!hasAddresses()) {
+      task.run();
+    } else if (isWanted.getAsBoolean()) {
+      check(
+          isReachable -> {
+            if (isReachable && !wasWithoutNetwork) {
+              task.run();
+            } else {
+              context
+                  .loop()
+                  .schedule(
+                      isReachable ? reconnectTime : RETRY_INTERVAL,
+                      () -> runWhenReachable(isWanted, task, !isReachable));
+            }
+          });
+    }
+  }
+}
