@@ -1,4 +1,4 @@
-"If all services are safe to run twice, a service prefers the running instances of its clone to one that has failed":
+"If all services are safe to run twice, a running instance is an alternative to one that has failed":
   fires:
     given:
       - MarkedServices: {unmarked: []}
@@ -7,14 +7,34 @@
       - Resource: {id: "proxy:1", kind: PRIMITIVE, baseName: proxy, outermost: proxies}
       - ColocationPair: {id: c, dependent: address, primary: proxies, nodeAttribute: "#uname", score: INFINITY}
       - Active: {resource: "proxy:1", node: n2}
+      - Online: n1
       - Online: n2
       - TotalFailCount: ["proxy:1", n1, 1]
-    concludes: [{ScoreOnNode: [address, n2, 100000, a running instance of proxy]}]
+    concludes: [{RunningAlternative: [address, proxy, n1, n2]}]
   silent:
     - with: [{Resource: {id: "proxy:0", baseName: proxy, outermost: proxies}}, {Active: {resource: "proxy:0", node: n1}}]
     - with: {Failed: ["proxy:1", n2, true]}
     - with: {HistorySummary: {resource: "proxy:1", node: n2, starting: true}}
     - changed: {ColocationPair: {score: 100}}
     - changed: {TotalFailCount: {count: 0}}
-    - without: Online
+    - without: {Online: n2}
     - changed: {MarkedServices: {unmarked: [db]}}
+
+"If all services are safe to run twice, a service prefers the running instances of its clone to one that has failed":
+  fires:
+    given: [{RunningAlternative: [address, proxy, n1, n2]}]
+    concludes: [{ScoreOnNode: [address, n2, 100000, a running instance of proxy]}]
+  silent:
+    - without: RunningAlternative
+
+"A service that was moved to a node leaves it while its instance there is restarted":
+  fires:
+    given:
+      - RunningAlternative: [address, proxy, n1, n2]
+      - LocationPreference: {id: move, resource: address, node: n1, score: INFINITY}
+      - Usable: n2
+    concludes: [{ScoreOnNode: [address, n1, -INFINITY, a failed instance of proxy]}]
+  silent:
+    - changed: {LocationPreference: {score: 50}}
+    - without: Usable
+    - with: {LocationPreference: {id: ban, resource: address, node: n2, score: -INFINITY}}

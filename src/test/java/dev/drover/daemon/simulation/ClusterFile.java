@@ -161,7 +161,8 @@ public final class ClusterFile {
   /** Whether a service has the mark that it is safe to run twice. */
   boolean marks(String service) {
     if (setup.file() != null) {
-      return setup.file().markedServices().contains(service);
+      List<String> marked = setup.file().markedServices();
+      return service.equals("extra") ? !marked.isEmpty() : marked.contains(service);
     }
     return setup.has(Feature.SAFE_TWICE)
         && !service.equals("signer")

@@ -135,11 +135,15 @@ public final class GivenFile {
     return text;
   }
 
-  /** Returns the file with one more resource, which has nothing to do with the others. */
+  /**
+   * Returns the file with one more resource, which has nothing to do with the others. If they are
+   * safe to run twice, it is too, because a service without the mark ends the failover of all.
+   */
   synchronized String textWithExtraResource() {
     if (textWithExtraResource == null) {
       try {
-        textWithExtraResource = QuickStart.edit(text, List.of(EXTRA_RESOURCE));
+        String mark = markedServices.isEmpty() ? "" : " meta " + SafeToRunTwice.OPTION + "=true";
+        textWithExtraResource = QuickStart.edit(text, List.of(EXTRA_RESOURCE + mark));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -79,7 +79,13 @@ class OrdinaryDaysTest {
         // The signer exits while it is demoted.
         "role-commands:reboot-active+1+crash-and-slow-start",
         // The preferred node returns while its data directory is full.
-        "quarantine:full-disk-active+3+standby-active"
+        "quarantine:full-disk-active+3+standby-active",
+        // The proxy exits while its daemon restarts.
+        "haproxy:upgrade-active+3+crash-and-slow-start",
+        // The proxy exits on the node to which an operator has moved the address.
+        "haproxy:move+3+crash-and-slow-start",
+        // The only voter loses its own network.
+        "haproxy:full-disk-active+24+switch-20s"
       })
   void dayThatOnceFailedPasses(String day) {
     assertEquals(Optional.empty(), DayPlan.parse(day).story(0).run(line -> {}));

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../docs/schema/scenario.schema.json
+scenario: haproxy-exits-after-move
+about: >
+  An operator has moved the address to node2. It leaves while the HAProxy there is restarted, and then returns.
+cluster: cluster.yaml
+steps:
+  - when:
+      - add-constraint: {locate: address, on: node2, score: INFINITY}
+    then:
+      - {runs: address, on: node2}
+  - when:
+      - fails: {resource: haproxy, operation: monitor, on: node2, code: 7}
+    then:
+      - in-order: [start address on node1, start address on node2]
+      - {runs: address, on: node2}
+      - {runs: proxies, on: [node1, node2]}
