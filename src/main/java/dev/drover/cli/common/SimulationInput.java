@@ -73,7 +73,8 @@ public sealed interface SimulationInput {
       String text = YamlTreeReader.load(file.content(), new ProblemCollector(file.name()));
       ForeignFormat.reject(text, file.name());
       if (!ScenarioReader.isScenario(text, file.name())) {
-        return new ClusterInput(ClusterFileReader.read(text, file.name()), false, warnings);
+        ClusterState cluster = ClusterFileReader.readNew(text, file.name(), warnings::add);
+        return new ClusterInput(cluster, false, warnings);
       }
       Path folder = Path.of(file.name()).getParent();
       Scenario scenario =

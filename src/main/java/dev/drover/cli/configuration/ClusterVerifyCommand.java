@@ -109,7 +109,8 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
     ClusterState state =
         text.isCib()
             ? text.readState(mistake -> mistakes.add(mistake.toString()))
-            : ClusterFileReader.read(text.text(), text.name());
+            : ClusterFileReader.readNew(
+                text.text(), text.name(), mistake -> mistakes.add(mistake.toString()));
     Supplier<Scheduler> scheduler = loadRules();
     Observations observations =
         LocalObservations.collect(state.configuration(), LocalAgents.inUsualFolders());

@@ -73,6 +73,19 @@ public final class ClusterFileReader {
     return read(text, new ProblemCollector(source));
   }
 
+  /**
+   * Reads a text, and reports the keys that have no effect.
+   *
+   * @throws InputException if the text is invalid; contains every problem found
+   */
+  public static ClusterState readNew(String text, String source, Consumer<InputProblem> onWarning)
+      throws InputException {
+    ProblemCollector problems = new ProblemCollector(source);
+    ClusterState state = read(text, problems);
+    problems.ignoredKeys().forEach(onWarning);
+    return state;
+  }
+
   private static ClusterState read(String text, ProblemCollector problems) throws InputException {
     ClusterState state = read(YamlTreeReader.parse(text, problems), problems, null);
     problems.throwIfAny();
@@ -89,6 +102,7 @@ public final class ClusterFileReader {
     ProblemCollector problems = ProblemCollector.forStoredText(source);
     ClusterState state = read(text, problems);
     problems.warnings().forEach(onWarning);
+    problems.ignoredKeys().forEach(onWarning);
     return state;
   }
 
@@ -113,13 +127,19 @@ public final class ClusterFileReader {
   public static void rejectNewMistakes(String formerText, String text, String source)
       throws InputException {
     Set<String> formerMistakes = new HashSet<>();
-    readStored(formerText, source, mistake -> formerMistakes.add(withoutLines(mistake)));
-    List<InputProblem> mistakes = new ArrayList<>();
-    readStored(text, source, mistakes::add);
+    findMistakes(formerText, source).forEach(mistake -> formerMistakes.add(withoutLines(mistake)));
+    List<InputProblem> mistakes = new ArrayList<>(findMistakes(text, source));
     mistakes.removeIf(mistake -> formerMistakes.contains(withoutLines(mistake)));
     if (!mistakes.isEmpty()) {
       throw new InputException(mistakes);
     }
+  }
+
+  /** Returns what a stored text may contain, but a new one must not. */
+  private static List<InputProblem> findMistakes(String text, String source) throws InputException {
+    ProblemCollector problems = ProblemCollector.forStoredText(source);
+    read(text, problems);
+    return problems.warnings();
   }
 
   /** Describes a mistake without numbers of lines, which change with the lines above it. */

@@ -147,6 +147,10 @@ public final class ConstraintReader {
     if (!mapReader.hasKey("score") && mapReader.hasKey("on")) {
       mapReader.addMissing("score");
     }
+    warnIfIgnored(mapReader, "score", "rules", "remove it; each rule has its own score");
+    warnIfIgnored(mapReader, "score-attribute", "rules", "remove it; each rule has its own score");
+    warnIfIgnored(
+        mapReader, "score-attribute", "on", "remove it, or replace `on` and `score` by `where`");
     return new LocationConstraint(
         id,
         resource,
@@ -157,6 +161,15 @@ public final class ConstraintReader {
         where == null ? null : score,
         readRules(mapReader, id),
         mapReader.oneOf("discovery", ConstraintWords.DISCOVERY_MODES));
+  }
+
+  /** Warns of a key that has no effect beside another one. */
+  private void warnIfIgnored(MapReader mapReader, String key, String otherKey, String suggestion) {
+    YamlNode.Entry entry = mapReader.entries().get(key);
+    if (entry != null && mapReader.hasKey(otherKey)) {
+      String expected = "no such key beside `%s`, where it has no effect".formatted(otherKey);
+      problems.addIgnoredKey(entry.keyPosition(), key, expected, suggestion);
+    }
   }
 
   private @Nullable String readPattern(MapReader mapReader, String key) {

@@ -22,6 +22,7 @@ public final class ProblemCollector {
   private final Predicate<InputProblem> isIgnored;
   private final List<InputProblem> problems = new ArrayList<>();
   private final List<InputProblem> warnings = new ArrayList<>();
+  private final List<InputProblem> ignoredKeys = new ArrayList<>();
   private final List<SimplifiedDuration> compoundDurations = new ArrayList<>();
 
   public ProblemCollector(String source) {
@@ -70,6 +71,14 @@ public final class ProblemCollector {
       warnings.add(
           new InputProblem(
               source, position.line(), position.column(), found, expected, suggestion));
+    }
+  }
+
+  /** Notes a key that has no effect. Releases have accepted it, so it is never an error. */
+  void addIgnoredKey(TextPosition position, String key, String expected, String suggestion) {
+    if (ignoredKeys.size() < LIMIT) {
+      ignoredKeys.add(
+          new InputProblem(source, position.line(), position.column(), key, expected, suggestion));
     }
   }
 
@@ -131,6 +140,10 @@ public final class ProblemCollector {
   /** Returns what a stored text contains although a new one must not. */
   List<InputProblem> warnings() {
     return List.copyOf(warnings);
+  }
+
+  List<InputProblem> ignoredKeys() {
+    return List.copyOf(ignoredKeys);
   }
 
   public void throwIfAny() throws InputException {
