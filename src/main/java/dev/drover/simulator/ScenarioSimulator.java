@@ -203,6 +203,11 @@ public final class ScenarioSimulator {
     eventApplier.interruptActions(choice);
   }
 
+  /** Ends the retry delay of each fencing that has failed, and changes nothing else. */
+  void retryFencingNow() {
+    world.membership().partitions().forEach(each -> each.leader().retryFencingNow());
+  }
+
   private StepReport createReport(
       Step step,
       Instant startTime,

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -25,9 +26,10 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Tests that transitions keep their guarantees whatever happens while an action is running.
  *
- * <p>By default this interrupts the shipped scenarios that {@link Sweeps} includes. {@code
- * -Ddrover.inputs=PATH,…} takes other scenarios or CIBs, such as Pacemaker's scheduler tests.
- * {@code -Ddrover.seed=N} draws other events, and {@code -Ddrover.interruptions=N} more of them.
+ * <p>By default this interrupts the shipped scenarios that {@link Sweeps} includes, and {@link
+ * #ALWAYS_INCLUDED}. {@code -Ddrover.inputs=PATH,…} takes other scenarios or CIBs, such as
+ * Pacemaker's scheduler tests. {@code -Ddrover.seed=N} draws other events, and {@code
+ * -Ddrover.interruptions=N} more of them.
  */
 class InterruptedTransitionTest {
   private static final long SEED = Long.getLong("drover.seed", 1);
@@ -36,6 +38,15 @@ class InterruptedTransitionTest {
   private static final int MAX_RELEVANT_EVENTS =
       Integer.getInteger(
           "drover.interruptions", System.getProperty("drover.inputs") == null ? 1 : 4);
+
+  /** Scenarios in which operations run between attempts at fencing, or a member of a pair waits. */
+  private static final Set<Path> ALWAYS_INCLUDED =
+      Set.of(
+          Path.of("scenarios/fencing/survivor-restarts-in-place.yaml"),
+          Path.of("scenarios/haproxy/haproxy-split.yaml"),
+          Path.of("scenarios/quorum/pair-while-fencing-fails.yaml"),
+          Path.of("scenarios/quorum/pair-with-storage-fencing.yaml"),
+          Path.of("scenarios/quorum/pair-without-fencing.yaml"));
 
   private final Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
 
@@ -47,7 +58,7 @@ class InterruptedTransitionTest {
         found
             .filter(file -> file.toString().matches(".*\\.(yaml|xml)"))
             .filter(file -> !file.endsWith("cluster.yaml"))
-            .filter(file -> System.getProperty("drover.inputs") != null || Sweeps.includes(file))
+            .filter(file -> System.getProperty("drover.inputs") != null || isInSample(file))
             .sorted()
             .forEach(files::add);
       }
@@ -57,6 +68,10 @@ class InterruptedTransitionTest {
       files.removeIf(file -> file.toString().endsWith(".xml"));
     }
     return files.stream().map(file -> DynamicTest.dynamicTest(file.toString(), () -> check(file)));
+  }
+
+  private static boolean isInSample(Path file) {
+    return Sweeps.includes(file) || ALWAYS_INCLUDED.contains(file);
   }
 
   private void check(Path file) throws IOException, InputException {

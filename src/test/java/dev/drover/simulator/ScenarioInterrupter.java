@@ -8,6 +8,7 @@ import dev.drover.model.plan.Notification;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.StepReport.DecisionRound;
+import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.StartedAction;
 import dev.drover.simulator.scenario.ConfigurationChange;
@@ -30,7 +31,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -71,34 +74,83 @@ final class ScenarioInterrupter {
   }
 
   private List<StepReport> run(int stepCount, EventChoice choice) {
-    ScenarioSimulator simulator =
-        new ScenarioSimulator(planner, scenario, /* allowsWorkers= */ false);
+    return run(createSimulator(), stepCount, choice);
+  }
+
+  private List<StepReport> run(ScenarioSimulator simulator, int stepCount, EventChoice choice) {
+    return runSteps(
+        simulator,
+        stepCount,
+        next -> simulator.interruptActions(action -> choice.during(next.get(), action)));
+  }
+
+  /**
+   * Runs the first steps of the scenario.
+   *
+   * @param beforeStep receives a supplier of the consecutive positions in the step
+   */
+  private List<StepReport> runSteps(
+      ScenarioSimulator simulator, int stepCount, Consumer<Supplier<Position>> beforeStep) {
     List<StepReport> reports = new ArrayList<>();
     for (Step step : scenario.steps().subList(0, stepCount)) {
       int[] started = {0};
-      simulator.interruptActions(
-          action -> choice.during(new Position(reports.size(), started[0]++), action));
+      beforeStep.accept(() -> new Position(reports.size(), started[0]++));
       reports.add(simulator.run(new Step(step.title(), step.events(), List.of()), List.of()));
     }
     return reports;
   }
 
+  private ScenarioSimulator createSimulator() {
+    return new ScenarioSimulator(planner, scenario, /* allowsWorkers= */ false);
+  }
+
   /**
    * Lets an event that concerns no resource happen during every action. All agent calls must keep
-   * their variables and their times, and so their order.
+   * their variables and their times, and so their order. The only effect is that a change of the
+   * configuration must retry failed fencing at once.
    *
    * @return the first differences
    */
   List<String> tryIrrelevantEvents() {
+    Set<Position> configurationChanges = new HashSet<>();
     List<StepReport> disturbed =
-        run(scenario.steps().size(), (position, action) -> Optional.of(irrelevantEvent(action)));
-    List<String> expected = describeCalls(undisturbed);
+        run(
+            scenario.steps().size(),
+            (position, action) -> {
+              ScenarioEvent event = irrelevantEvent(action);
+              if (event instanceof ConfigurationChange) {
+                configurationChanges.add(position);
+              }
+              return Optional.of(event);
+            });
+    List<String> expected =
+        describeCalls(hasFailedFencing() ? runWithEarlyRetries(configurationChanges) : undisturbed);
     List<String> found = describeCalls(disturbed);
     return IntStream.range(0, Math.max(expected.size(), found.size()))
         .filter(i -> !lineAt(expected, i).equals(lineAt(found, i)))
         .limit(1)
         .mapToObj(i -> "expected " + lineAt(expected, i) + "\nfound " + lineAt(found, i))
         .toList();
+  }
+
+  private boolean hasFailedFencing() {
+    return undisturbed.stream()
+        .flatMap(step -> step.performedActions().stream())
+        .anyMatch(each -> each.action().kind() == ExecutorKind.FENCE && !each.succeeded());
+  }
+
+  /** Runs the scenario without added events, but retries failed fencing during some actions. */
+  private List<StepReport> runWithEarlyRetries(Set<Position> retries) {
+    ScenarioSimulator simulator = createSimulator();
+    return runSteps(
+        simulator,
+        scenario.steps().size(),
+        next ->
+            simulator.observeActions(
+                (action, duration) ->
+                    retries.contains(next.get())
+                        ? Optional.of(simulator::retryFencingNow)
+                        : Optional.empty()));
   }
 
   private static String lineAt(List<String> lines, int index) {
@@ -152,22 +204,22 @@ final class ScenarioInterrupter {
    */
   List<String> tryRelevantEvents(int maxRuns) {
     List<String> problems = new ArrayList<>();
-    List<StepReport> withNewLeaders =
-        run(
-            scenario.steps().size(),
-            // A new leader starts fencing anew, and may restart a container or move a resource
-            // again.
-            // So only a finite number of changes lets the cluster come to rest.
-            (position, action) ->
-                action.action().kind() == ExecutorKind.FENCE || !positions.contains(position)
-                    ? Optional.empty()
-                    : Optional.of(new ScenarioEvent.LeaderChanges()));
+    // A new leader starts fencing anew, and may restart a container or move a resource again.
+    // So only a finite number of changes lets the cluster come to rest.
+    EventChoice newLeaders =
+        (position, action) ->
+            action.action().kind() == ExecutorKind.FENCE || !positions.contains(position)
+                ? Optional.empty()
+                : Optional.of(new ScenarioEvent.LeaderChanges());
+    List<StepReport> withNewLeaders = run(scenario.steps().size(), newLeaders);
     for (int step = 0; step < withNewLeaders.size(); step++) {
-      addProblems(withNewLeaders, step, "the leader changes during every operation", problems);
+      addProblems(
+          withNewLeaders, step, newLeaders, "the leader changes during every operation", problems);
     }
     List<Position> chosen = new ArrayList<>(positions);
     Collections.shuffle(chosen, random);
     for (Position target : chosen.subList(0, Math.min(maxRuns, chosen.size()))) {
+      Map<Position, ScenarioEvent> drawn = new HashMap<>();
       StringBuilder description = new StringBuilder();
       List<StepReport> reports =
           run(
@@ -177,13 +229,15 @@ final class ScenarioInterrupter {
                   return Optional.empty();
                 }
                 ScenarioEvent event = relevantEvent(action);
+                drawn.put(position, event);
                 description.append(
                     event.description()
                         + " during "
                         + PerformedActionLog.describe(action.action()));
                 return Optional.of(event);
               });
-      addProblems(reports, target.step, description.toString(), problems);
+      EventChoice sameEvent = (position, action) -> Optional.ofNullable(drawn.get(position));
+      addProblems(reports, target.step, sameEvent, description.toString(), problems);
     }
     return problems.stream().limit(2).toList();
   }
@@ -222,12 +276,9 @@ final class ScenarioInterrupter {
   }
 
   private void addProblems(
-      List<StepReport> reports, int step, String event, List<String> problems) {
+      List<StepReport> reports, int step, EventChoice choice, String event, List<String> problems) {
     StepReport report = reports.get(step);
-    List<String> found = new ArrayList<>();
-    OrderCheck.findViolations(report).forEach(violation -> found.add(violation.text()));
-    NotificationCheck.findViolations(report).forEach(violation -> found.add(violation.text()));
-    found.addAll(findRepeatedPreNotifications(report));
+    List<String> found = new ArrayList<>(findOrderViolations(report));
     // A CIB may describe a cluster that is unsafe, or never settles, without any event.
     if (undisturbed.get(step).holds()
         && report.errors().stream().anyMatch(error -> error.endsWith(" is deadlocked"))) {
@@ -239,7 +290,7 @@ final class ScenarioInterrupter {
       report.errors().stream()
           .filter(error -> !error.startsWith("the events during"))
           .forEach(found::add);
-      found.addAll(findUnfinishedWork(report));
+      found.addAll(checkEndOfStep(reports.subList(0, step + 1), choice));
     }
     if (!found.isEmpty()) {
       problems.add(
@@ -250,6 +301,15 @@ final class ScenarioInterrupter {
                   found.stream().distinct().limit(3).toList(),
                   describeActions(report)));
     }
+  }
+
+  /** Finds actions and notifications that are out of order, missing or repeated. */
+  private static List<String> findOrderViolations(StepReport report) {
+    List<String> found = new ArrayList<>();
+    OrderCheck.findViolations(report).forEach(violation -> found.add(violation.text()));
+    NotificationCheck.findViolations(report).forEach(violation -> found.add(violation.text()));
+    found.addAll(findRepeatedPreNotifications(report));
+    return found;
   }
 
   private static String describeActions(StepReport report) {
@@ -265,20 +325,59 @@ final class ScenarioInterrupter {
         .collect(Collectors.joining(", "));
   }
 
-  /** Finds work that the cluster leaves undone, although it does not wait for fencing. */
-  private static List<String> findUnfinishedWork(StepReport report) {
+  /**
+   * Checks that each partition has finished its work in the last step, unless it waits for fencing.
+   * If a member of a pair needs an operator's confirmation, it must wait, and finish after that.
+   */
+  private List<String> checkEndOfStep(List<StepReport> reports, EventChoice choice) {
     List<String> problems = new ArrayList<>();
-    for (StepReport.PartitionView view : report.views()) {
-      List<Action> left = view.decision().transition().executedActions();
-      if (left.stream().noneMatch(action -> action.kind() == ExecutorKind.FENCE)) {
-        left.stream()
-            .filter(action -> !action.isWithoutEffect())
-            .forEach(action -> problems.add("never did " + PerformedActionLog.describe(action)));
-        view.state().status().notificationRounds().stream()
-            .filter(round -> round.hasBegun())
-            .forEach(round -> problems.add("never finished the notifications " + round.id()));
+    for (PartitionView view : reports.get(reports.size() - 1).views()) {
+      if (waitsForFencing(view)) {
+        continue;
+      }
+      Optional<ExpectedPairWait> wait = ExpectedPairWait.find(scenario, reports, view);
+      if (wait.isPresent()) {
+        problems.addAll(wait.get().findViolations());
+        checkConfirmation(reports.size(), choice, wait.get().partner())
+            .forEach(problem -> problems.add("after the confirmation: " + problem));
+      } else {
+        problems.addAll(findUnfinishedWork(view));
       }
     }
+    return problems;
+  }
+
+  /** Repeats a run, and checks a further step in which an operator confirms that a node is off. */
+  private List<String> checkConfirmation(int stepCount, EventChoice choice, String node) {
+    ScenarioSimulator simulator = createSimulator();
+    run(simulator, stepCount, choice);
+    simulator.interruptActions(action -> Optional.empty());
+    List<ScenarioEvent> events =
+        List.of(new NodeEvent.LosesPower(node), new NodeEvent.ConfirmedOff(node));
+    StepReport report = simulator.run(new Step(null, events, List.of()), List.of());
+    List<String> problems = new ArrayList<>(findOrderViolations(report));
+    problems.addAll(report.violations());
+    problems.addAll(report.errors());
+    report.views().stream()
+        .filter(view -> !waitsForFencing(view))
+        .forEach(view -> problems.addAll(findUnfinishedWork(view)));
+    return problems;
+  }
+
+  private static boolean waitsForFencing(PartitionView view) {
+    return view.decision().transition().executedActions().stream()
+        .anyMatch(action -> action.kind() == ExecutorKind.FENCE);
+  }
+
+  /** Finds work that a partition leaves undone. */
+  private static List<String> findUnfinishedWork(PartitionView view) {
+    List<String> problems = new ArrayList<>();
+    view.decision().transition().executedActions().stream()
+        .filter(action -> !action.isWithoutEffect())
+        .forEach(action -> problems.add("never did " + PerformedActionLog.describe(action)));
+    view.state().status().notificationRounds().stream()
+        .filter(round -> round.hasBegun())
+        .forEach(round -> problems.add("never finished the notifications " + round.id()));
     return problems;
   }
 

@@ -255,6 +255,11 @@ final class FencingSimulator {
     retries.values().forEach(world.timer()::await);
   }
 
+  /** Runs the scheduled retries early. They then have no effect when their time comes. */
+  void retryNow() {
+    List.copyOf(retries.values()).forEach(retry -> retry.action().run());
+  }
+
   /** Ends all fencing, because the leader that asked for it is gone. */
   void close() {
     running.values().forEach(fencing -> world.timer().cancel(fencing.end));

@@ -94,6 +94,11 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
     fencing.awaitRetries();
   }
 
+  /** Ends the retry delay of each fencing that has failed. */
+  public void retryFencingNow() {
+    fencing.retryNow();
+  }
+
   /** Returns when watchdogs will reset members that have no majority. */
   public Stream<Instant> resetTimes() {
     return fencing.resetTimes();
