@@ -327,11 +327,11 @@ class BuiltInChecksTest {
                   "{colocate: helper, with: site, score: -INFINITY}")
               .fixed()
               .unless("score: -INFINITY => score: -INFINITY, influence: false")
-              .unless("score: -INFINITY => score: -50")
+              .unless("score: -INFINITY => score: -500")
               .unless("priority: 1} => priority: 10}"),
-          reports(MOVES_IMPORTANT, "helper", HELPER, "{colocate: helper, with: web, score: 500}")
+          reports(MOVES_IMPORTANT, "helper", HELPER, "{colocate: helper, with: web, score: INFINITY}", "resource-stickiness: 100 => resource-stickiness: INFINITY")
               .fixed()
-              .unless("score: 500 => score: 50")
+              .unless("with: web, score: INFINITY => with: web, score: 500", "resource-stickiness: INFINITY => resource-stickiness: 100")
               .unless("with: web => with: db-clone"),
           reports(MOVES_IMPORTANT, "helper", HELPER, WITH_PROMOTED, IMPORTANT_DB)
               .fixed()
