@@ -6,16 +6,20 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive is active on a node.
+ * A primitive runs on a node, or must be assumed to run there, for example after a failed stop.
  *
  * @param resource the resource's id
  * @param node the node's id
- * @param role the role
- * @param foundOrder the position among several nodes on which it was found, from 0
+ * @param role its role on that node
+ * @param foundOrder a number that sorts the nodes on which the primitive is active; the node whose
+ *     history was read first has the lowest
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record Active(String resource, String node, Role role, @FormerName("order") int foundOrder) {
-  /** The history of another node shows it. It counts as found just before that history. */
+  /**
+   * Creates the fact for the target of a live migration that only the source's history shows. Pass
+   * the position of that history.
+   */
   public static Active byMigration(String resource, String node, Role role, int historyPosition) {
     return new Active(resource, node, role, historyPosition - 1);
   }

@@ -4,8 +4,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The history of a resource on a node names another agent than the configured one. That agent stops
- * what it started.
+ * The history of a resource on a node names an agent other than the configured one. If the resource
+ * runs there, it is stopped with the former agent.
  *
  * @param resource the resource's id
  * @param node the node's id

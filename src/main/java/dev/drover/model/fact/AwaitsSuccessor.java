@@ -4,8 +4,9 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A promoted instance does not give way to one that has to start first, unless that one has a
- * higher promotion score from its agent. It still loses its role if it may not have it.
+ * A promoted instance keeps its role while the instance that would replace it has yet to start,
+ * unless the agent gives that instance a higher promotion score. A ban or a limit of its role still
+ * demotes the promoted instance.
  *
  * @param resource the id of the instance's primitive
  * @param reason the reason as reports and explanations show it

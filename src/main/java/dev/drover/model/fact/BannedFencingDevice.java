@@ -4,7 +4,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A node does not use a fencing device to fence other nodes.
+ * The given node does not use the given fencing device to fence other nodes.
  *
  * @param device the device's name without instance number
  * @param node the node's id

@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The cluster does not touch a resource until an operator has cleaned it up.
+ * The cluster does not start, stop or move a resource, for example after a failure with {@code
+ * on-fail: block}, or after the loss of a ticket with {@code loss-policy: freeze}.
  *
  * @param resource the resource's id
  * @param reason the reason as explanations show it

@@ -27,7 +27,10 @@ public record ClassifiedResult(@FormerName("happened") RecordedResult result, Ou
     FATAL_FAILURE,
     /** The agent is not installed on this node. */
     NOT_INSTALLED,
-    /** A probe could not run. The resource therefore cannot be active either. */
+    /**
+     * A probe could not run, for example because the agent is missing. The resource counts as
+     * stopped on that node, and is banned from it.
+     */
     @FormerName("MASKED")
     UNRUNNABLE_PROBE
   }

@@ -7,8 +7,8 @@ import dev.drover.model.contract.Stage;
 import java.util.List;
 
 /**
- * States how many instances a clone has, which of them come first, and how they are ordered and
- * notified.
+ * Holds the settings of a clone: how many instances it has, which are placed and promoted first,
+ * and whether they start in order and receive notifications.
  *
  * @param resource the clone's id
  * @param max the option {@code clone-max}; 0 or more

@@ -11,7 +11,8 @@ import dev.drover.model.contract.Stage;
  * The value of a cluster option that is in force: the configured one, or the default.
  *
  * @param name the option's name
- * @param value its value; a boolean is always {@code true} or {@code false}
+ * @param value its value in lower case; for a built-in boolean option, always {@code true} or
+ *     {@code false}
  */
 @FormerName("Option")
 @InputFact(from = Stage.ASSESS)
@@ -22,7 +23,7 @@ public record ClusterOption(String name, String value) {
         name.startsWith("x-") ? CompoundDuration.simplify(value) : value);
   }
 
-  /** The value as a whole number; 0 if it is not a number. */
+  /** The value as a whole number, limited to ±1 000 000; 0 if it is not a number. */
   public int count() {
     return score().value();
   }

@@ -8,18 +8,19 @@ import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A configured colocation of two resources. Their influence on each other may still be undecided.
+ * Describes a configured colocation of two resources. Built-in rules turn it into the {@link
+ * Colocation} that the placement uses.
  *
- * @param id the constraint or resource set
- * @param dependent the resource that follows
- * @param dependentRole the role in which it follows; null for any
- * @param primary the resource that is followed
- * @param primaryRole the role in which it is followed; null for any
+ * @param id the id of the constraint or resource set
+ * @param dependent the resource that is placed relative to the primary
+ * @param dependentRole the role of the dependent to which the colocation applies; null for any
+ * @param primary the resource relative to which the dependent is placed
+ * @param primaryRole the role of the primary to which the colocation applies; null for any
  * @param nodeAttribute the attribute whose value both nodes must share; {@code #uname} for the node
  *     itself
  * @param score the score; never 0
- * @param influence whether the dependent's scores affect the primary; null if the dependent's
- *     option {@code critical} decides
+ * @param influence as in {@link Colocation}; null if the dependent's option {@code critical}
+ *     decides
  */
 @InputFact(from = Stage.ASSESS)
 public record ColocationPair(
@@ -32,8 +33,8 @@ public record ColocationPair(
     Score score,
     @Nullable Boolean influence) {
   /**
-   * Returns this colocation with the given influence. It pulls as strongly as its score, and the
-   * primary makes way.
+   * Returns a {@link Colocation} with the given influence, whose {@code pull} equals its score and
+   * whose {@code primaryMakesWay} is true.
    */
   @FormerName("settled")
   public Colocation withInfluence(boolean influence) {

@@ -34,12 +34,18 @@ public record ConfiguredAgent(
           "gcp-vpc-move-vip",
           "gcp-vpc-move-route");
 
-  /** Whether it only leads clients to a node, as an IP address or a route does. */
+  /**
+   * Whether the agent is one of those known to manage only an IP address or a route, such as {@code
+   * IPaddr2}.
+   */
   public boolean isAddress() {
     return ADDRESS_AGENTS.contains(type);
   }
 
-  /** Whether it sets health attributes of its node, as node checks do. */
+  /**
+   * Whether the agent is {@code check:node}, or its name begins with {@code ocf:pacemaker:Health}.
+   * These set health attributes of their node.
+   */
   public boolean reportsHealth() {
     return name.equals("check:node") || name.startsWith("ocf:pacemaker:Health");
   }
@@ -54,17 +60,20 @@ public record ConfiguredAgent(
     return parameters.getOrDefault(parameter, fallback);
   }
 
-  /** The value of a parameter as a whole number; the fallback if it is not set or no number. */
+  /**
+   * The value of a parameter as a whole number; the fallback if it is not set or is not a whole
+   * number.
+   */
   public long number(String parameter, int fallback) {
     return ValueParser.parseLong(parameter(parameter), fallback);
   }
 
-  /** The names of the parameters that have a value. */
+  /** The names of the parameters that have the given value. */
   public List<String> parametersWith(String value) {
     return parameters.keySet().stream().filter(key -> parameter(key).equals(value)).toList();
   }
 
-  /** The number of words in the value of a parameter. */
+  /** The number of words in the value of a parameter; 1 if the value is empty or not set. */
   public int countWords(String parameter) {
     return parameter(parameter).strip().split("\\s+", -1).length;
   }

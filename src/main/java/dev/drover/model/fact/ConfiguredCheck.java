@@ -10,9 +10,10 @@ import dev.drover.model.contract.Stage;
  * @param name the name of the check
  * @param aboutNode whether it checks the node, and so restarts nothing
  * @param promotedOnly whether it has {@code role: Promoted}
- * @param failsWithinMs the longest time from a start until it fails, if the service hangs from the
- *     beginning
- * @param failsOnAnyStall whether its value must rise, and no other node can publish one to compare
+ * @param failsWithinMs the longest time in milliseconds from a start of the service until the check
+ *     fails, if the service hangs from the beginning
+ * @param failsOnAnyStall whether the check has {@code advances-within}, and cannot compare its
+ *     value with those of other nodes
  */
 @InputFact(from = Stage.VERIFY)
 public record ConfiguredCheck(

@@ -7,14 +7,15 @@ import dev.drover.model.contract.Stage;
 import java.util.Map;
 
 /**
- * Describes a configured primitive once for all its instances.
+ * Describes a primitive once, however many instances it has. A removed primitive has this fact as
+ * long as a node has a history of it.
  *
  * @param name the name without instance number
  * @param standard the agent standard, such as {@code ocf} or {@code stonith}
  * @param promotable whether it is part of a promotable clone
  * @param hasLauncher whether it runs inside another resource
  * @param remoteConnection whether it is a connection to a remote node
- * @param options the options in force by name
+ * @param options its options by name, as in {@link Resource}
  */
 @FormerName("Configured")
 @InputFact(from = Stage.ASSESS)

@@ -4,7 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive runs on this node or not at all. If rules conclude several nodes, it may run on each.
+ * A primitive runs on this node or not at all. If rules conclude several such facts for a
+ * primitive, it may run on any of their nodes.
  *
  * @param resource the primitive's id
  * @param node the node's id

@@ -9,11 +9,12 @@ import dev.drover.model.task.TaskRange;
  * States when an operation failed. The last 20 failures of each operation are known until the fail
  * count of the resource is reset.
  *
- * @param resource the name in the resource's fail counts
+ * @param resource the name under which the resource's failures are counted, as {@code
+ *     failCountName} of {@link Resource}
  * @param baseName the resource's name without instance number
  * @param node the node's id
  * @param operation the operation's name
- * @param time in seconds since 1970
+ * @param time when the operation failed, in seconds since 1970
  */
 @InputFact(from = Stage.ASSESS)
 public record CountedFailure(

@@ -9,10 +9,16 @@ public enum DependencyType {
   /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("MIN_RUNNABLE")
   ANY_N_OF,
-  /** Stands for {@code Precedes.ifPossible}; without the first, the next does not migrate live. */
+  /**
+   * Stands for {@code Precedes.ifPossible}. If the first resource cannot perform its task, the next
+   * resource does not migrate live.
+   */
   @FormerName("FIRST_ELSE_THEN")
   BLOCKED_FIRST_STARTS_THEN(Effect.HELD_STOP_PREVENTS, Effect.NEXT_NOT_LIVE),
-  /** Stands for {@code Precedes.ifPossible}; a next stop that is not due becomes a restart. */
+  /**
+   * Stands for {@code Precedes.ifPossible}. If the next task is a stop that would not happen
+   * otherwise, the first task makes the next resource restart.
+   */
   @FormerName("FIRST_GRAPHS_THEN")
   FIRST_INCLUDES_THEN(Effect.ADDS_NEXT_STOP),
   /** Stands for {@code Precedes.always} and {@code DependsOn.toKeep}. */
@@ -27,8 +33,8 @@ public enum DependencyType {
   /** Stands for {@code Precedes.ifPossible}. */
   GUEST_ALLOWED(Effect.HELD_STOP_PREVENTS),
   /**
-   * Stands for {@code Precedes.always}, {@code DependsOn.toTake}, and {@code RestartsWith} in
-   * reverse.
+   * Stands for {@code Precedes.always} and {@code DependsOn.toTake}. In addition, the next task
+   * makes the first resource restart.
    */
   INTERMEDIATE_STOP(
       Effect.MANDATORY, Effect.NEED_TO_TAKE, Effect.RESTARTS_FIRST, Effect.FIRST_NOT_LIVE),
@@ -43,23 +49,35 @@ public enum DependencyType {
   ORDERED,
   /** Stands for {@code Precedes.ifPossible}. */
   PROMOTED_THEN_REQUIRES_FIRST(Effect.HELD_STOP_PREVENTS),
-  /** Stands for {@code Precedes.always}; a blocked first start also prevents the next task. */
+  /**
+   * Stands for {@code Precedes.always}. If the first task is a start or promotion that is needed
+   * but cannot run, the next task does not run either.
+   */
   REQUIRED_FIRST_MUST_RUN(Effect.MANDATORY, Effect.BLOCKED_START_PREVENTS),
-  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
+  /** Stands for {@code Precedes.ifPossible}, applied only to tasks on the same node. */
   REQUIRED_ON_SAME_NODE(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
-  /** Stands for {@code RoleBlocked} of the first while the next acts. */
+  /**
+   * If the next task is performed, a start or promotion of the first resource is left to a later
+   * transition.
+   */
   @FormerName("THEN_CANCELS_FIRST")
   REQUIRED_THEN_CANCELS_FIRST(Effect.DEFERS_FIRST),
-  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
+  /** Stands for {@code Precedes.ifPossible}, applied only to tasks on the same node. */
   SAME_NODE(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
-  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
+  /** Stands for {@code Precedes.ifPossible}, applied only to tasks on the same node. */
   SAME_NODE_OR_TARGET(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
   /** Stands for {@code Precedes.ifPossible}. */
   SERIALIZE(Effect.HELD_STOP_PREVENTS),
-  /** Stands for {@code Precedes.ifPossible}; a first stop that is not due becomes a restart. */
+  /**
+   * Stands for {@code Precedes.ifPossible}. If the first task is a stop that would not happen
+   * otherwise, the next task makes the first resource restart.
+   */
   @FormerName("THEN_GRAPHS_FIRST")
   THEN_INCLUDES_FIRST(Effect.ADDS_FIRST_STOP),
-  /** Stands for {@code Precedes.always}; the first does not migrate live unless the next does. */
+  /**
+   * Stands for {@code Precedes.always}. If the next resource performs its task without a live
+   * migration, the first resource does not migrate live either.
+   */
   THEN_REQUIRES_FIRST(Effect.MANDATORY, Effect.FIRST_NOT_LIVE),
   /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("UNLESS_FIRST_WAITS_FOR_THEN")
@@ -68,7 +86,7 @@ public enum DependencyType {
   UNLESS_FIRST_BLOCKED(Effect.NO_NEED),
   /** Stands for {@code Precedes.ifPossible}. */
   UNLESS_FIRST_MIGRATES(Effect.HELD_STOP_PREVENTS),
-  /** Stands for {@code Precedes.ifPossible}; it no longer prevents the first task. */
+  /** Stands for {@code Precedes.ifPossible}. Despite its name, it never prevents the first task. */
   UNMIGRATABLE_THEN_BLOCKS_FIRST;
 
   @SuppressWarnings("ImmutableEnumChecker") // the set is unmodifiable

@@ -6,15 +6,17 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource cannot take a role unless another one has its role. This sets no order: see {@link
- * Precedes}.
+ * A resource, the dependent, cannot be started or promoted unless another one, the provider, will
+ * have the given role. This does not order their actions: add a {@link Precedes} for that.
  *
  * @param dependent the dependent resource, of any kind
- * @param dependentRole {@code STARTED}, or {@code PROMOTED} if only its promotion does
+ * @param dependentRole {@code STARTED} if the dependent needs the provider to run at all, or {@code
+ *     PROMOTED} if it needs the provider only for the promoted role
  * @param provider the resource that it depends on
- * @param providerRole {@code STARTED} or {@code PROMOTED}
+ * @param providerRole the role that the provider must have: {@code STARTED} or {@code PROMOTED}
  * @param onSameNode whether each instance depends only on the instance on its own node
- * @param toKeepRole whether it also gives up its role without the provider
+ * @param toKeepRole whether a dependent that already has its role is stopped or demoted if the
+ *     provider is unavailable
  */
 @InputFact(from = Stage.ORDER)
 @ConcludedFact(from = Stage.ORDER, until = Stage.ORDER)
@@ -36,13 +38,19 @@ public record DependsOn(
     return new DependsOn(dependent, dependentRole, provider, providerRole, false, true);
   }
 
-  /** The dependent needs the provider to take its role, but not to keep it. */
+  /**
+   * The dependent cannot be started or promoted without the provider, but keeps a role that it
+   * already has.
+   */
   public static DependsOn toTake(
       String dependent, Role dependentRole, String provider, Role providerRole) {
     return new DependsOn(dependent, dependentRole, provider, providerRole, false, false);
   }
 
-  /** Returns this need for each instance and the instance on its node. */
+  /**
+   * Returns a copy in which each instance of the dependent needs only the provider's instance on
+   * the same node.
+   */
   public DependsOn forEachNode() {
     return new DependsOn(dependent, dependentRole, provider, providerRole, true, toKeepRole);
   }

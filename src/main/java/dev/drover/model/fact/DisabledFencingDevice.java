@@ -4,7 +4,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * No node uses a fencing device.
+ * The given fencing device is disabled, so no node uses it.
  *
  * @param device the device's name without instance number
  */

@@ -4,8 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * Resources that avoid a node leave it one after the other: the next one stops there when the one
- * before it runs elsewhere.
+ * Resources with an {@link AvoidsNode} for this node leave it one after the other: the next one
+ * stops there when the one before it runs elsewhere.
  *
  * @param node the node's id
  */

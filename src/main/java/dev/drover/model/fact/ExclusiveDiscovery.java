@@ -5,7 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource is probed only on nodes that an exclusive location constraint names.
+ * A resource has a location constraint with {@code resource-discovery: exclusive}, so it is probed
+ * and may run only on the nodes that such constraints name.
  *
  * @param resource the resource's id
  */

@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * An exclusive location constraint names a node for a resource's probes.
+ * A location constraint with {@code resource-discovery: exclusive} allows a resource to be probed
+ * on a node.
  *
  * @param resource the resource's id
  * @param node the node's id

@@ -4,7 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive's failure on a node has no consequences.
+ * A primitive's failure on a node is ignored, for example because of {@code on-fail: ignore}. While
+ * this fact exists, fail counts ban the primitive from no node.
  *
  * @param resource the resource's id
  * @param node the node's id

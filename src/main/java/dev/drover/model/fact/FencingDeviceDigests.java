@@ -5,8 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * Describes the parameters of a fencing device by their digests, and whether they changed since a
- * node was unfenced.
+ * Holds digests (checksums) of a fencing device's parameters, and states whether the parameters
+ * have changed since a node was unfenced.
  *
  * @param device the fencing device's id
  * @param node the node's id

@@ -10,7 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * A check of {@code cluster verify} has found a danger.
+ * A check of {@code drover cluster verify} has found a problem or a risk.
  *
  * @param check the id of the check, by which operators suppress the finding
  * @param subjectKind what the finding is about
@@ -20,7 +20,8 @@ import java.util.List;
  * @param remedy what to do about it; may be empty
  * @param command the words of a command that fixes it; empty if there is none
  * @param part which kind of setting causes it
- * @param partName the name of that part
+ * @param partName the name of the option, parameter, operation, constraint or resource that causes
+ *     it; empty if there is none
  * @param severity how bad it is, and what it prevents
  */
 @InputFact(from = Stage.VERIFY)
@@ -49,7 +50,9 @@ public record Finding(
     BROKEN,
     /** A failure may go unnoticed, or the recovery from it may fail. This is the default. */
     WARNING,
-    /** Another setting would disturb the service less. Reports fold repeated advice. */
+    /**
+     * Another setting would disturb the service less. Reports summarize advice that is repeated.
+     */
     ADVICE
   }
 
@@ -100,28 +103,28 @@ public record Finding(
     RESOURCE
   }
 
-  /** Concerns the whole cluster. */
+  /** Creates a warning about the whole cluster. */
   public static Finding ofCluster(String check, String problem, String consequence) {
     return of(check, SubjectKind.CLUSTER, "", problem, consequence);
   }
 
-  /** Concerns a node. */
+  /** Creates a warning about the node with this name. */
   public static Finding ofNode(String check, String name, String problem, String consequence) {
     return of(check, SubjectKind.NODE, name, problem, consequence);
   }
 
-  /** Concerns a resource, given by its base name. */
+  /** Creates a warning about a resource, which is named without an instance number. */
   public static Finding ofResource(String check, String name, String problem, String consequence) {
     return of(check, SubjectKind.RESOURCE, name, problem, consequence);
   }
 
-  /** Concerns any subject. */
+  /** Creates a warning about the cluster, a node or a resource, as {@code kind} says. */
   public static Finding of(
       String check, SubjectKind kind, String subject, String problem, String consequence) {
     return new Finding(check, kind, subject, problem, consequence, "", List.of(), Part.SUBJECT, "");
   }
 
-  /** Returns this finding with advice, which begins with an imperative. */
+  /** Returns a copy with advice for the operator, such as "shorten the interval". */
   public Finding withRemedy(String advice) {
     return new Finding(
         check,
@@ -136,15 +139,15 @@ public record Finding(
         severity);
   }
 
-  /** Returns this finding with another severity than {@code WARNING}. */
+  /** Returns a copy with the given severity; the default is {@code WARNING}. */
   public Finding withSeverity(Severity level) {
     return new Finding(
         check, subjectKind, subject, problem, consequence, remedy, command, part, partName, level);
   }
 
   /**
-   * Returns this finding with a command. Each {@code %s} stands for the next value; reports quote
-   * it for the shell.
+   * Returns a copy with a command that fixes the problem. Each word of the template may contain one
+   * {@code %s}, which is replaced by the next value. Reports quote the words for the shell.
    */
   public Finding withCommand(String template, Object... values) {
     Iterator<Object> remaining = List.of(values).iterator();
@@ -168,27 +171,30 @@ public record Finding(
         severity);
   }
 
-  /** Points to an option of its subject, or to a node's attribute. */
+  /**
+   * Returns a copy whose report points to this option of the cluster or resource, or to this
+   * attribute of the node.
+   */
   public Finding atOption(String name) {
     return at(Part.OPTION, name);
   }
 
-  /** Points to a parameter of its resource. */
+  /** Returns a copy whose report points to this parameter of the resource. */
   public Finding atParameter(String name) {
     return at(Part.PARAMETER, name);
   }
 
-  /** Points to an operation of its resource. */
+  /** Returns a copy whose report points to this operation of the resource. */
   public Finding atOperation(@NamesTask(TaskRange.OPERATION) String name) {
     return at(Part.OPERATION, name);
   }
 
-  /** Points to a constraint. */
+  /** Returns a copy whose report points to this constraint. */
   public Finding atConstraint(String id) {
     return at(Part.CONSTRAINT, id);
   }
 
-  /** Points to another resource. */
+  /** Returns a copy whose report points to this resource instead of the subject. */
   public Finding atResource(String name) {
     return at(Part.RESOURCE, name);
   }

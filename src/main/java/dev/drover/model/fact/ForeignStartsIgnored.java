@@ -4,7 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The cluster disregards it if something else starts a unit on a node.
+ * The cluster does not react if something outside the cluster starts a resource's systemd unit on a
+ * node.
  *
  * @param baseName the resource's name without instance number
  * @param node the node's id

@@ -16,32 +16,40 @@ public interface HasOptions {
   /** The options in force by name, with defaults applied. */
   Map<String, String> options();
 
-  /** The value of an option; empty if it is not set and has no default. */
+  /** The value of an option; empty if it is not set. */
   default String option(String name) {
     return options().getOrDefault(name, "");
   }
 
-  /** Whether the option is set or has a default. */
+  /**
+   * Whether the option is set, directly, by inheritance or by configured defaults. Drover's
+   * built-in defaults do not count.
+   */
   default boolean has(String name) {
     return !option(name).isEmpty();
   }
 
-  /** The value of an option as a score; 0 if it is not set or no score. */
+  /** The value of an option as a score; 0 if it is not set or is not a score. */
   default Score score(String name) {
     return Score.parse(option(name), Score.ZERO);
   }
 
-  /** The value of an option as a number; the fallback if it is not set or no number. */
+  /**
+   * The value of an option as a number, limited to ±1 000 000; the fallback if it is not set or is
+   * not a number.
+   */
   default int count(String name, int fallback) {
     return Score.parse(option(name)).map(Score::value).orElse(fallback);
   }
 
-  /** The value of an option as a role; {@link Role#UNKNOWN} if it is not set or no role. */
+  /** The value of an option as a role; {@link Role#UNKNOWN} if it is not set or is not a role. */
   default Role role(String name) {
     return Role.parse(option(name)).orElse(Role.UNKNOWN);
   }
 
-  /** The value of an option as a duration in milliseconds; 0 if it is not set or no duration. */
+  /**
+   * The value of an option as a duration in milliseconds; 0 if it is not set or is not a duration.
+   */
   default long millis(String name) {
     // A reader cannot simplify an option of the user's own, which need not be a duration.
     String value = option(name);
@@ -49,7 +57,10 @@ public interface HasOptions {
         name.startsWith("x-") ? CompoundDuration.simplify(value) : value);
   }
 
-  /** The value of an option as a time in seconds since 1970; −1 if it is not set or no time. */
+  /**
+   * The ISO 8601 date in an option, as seconds since 1970; −1 if the option is not set or is not a
+   * date.
+   */
   default long seconds(String name) {
     return IsoDateParser.tryParse(option(name)).map(OffsetDateTime::toEpochSecond).orElse(-1L);
   }
@@ -67,7 +78,7 @@ public interface HasOptions {
   }
 
   /**
-   * Whether the option has a value, ignoring its case.
+   * Whether the option's value, converted to lower case, equals the given word.
    *
    * @param word the value in lower case
    */

@@ -4,8 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive {@link Stays} although the cluster could stop it. It is stopped rather than separated
- * from a resource that it must run with.
+ * A managed primitive keeps its node because a policy has concluded {@link Stays} for it. It is
+ * stopped if a resource that it must run with has to leave that node.
  *
  * @param resource the primitive's id
  */

@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource keeps its node and role, because its node could not be fenced if it were lost.
+ * A resource is not started, stopped or moved, because fencing is enabled but the cluster has
+ * neither a fencing device nor a usable watchdog.
  *
  * @param resource the resource's id
  */

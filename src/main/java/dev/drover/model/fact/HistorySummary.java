@@ -9,19 +9,20 @@ import java.util.Set;
 /**
  * Summarizes what the history of a resource on a node says about its role and its failures.
  *
- * <p>There is no such fact if the resource is only known to be stopped there, a {@link
- * RoleAfterOutcome} covers every result, and the resource has no incident on any node.
+ * <p>The fact is omitted for a configured resource that is stopped there if the {@link
+ * RecordedResult} facts of that history are omitted.
  *
  * @param resource the primitive or instance
  * @param node the node's id
  * @param historyId the id of the history, such as {@code web@node1}
  * @param role the role there; {@link Role#UNKNOWN} if no result shows one
  * @param failureResponse the response to its failures; {@link OnFail#IGNORE} if none count
- * @param historyPosition the position among all histories. It is always odd: what a history says
- *     about another node has the position before it.
+ * @param historyPosition a number that gives the order in which the histories were read. It is
+ *     always odd; the even number below it is used for what the history shows about the target of a
+ *     live migration.
  * @param starting whether a start is in progress there
  * @param allAsExpected whether every result was expected and none belongs to a live migration.
- * @param removed whether the resource is no longer configured
+ * @param removed as in {@link Resource}
  * @param hasIncidents whether the resource has a failure, an unexpected result or a live migration
  *     on any node
  * @param overruledResponses the responses to its other failures, which {@code failureResponse}

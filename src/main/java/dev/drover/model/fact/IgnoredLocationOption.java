@@ -4,7 +4,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A location with conditions has a role or score outside of its rules, where it has no effect.
+ * A location constraint with rules has a role or score outside of these rules, where it has no
+ * effect.
  *
  * @param id the constraint
  * @param name {@code role} or {@code score}

@@ -4,7 +4,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The cluster does not touch the resources on a node.
+ * A node is in maintenance: the cluster does not start, stop or monitor resources there.
  *
  * @param node the node's id
  */

@@ -18,8 +18,11 @@ public enum InstanceCriterion {
   NOT_FAILED,
   /** A former name of {@link #ON_ALLOWED_NODE}. */
   NOT_BANNED_FROM_CURRENT_NODE,
-  /** A former name for a part of {@link #NOT_FAILED}: an instance on several nodes comes last. */
+  /**
+   * An instance that is active on several nodes comes last. This is a former criterion, which
+   * {@link #NOT_FAILED} includes.
+   */
   ACTIVE_ON_FEWER_NODES,
-  /** A former name without an effect: the scores of colocated resources always count. */
+  /** This former criterion has no effect. */
   COLOCATION_SCORE
 }

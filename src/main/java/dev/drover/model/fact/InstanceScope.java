@@ -4,7 +4,9 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * An order after a clone or bundle concerns only some of its instances.
+ * An order constraint whose first resource is a clone or bundle does not depend on all its
+ * instances. It needs either the instance on the same node, as with {@code interleave}, or any
+ * instances, as with {@code clone-min}.
  *
  * @param order the order
  * @param sameNode whether each instance depends on the one on its own node; otherwise any instances

@@ -6,11 +6,12 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive must give up a role if it has it, whether or not it takes the role again.
+ * A primitive must be stopped (role {@code STARTED}) or demoted (role {@code PROMOTED}) if it has
+ * that role. It may be started or promoted again afterwards.
  *
  * @param resource the primitive's id
  * @param role {@code STARTED} or {@code PROMOTED}
- * @param cause the immediate cause
+ * @param cause the direct reason for this fact, which reports show
  */
 @InputFact(from = Stage.ORDER)
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)

@@ -10,7 +10,7 @@ import dev.drover.model.contract.Stage;
  * @param resource the primitive's id
  * @param role {@code STARTED} or {@code PROMOTED}
  * @param toKeepRole whether it also gives up the role for that reason
- * @param cause the immediate cause
+ * @param cause the direct reason for this fact, which reports show
  */
 @InternalFact(from = Stage.ORDER)
 public record Lacks(String resource, Role role, boolean toKeepRole, Cause cause) {

@@ -4,15 +4,15 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The last value of a transient node attribute. The fact remains after the attribute was erased, as
- * by fencing.
+ * The last value of a transient node attribute. The fact remains after the attribute was erased,
+ * for example when its node was fenced.
  *
  * @param node the node's id
  * @param name the attribute's name
  * @param value its last value
  * @param changedAt when it got this value, in seconds since 1970; writing the same value again does
  *     not count
- * @param age the seconds since then
+ * @param age the number of seconds since the attribute got this value
  * @param erasedAt when it was erased or its node was lost, in seconds since 1970; 0 if it is still
  *     valid
  * @param lastPositiveNumber the last of its values that was a positive whole number; 0 if none was
@@ -26,7 +26,7 @@ public record LastNodeAttribute(
     long age,
     long erasedAt,
     long lastPositiveNumber) {
-  /** The value as a whole number; 0 if it is not a number. */
+  /** The value as a whole number; 0 for any other value, including a fraction such as 1.5. */
   public long number() {
     return ValueParser.parseLong(value, 0);
   }

@@ -4,8 +4,9 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * States when the cluster last started a primitive on a node, also by a restart in place. It stays
- * after a stop. A live migration or promotion is no start.
+ * States when the cluster last started a primitive on a node, including restarts on the same node.
+ * The fact remains after the primitive has stopped. A live migration or promotion does not count as
+ * a start.
  *
  * @param resource the primitive's name; with an instance number only in a globally unique clone
  * @param node the node's id

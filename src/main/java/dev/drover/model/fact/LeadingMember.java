@@ -4,8 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A member takes the scores and colocations of its group or bundle, and the other members follow
- * it. Without this fact, every member takes them.
+ * The scores and colocations of a group or bundle apply to this member, which the other members
+ * follow. If a group or bundle has no such fact, they apply to each of its members.
  *
  * @param collective the id of the group or bundle
  * @param member the member's id

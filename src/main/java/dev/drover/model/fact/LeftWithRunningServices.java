@@ -5,7 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A node left the cluster while resources were running there. Nothing newer is known about them.
+ * A node's daemon has shut down and left resources running, for example unmanaged ones. They count
+ * as running until the node returns, is fenced, or is confirmed to be off.
  *
  * @param node the node's id
  */

@@ -4,8 +4,9 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * An instance is promoted on a node only after the readier ones, whatever the constraints prefer.
- * It never gives way to one with a lower promotion score from its agent.
+ * An instance on a node is not fully ready to be promoted, so a readier instance is preferred even
+ * if the constraints give that one a lower score. The readier instance must be allowed to take the
+ * role, and its promotion score from the agent must be at least as high.
  *
  * @param resource the id of the instance's primitive
  * @param node the node's id

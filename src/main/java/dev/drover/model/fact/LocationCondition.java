@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param id the rule, as in {@link LocationPreference}
  * @param resource the resource's id, as configured
  * @param attribute the attribute's name
- * @param changing whether nodes report the attribute, or nothing configures it
+ * @param changing whether the attribute can change at run time: a node has it as a transient
+ *     attribute, or no node has it yet
  * @param score the score; null if the attribute is the score
  */
 @InputFact(from = Stage.VERIFY)

@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive may run only on a node that was or is being shut down.
+ * Because of {@code shutdown-lock}, a primitive may run only on the given node, which was or is
+ * being shut down.
  *
  * @param resource the resource's id
  * @param node the node's id

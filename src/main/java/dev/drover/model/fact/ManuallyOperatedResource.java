@@ -5,7 +5,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * People may start and stop a resource on any node while the cluster does not manage it.
+ * The cluster does not manage a resource, so somebody may start or stop it by hand on any node.
  *
  * @param baseName the resource's name without instance number
  */

@@ -5,10 +5,11 @@ import dev.drover.model.contract.Stage;
 import java.util.List;
 
 /**
- * Says that fencing is disabled, and that services are marked as safe to run twice.
+ * Fencing is disabled, and at least one service is marked as safe to run twice.
  *
- * @param unmarked the services without a valid mark
- * @param permitsTakeover whether all have one, and the cluster has only two members as nodes
+ * @param unmarked the services that are not validly marked as safe to run twice
+ * @param permitsTakeover whether all services are marked, and the cluster's only nodes are two
+ *     members
  */
 @InputFact(from = Stage.SCORE)
 public record MarkedServices(List<String> unmarked, boolean permitsTakeover) {}

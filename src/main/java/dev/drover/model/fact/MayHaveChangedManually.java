@@ -5,7 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * People may have started or stopped a resource on a node since its last probe.
+ * Somebody may have started or stopped a resource on a node by hand since its last probe, for
+ * example during maintenance.
  *
  * @param resource the name under which the node knows the resource
  * @param node the node's id

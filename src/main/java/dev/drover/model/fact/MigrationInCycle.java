@@ -4,7 +4,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The live migration of a primitive would have to wait for its own end.
+ * The orders of the transition form a cycle through the live migration of a primitive, so the
+ * primitive is stopped and started instead.
  *
  * @param resource the primitive's id
  */

@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * An active resource must stop in this transition, wherever it runs next.
+ * An active resource must stop in this transition, wherever it runs next. An unmanaged resource is
+ * not stopped, and a live migration can replace a stop whose reason is {@code move}.
  *
  * @param resource the resource's id
  * @param reason the reason as explanations show it

@@ -5,11 +5,13 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A configured colocation lets a resource have a role only if its primary can take its own.
+ * Because of a configured colocation, the dependent may have {@code dependentRole} only if the
+ * primary can take {@code primaryRole}. With the built-in rules, only colocations with the score
+ * {@code INFINITY} give this fact.
  *
- * @param dependent the resource that follows
+ * @param dependent the resource that is placed relative to the primary
  * @param dependentRole {@code STARTED} or {@code PROMOTED}
- * @param primary the resource that is followed
+ * @param primary the resource relative to which the dependent is placed
  * @param primaryRole {@code STARTED} or {@code PROMOTED}
  * @param nodeAttribute the attribute whose value both nodes must share
  */

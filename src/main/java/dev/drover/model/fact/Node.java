@@ -8,10 +8,10 @@ import dev.drover.model.contract.Stage;
 /**
  * Describes a node of the cluster.
  *
- * @param id the node's id
+ * @param id the id by which other facts refer to the node; it can differ from the name
  * @param name the node's name
  * @param kind the kind of the node
- * @param position the position in the configuration, from 0
+ * @param position the position among all nodes when they are sorted by name, from 0
  * @param score the configured score of the node for every resource
  */
 @InputFact(from = Stage.ASSESS)

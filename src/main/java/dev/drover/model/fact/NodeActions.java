@@ -4,6 +4,6 @@ package dev.drover.model.fact;
 public enum NodeActions {
   /** Stops, demotions, cancellations and live migrations to other nodes. */
   LEAVING,
-  /** All others, such as probes, starts, promotions and monitors. */
+  /** All actions that are not {@link #LEAVING}, such as probes, starts, promotions and monitors. */
   ARRIVING
 }

@@ -13,7 +13,7 @@ import java.util.List;
  */
 @InputFact(from = Stage.ASSESS)
 public record NodeAttribute(String node, String name, String value) {
-  /** The value as a whole number; 0 if it is not a number. */
+  /** The value as a whole number; 0 for any other value, including a fraction such as 1.5. */
   public long number() {
     return ValueParser.parseLong(value, 0);
   }
@@ -23,12 +23,12 @@ public record NodeAttribute(String node, String name, String value) {
     return ValueParser.isTrue(value);
   }
 
-  /** Whether the value is a list, separated by spaces, that contains a word. */
+  /** Whether the given word is among the space-separated words of the value. */
   public boolean lists(String word) {
     return List.of(value.split(" ")).contains(word);
   }
 
-  /** Whether the value is a number above 0, such as the time of a request. */
+  /** Whether the value is a whole number above 0. */
   public boolean isPositive() {
     return number() > 0;
   }

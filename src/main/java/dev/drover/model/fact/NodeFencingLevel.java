@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * States which devices fence a node together. If one fails, those of the next level are tried, but
- * no others. Configured levels are such facts, too.
+ * States which devices together fence a node. If one of them fails, the next level is tried;
+ * devices outside the node's levels are not used. For a node that is to be fenced, built-in rules
+ * also turn the configured levels into such facts.
  *
  * @param node the node's id
- * @param index the number of the level; the lowest is tried first, and the devices of equal ones
- *     count together
+ * @param index the number of the level; the lowest is tried first, and facts with the same number
+ *     are merged into one level
  * @param devices the fencing devices that must all succeed, in the order in which they are used; a
  *     level without devices always fails
  */

@@ -9,7 +9,7 @@ import dev.drover.model.contract.Stage;
  *
  * @param node the node's id
  * @param memberSince since when the node has been in the cluster, in seconds since 1970; 0 if it is
- *     not, −1 if it never reported, 1 as for {@code onlineSince}
+ *     not in the cluster, −1 if it has never reported, and 1 if the time is unknown
  * @param onlineSince when the node last joined, after a start of its daemon or after it was lost,
  *     in seconds since 1970; 0 if its daemon does not answer; 1 if it joined before the simulation
  *     began, or under a leader of an earlier release

@@ -5,7 +5,9 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A node's configured score, which counts for every resource.
+ * Adds to every resource's score for one node. A built-in rule concludes it from the node's
+ * configured score. Of several such facts for a node, only one counts: {@code -INFINITY}, or else
+ * the highest score.
  *
  * @param node the node's id
  * @param score the score; ±1 000 000 is ±INFINITY

@@ -4,8 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The scores of a group member do not move the active members before it. Those of a connection do
- * not move its active container.
+ * The scores of a group member do not move the running members before it. If the fact names the
+ * connection to a guest node, its scores do not move the running machine or container of that node.
  *
  * @param member the group member or connection
  */

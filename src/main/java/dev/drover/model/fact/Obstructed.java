@@ -6,7 +6,8 @@ import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.TaskRange;
 
 /**
- * A task of a primitive has a mandatory order after a stop or demotion that is impossible.
+ * A task of a primitive cannot run, because a mandatory order puts it after a stop or demotion that
+ * cannot be performed.
  *
  * @param resource the primitive's id
  * @param task its task

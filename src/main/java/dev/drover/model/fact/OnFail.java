@@ -11,15 +11,15 @@ import java.util.Optional;
 public enum OnFail {
   /** The resource is stopped, and may no longer run on the node. */
   BAN(Recovery.STOP_RESOURCE, Exclusion.RESOURCE_ON_NODE),
-  /** The cluster leaves the resource alone. */
+  /** The cluster no longer starts, stops or moves the resource. */
   BLOCK(Recovery.WAIT_FOR_OPERATOR, Exclusion.NONE),
-  /** The resource is demoted, and keeps running. */
+  /** The resource is demoted without a stop, and may then be promoted again. */
   DEMOTE(Recovery.DEMOTE_RESOURCE, Exclusion.NONE),
   /** The node is fenced. */
   FENCE(Recovery.FENCE_NODE, Exclusion.WHOLE_NODE),
   /** The operation counts as successful. */
   IGNORE(Recovery.NONE, Exclusion.NONE),
-  /** The connection is stopped, and the remote node behind it is fenced. */
+  /** The connection is stopped, and its remote node is fenced if fencing is enabled. */
   RESET_REMOTE(Recovery.RESET_REMOTE_NODE, Exclusion.NONE),
   /** The resource is stopped, and started on this node or another one. */
   RESTART(Recovery.STOP_RESOURCE, Exclusion.NONE),
@@ -27,7 +27,7 @@ public enum OnFail {
   RESTART_CONTAINER(Recovery.STOP_CONTAINER, Exclusion.NONE),
   /** The resource is stopped, and the node is in standby. */
   STANDBY(Recovery.STOP_RESOURCE, Exclusion.WHOLE_NODE),
-  /** The resource is stopped, and stays stopped. */
+  /** The resource is stopped, and stays stopped until the failure is cleaned up or expires. */
   STOP(Recovery.STOP_RESOURCE, Exclusion.RESOURCE_EVERYWHERE);
 
   /**

@@ -4,7 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A node counts as present in the cluster. It may still be pending.
+ * A node counts as present in the cluster. It may nevertheless be unable to run resources, for
+ * example while it is still joining.
  *
  * @param node the node's id
  */

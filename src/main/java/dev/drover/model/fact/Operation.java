@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param resource the primitive's base name
  * @param name the operation's name; {@code probe} for a monitor that does not recur
  * @param intervalMs the interval in milliseconds; 0 if it does not recur
- * @param configured false if only defaults apply
- * @param options the options in force by name, such as {@code timeout}, {@code on-fail} and {@code
- *     role}
+ * @param configured true for a configured operation, and for a monitor that Drover adds for health
+ *     checks or role commands
+ * @param options its options by name, such as {@code timeout}, {@code on-fail} and {@code role},
+ *     including the configured operation defaults
  */
 @InputFact(from = Stage.ASSESS)
 public record Operation(
@@ -45,7 +46,10 @@ public record Operation(
     return intervalMs > 0;
   }
 
-  /** Whether an operation of this name may have an interval, because it changes no state. */
+  /**
+   * Whether an operation of this name may have an interval. A start, stop, promotion, demotion,
+   * {@code reload-agent} or step of a live migration may not.
+   */
   @FormerName("mayRecur")
   public boolean canRecur() {
     return switch (Task.find(name)) {
@@ -65,7 +69,10 @@ public record Operation(
     return configured > 0 ? configured : DEFAULT_TIMEOUT_MS;
   }
 
-  /** The role that the operation is for; {@link Role#UNKNOWN} if it is for every active role. */
+  /**
+   * The value of the option {@code role}; {@link Role#UNKNOWN} if it is not set. A recurring
+   * operation without a role runs where the resource is active and not promoted.
+   */
   public Role role() {
     return role("role");
   }

@@ -9,8 +9,9 @@ import dev.drover.model.task.TaskRange;
 /**
  * Describes how an operation ended, without its resource, node and time.
  *
- * <p>Many results share few outcomes. A rule that needs no more than the outcome runs once for each
- * outcome, not for each result.
+ * <p>All results with the same operation, status, exit code and expected exit code share one such
+ * fact. A rule that reads it therefore fires far less often than one that reads each {@link
+ * RecordedResult}.
  *
  * @param operation as in {@link RecordedResult}
  * @param status as in {@link RecordedResult}
@@ -21,7 +22,7 @@ import dev.drover.model.task.TaskRange;
 @InputFact(from = Stage.ASSESS)
 public record OperationResultCodes(
     @NamesTask(TaskRange.OPERATION) String operation, int status, int rc, int expected) {
-  /** Whether an operation that ended like this has this outcome. */
+  /** Whether the four arguments equal the fields of this fact. */
   @FormerName("isOf")
   public boolean matches(
       @NamesTask(TaskRange.OPERATION) String operation, int status, int rc, int expected) {

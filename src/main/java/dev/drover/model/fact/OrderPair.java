@@ -10,11 +10,11 @@ import dev.drover.model.task.TaskRange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders an action before another one, as an order constraint or a resource set says.
+ * Describes two actions that an order constraint puts in sequence. A constraint with resource sets
+ * gives several pairs. If any one member of a set suffices, the name of the set takes the place of
+ * a resource.
  *
- * <p>If any one action of a resource set suffices, the set replaces the resource.
- *
- * @param id the constraint or resource set
+ * @param id the id of the constraint or resource set
  * @param first the resource whose action comes first; null for a resource set
  * @param firstAction {@code start}, {@code stop}, {@code promote} or {@code demote}; null for a
  *     resource set
@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param nextAnyOf the name of the resource set that follows; null for a resource
  * @param kind how strongly the second action depends on the first
  * @param symmetry whether the pair is the order as written or its inverse
- * @param requireAll whether all instances of a first clone are needed, or any one
+ * @param requireAll false if the first resource is a clone of which any one instance satisfies the
+ *     order, as with {@code require-all: false}
  */
 @InputFact(from = Stage.ASSESS)
 public record OrderPair(
@@ -51,7 +52,10 @@ public record OrderPair(
     return Task.find(nextAction).isStartOrPromote();
   }
 
-  /** Whether the order, as it is written, makes a start or promotion depend on another one. */
+  /**
+   * Whether the order is mandatory, both actions are starts or promotions, and the pair is not the
+   * inverse of the order as written.
+   */
   public boolean isDependency() {
     return kind == Kind.MANDATORY
         && symmetry != Symmetry.INVERSE
@@ -81,18 +85,24 @@ public record OrderPair(
     MANDATORY,
     /** The order only matters if both actions are done. */
     OPTIONAL,
-    /** The actions never run at the same time. */
+    /**
+     * If one transition has both actions, they run one after the other. Neither depends on the
+     * other.
+     */
     SERIALIZE
   }
 
   /** Says whether a pair is the order as written or its inverse. */
   public enum Symmetry {
-    /** The order as written, if its inverse does not apply. */
+    /** The pair is the order as written, and the constraint is not symmetrical. */
     @FormerName("ALONE")
     ASYMMETRICAL,
-    /** The order as written, if its inverse applies too. */
+    /** The pair is the order as written, and the constraint is symmetrical. */
     FORWARD,
-    /** The inverse of the order as written. */
+    /**
+     * The pair is the reverse that a symmetrical constraint implies: "start A, then B" implies
+     * "stop B, then A".
+     */
     INVERSE
   }
 }

@@ -8,14 +8,14 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * States which dependency a configured order creates between its two actions, and so what follows
- * if the first cannot run. If rules conclude several for one pair, the types of all count.
+ * States what a configured order means, as a set of {@link DependencyType} values. If rules
+ * conclude several for one pair, the values of all of them apply.
  *
- * <p>This is the former form of {@link Precedes}, {@link DependsOn}, {@link RestartsWith} and
- * {@link RunsWithout}.
+ * <p>This fact remains for rules of earlier releases; new rules use {@link Precedes}, {@link
+ * DependsOn}, {@link RestartsWith} and {@link RunsWithout}.
  *
  * @param pair the ordered pair of actions
- * @param dependencyTypes the types of the dependency; not empty
+ * @param dependencyTypes what the order means, in the terms of earlier releases; not empty
  */
 @FormerName("ConfiguredOrder")
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)

@@ -4,7 +4,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A command such as {@code node standby} has set an attribute of a node, not the cluster file.
+ * An attribute of a node was set by a command such as {@code drover node standby}, and not by the
+ * cluster file.
  *
  * @param nodeName the node's name
  * @param name the attribute's name

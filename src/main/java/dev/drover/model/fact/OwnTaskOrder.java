@@ -6,7 +6,8 @@ import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.TaskRange;
 
 /**
- * Every primitive, group, clone and bundle ends one of its tasks before it begins another.
+ * If a primitive, group, clone or bundle performs both tasks in one transition, it completes {@code
+ * firstTask} before it begins {@code nextTask}.
  *
  * @param firstTask the task that comes first, such as {@code stop}
  * @param nextTask the task that follows, such as {@code start}

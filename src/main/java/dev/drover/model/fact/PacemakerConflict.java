@@ -4,7 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * Pacemaker may act on a node, so a migration cannot finish and the cluster manages nothing.
+ * Pacemaker runs on a node, or could run there. Meanwhile Drover manages no resource, and the
+ * migration from Pacemaker cannot finish.
  *
  * @param node the node's id
  * @param text the problem; the same text for every node with the same problem

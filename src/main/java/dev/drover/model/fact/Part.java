@@ -4,14 +4,14 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive belongs to a group, clone or bundle, or is that resource itself. The addresses of a
- * bundle are not among its parts.
+ * Links a primitive to a group, clone or bundle around it. Each primitive also has such a fact with
+ * itself as the whole. The IP addresses of a bundle do not count as parts of the bundle.
  *
  * @param resource the primitive's id
  * @param whole the primitive itself, or a resource around it at any level
  * @param replicated whether the whole is a clone or bundle
- * @param host the node on which the primitive is placed, or its container in a bundle; empty if
- *     none
+ * @param host the id of the node on which the primitive is placed, or in a bundle that of its
+ *     container's node; empty if it is placed nowhere
  */
 @InputFact(from = Stage.ORDER)
 public record Part(String resource, String whole, boolean replicated, String host) {}

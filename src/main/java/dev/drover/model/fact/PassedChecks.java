@@ -9,9 +9,10 @@ import dev.drover.model.contract.Stage;
  *
  * @param resource the primitive's name; with an instance number only in a globally unique clone
  * @param node the node's id
- * @param since when they last began to pass, by the node's clock, in seconds since 1970. They begin
- *     anew after a failure, a change of role, and a restart of the daemon.
- * @param stillPasses whether neither a check nor an operation has failed since
+ * @param since when the checks last began to pass, by the node's clock, in seconds since 1970. The
+ *     checks begin anew after a failure, a change of role, or a restart of the daemon.
+ * @param stillPasses whether no check has failed since then, and the latest operation has not
+ *     failed
  */
 @InputFact(from = Stage.ASSESS)
 public record PassedChecks(String resource, String node, long since, boolean stillPasses) {}

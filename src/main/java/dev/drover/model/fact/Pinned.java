@@ -6,11 +6,12 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive may not give up a role that it has.
+ * A primitive may not be stopped (role {@code STARTED}) or demoted (role {@code PROMOTED}), for
+ * example because it is blocked.
  *
  * @param resource the primitive's id
  * @param role {@code STARTED} or {@code PROMOTED}
- * @param cause the immediate cause
+ * @param cause the direct reason for this fact, which reports show
  */
 @InputFact(from = Stage.ORDER)
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)

@@ -5,7 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * States on which node and in which role a primitive is to run.
+ * States which node and role the placement has chosen for a primitive. A dependency or a wait can
+ * still keep the primitive from starting there.
  *
  * @param resource the resource's id
  * @param node the node's id; empty if it runs nowhere

@@ -4,9 +4,10 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive runs only on the node of another one. Unlike a {@link Colocation}, this affects
- * placement only: add a {@link DependsOn} if it must stop while the other one cannot start. Within
- * a group, a finite {@link GroupColocation} weakens it to a preference.
+ * A primitive is placed only on the node on which another one is placed. This affects placement
+ * only: add a {@link DependsOn} if the dependent must stop while the primary cannot start. If the
+ * dependent's group has a {@link GroupColocation} with a finite score, the fact is only a
+ * preference with that score.
  *
  * @param dependent the primitive that follows
  * @param primary the primitive that is followed

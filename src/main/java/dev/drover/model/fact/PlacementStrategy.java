@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * States on which nodes a resource may run, what decides between nodes with equal scores, and which
- * resources are placed first. If rules conclude several, the settings of all of them apply.
+ * States the lowest total score with which a resource may run on a node, whether configured
+ * capacities count, and how ties between nodes and between resources are broken. If rules conclude
+ * several strategies, the highest minimum score and the criteria of all of them apply.
  *
  * @param minimumScore the lowest sum of scores with which a resource may run on a node, 0 or less;
  *     {@code -INFINITY} is always a ban

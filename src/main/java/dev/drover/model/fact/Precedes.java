@@ -15,9 +15,10 @@ import dev.drover.model.task.TaskRange;
  * @param firstTask {@code start}, {@code stop}, {@code promote} or {@code demote}; {@code monitor}
  *     for its probes
  * @param next the resource whose task follows
- * @param nextTask its task; a live migration counts as a stop and a start
- * @param mandatory whether a first stop or demotion that is impossible prevents the next task. An
- *     order that is not mandatory is left out if it would close a cycle.
+ * @param nextTask the task that follows; a live migration counts as a stop and a start
+ * @param mandatory whether the next task is prevented if the first task is a stop or demotion that
+ *     cannot be performed. An order that is not mandatory is dropped if actions would otherwise
+ *     wait for each other in a cycle.
  * @param nodeAttribute the attribute whose value the nodes of both tasks must share; {@code #uname}
  *     for the node itself, empty for any nodes
  */
@@ -30,7 +31,7 @@ public record Precedes(
     @NamesTask(TaskRange.ORDERABLE) String nextTask,
     boolean mandatory,
     String nodeAttribute) {
-  /** Creates an order that is always kept. */
+  /** Creates a mandatory order for tasks on any nodes. */
   public static Precedes always(
       String first,
       @NamesTask(TaskRange.ORDERABLE) String firstTask,
@@ -39,7 +40,7 @@ public record Precedes(
     return new Precedes(first, firstTask, next, nextTask, true, "");
   }
 
-  /** Creates an order that never prevents a task. */
+  /** Creates an order that is not mandatory, and so never prevents a task. */
   public static Precedes ifPossible(
       String first,
       @NamesTask(TaskRange.ORDERABLE) String firstTask,
@@ -48,7 +49,9 @@ public record Precedes(
     return new Precedes(first, firstTask, next, nextTask, false, "");
   }
 
-  /** Whether the next resource may give up its role only after the first has, on whatever node. */
+  /**
+   * Whether the order is mandatory, applies to any nodes, and both tasks are stops or demotions.
+   */
   public boolean holdsNext() {
     return mandatory
         && nodeAttribute.isEmpty()
@@ -66,7 +69,10 @@ public record Precedes(
     return OrderPair.roleOf(nextTask);
   }
 
-  /** Returns this order for tasks on nodes that have the same value of an attribute. */
+  /**
+   * Returns a copy that applies only if the nodes of both tasks have the same value of the given
+   * attribute.
+   */
   public Precedes within(String nodeAttribute) {
     return new Precedes(first, firstTask, next, nextTask, mandatory, nodeAttribute);
   }

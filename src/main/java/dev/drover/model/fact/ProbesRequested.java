@@ -4,7 +4,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * Services may run on a node although no operation history shows them.
+ * A node must be probed even if {@code enable-startup-probes} is off, because services may be
+ * running there that no history shows.
  *
  * @param node the node's id
  */

@@ -4,8 +4,9 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A clone promotes an instance while others are still starting. The promotion still follows the
- * instance's own start, and everything that precedes the starts of the clone.
+ * A clone may promote an instance while its other instances are still starting. The promotion still
+ * waits for the instance's own start, and for every action that is ordered before the start of the
+ * clone.
  *
  * @param resource the clone's id
  */

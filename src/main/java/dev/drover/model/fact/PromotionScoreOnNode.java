@@ -6,7 +6,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * An instance's score for being promoted on a node.
+ * Adds to the score that a clone, or one of its instances, has for being promoted on a node.
  *
  * @param resource the resource's id
  * @param node the node's id

@@ -2,14 +2,16 @@ package dev.drover.model.fact;
 
 /** Lists how ready an instance of a clone is for the promoted role, the readiest first. */
 public enum Readiness {
-  /** Nothing speaks against the instance. This needs no fact. */
+  /**
+   * The instance is fully ready. This applies to every instance without a {@link LimitedReadiness}.
+   */
   READY,
-  /** It could take the role now, but is likely to fail again. */
+  /** The instance could be promoted now, but has failed repeatedly on its node. */
   UNRELIABLE,
-  /** It has the role, but does not serve. */
+  /** The instance is promoted, but its health checks fail and have not passed since it started. */
   PROMOTED_WITHOUT_SERVING,
-  /** It runs, but is not known to serve. */
+  /** The health checks of the instance have not passed yet, or no longer pass. */
   UNCHECKED,
-  /** It has to start first. */
+  /** The instance has to start before it can be promoted. */
   NOT_RUNNING
 }

@@ -7,7 +7,8 @@ import dev.drover.model.contract.Stage;
 /**
  * States how often a primitive failed on a node, by the fail-count attributes of the node.
  *
- * @param resource the name in its fail counts
+ * @param resource the name under which its failures are counted, as {@code failCountName} of {@link
+ *     Resource}
  * @param baseName the resource's name without instance number
  * @param node the node's id
  * @param count the sum over its operations; 1 000 000 is INFINITY

@@ -56,7 +56,7 @@ public record RecordedMigration(
     return !target.isEmpty() && !targetHasNewerResult;
   }
 
-  /** Whether this record no longer says anything about either node. */
+  /** Whether both {@code mayBeOnSource()} and {@code mayBeOnTarget()} are false. */
   @FormerName("isOvertaken")
   public boolean isOutdated() {
     return !mayBeOnSource() && !mayBeOnTarget();

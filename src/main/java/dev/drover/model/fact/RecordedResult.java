@@ -8,15 +8,17 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskRange;
 
 /**
- * Describes the last recorded result of one operation on one node.
+ * Describes one result in the history of a resource on a node: the last result of an operation, or
+ * the last failure.
  *
- * <p>There is no such fact if a {@link RoleAfterOutcome} covers every result of the history and the
- * resource has no incident on any node.
+ * <p>The fact is omitted for a history that shows only the expected exit code 7 (not running),
+ * unless the resource has a fail count, an unexpected result or a live migration on some node.
  *
  * @param number the position among all results, from 0
  * @param historyId the id of the history, such as {@code web@node1}
  * @param resource the primitive's base name
- * @param failCountName the name in the resource's fail counts
+ * @param failCountName the name under which the resource's failures are counted, as in {@link
+ *     Resource}
  * @param node the node's id
  * @param order the position in the history by time, from 0
  * @param operation the operation's name; {@code probe} for a monitor that does not recur
@@ -30,11 +32,13 @@ import dev.drover.model.task.TaskRange;
  *     stop
  * @param expected the expected exit code; −1 if unknown
  * @param changedAt the time of the last change in seconds since 1970; 0 if unknown
- * @param lastFailure whether this is the record that keeps the last failure
+ * @param lastFailure whether this is the separate record of the last failure, which later successes
+ *     do not replace
  * @param inBundle whether it ran inside a bundle's container
  * @param operationToRepeat the operation to repeat if the parameters changed
  * @param change how the parameters have changed since the operation ran
- * @param interrupted whether no agent has reported this failure, which only calls for a stop
+ * @param interrupted whether Drover itself has recorded this failure to force a stop, for example
+ *     after an interrupted operation
  */
 @FormerName("Happened")
 @InputFact(from = Stage.ASSESS)
@@ -89,22 +93,28 @@ public record RecordedResult(
     return isProbe() || Task.MONITOR.matches(operation);
   }
 
-  /** Whether it is a probe outside of a bundle that could not run. */
+  /**
+   * Whether it is a probe, outside of a bundle, whose agent is missing or has returned 2 (invalid
+   * arguments) or 5 (not installed).
+   */
   @FormerName("isMasked")
   public boolean isUnrunnableProbe() {
     return isProbe() && !inBundle && (rc == 2 || rc == 5 || status == 7);
   }
 
   /**
-   * Whether the resource may be active after the operation. An operation without an installed agent
-   * has changed nothing.
+   * Whether the operation may have made or found the resource active. It is false for every stop,
+   * even a failed one, and if the agent is missing.
    */
   public boolean mayLeaveActive() {
     boolean absent = status == 0 && rc == 7;
     return changesState() && !Task.STOP.matches(operation) && status != 7 && !absent;
   }
 
-  /** Whether the result of the operation shows the state of the resource. */
+  /**
+   * Whether the operation is a probe, monitor, start, stop, promotion, demotion or step of a live
+   * migration.
+   */
   public boolean changesState() {
     return changesState(operation);
   }

@@ -5,7 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The history of a node keeps a primitive for that node after its shutdown.
+ * A node's history records that a primitive was locked to the node by {@code shutdown-lock} when
+ * the node shut down. The lock may have expired since.
  *
  * @param resource the resource's id
  * @param node the node's id

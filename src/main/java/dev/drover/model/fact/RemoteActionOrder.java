@@ -18,7 +18,7 @@ import java.util.Set;
  * @param kind the kind of action on that node
  * @param resource the resource whose start comes before the action, or whose stop comes after it
  * @param task {@code start} or {@code stop}
- * @param dependencyTypes the types of the dependency; not empty
+ * @param dependencyTypes what the order means, in the terms of earlier releases; not empty
  */
 @FormerName("Across")
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
@@ -36,20 +36,35 @@ public record RemoteActionOrder(
   /** Lists the kinds of actions on a remote or guest node. */
   @FormerName("Deed")
   public enum RemoteActionKind {
-    /** A start or promotion. */
+    /**
+     * Stands for {@link NodeActions#ARRIVING} if the task is {@code start}, and has no effect
+     * otherwise.
+     */
     @FormerName("UP")
     START_OR_PROMOTE,
-    /** A stop or a step of a live migration. */
+    /** Stands for {@link NodeActions#LEAVING}. */
     STOP,
-    /** A demotion. */
+    /** Stands for {@link NodeActions#LEAVING}. */
     DEMOTE,
-    /** A recurring monitor, unless a {@link MonitorNotRestarted} excludes it. */
+    /**
+     * Stands for {@link NodeActions#ARRIVING} if the task is {@code start}, and has no effect
+     * otherwise.
+     */
     MONITOR,
-    /** The cancellation of a recurring operation. */
+    /**
+     * Stands for {@link NodeActions#ARRIVING} if the task is {@code start}, and has no effect
+     * otherwise.
+     */
     CANCEL,
-    /** Anything else, such as a probe. */
+    /**
+     * Stands for {@link NodeActions#ARRIVING} if the task is {@code start}, and has no effect
+     * otherwise.
+     */
     OTHER,
-    /** The stop on its old node of a resource that moves to this node. */
+    /**
+     * Has no effect. A built-in rule already orders the stop of a moving resource after the start
+     * of the connection to its new node.
+     */
     @FormerName("MOVE_HERE")
     STOP_ON_OLD_NODE
   }

@@ -5,7 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A node is known only from the history of a removed connection.
+ * A remote or guest node is no longer configured, but a history of its connection resource still
+ * exists.
  *
  * @param node the node's id
  */

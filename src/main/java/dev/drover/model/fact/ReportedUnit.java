@@ -10,8 +10,9 @@ import dev.drover.model.contract.Stage;
  * @param nodeName the node's name
  * @param type the unit's {@code Type}, such as {@code oneshot}
  * @param remainsAfterExit its {@code RemainAfterExit}
- * @param startCommands the commands of its start, each after a space; they may contain secrets
- * @param stopCommands the commands of its stop, likewise
+ * @param startCommands the commands that start the unit, each preceded by a space; they may contain
+ *     secrets
+ * @param stopCommands the commands that stop the unit, each preceded by a space
  * @param stopTimeoutMs its {@code TimeoutStopSec} in milliseconds; 0 if there is no limit
  * @param ignoresStopFailures whether it has stop commands, and each has the prefix {@code -}
  * @param killMode its {@code KillMode}; empty if the node's release does not report it

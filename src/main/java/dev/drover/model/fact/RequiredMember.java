@@ -4,8 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource that must run with a group needs this member on its node. Without this fact, any
- * {@link LeadingMember} is enough.
+ * A resource that must run with a group can run only where this member of the group is placed. If
+ * the group has no such fact, its {@link LeadingMember} is enough.
  *
  * @param collective the group's id
  * @param member the member's id

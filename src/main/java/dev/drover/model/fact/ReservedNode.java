@@ -4,8 +4,9 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A guest node exists for one primitive. Others run there only if they have a score for it. For
- * colocations, it counts as the node of its container.
+ * A guest node, such as that of a bundle's container, is reserved for one primitive. Other
+ * resources run there only if a rule gives them a score of 0 or more for it. For colocations, the
+ * guest node counts as the node that runs its container.
  *
  * @param node the node's id
  * @param resource the primitive's id

@@ -8,22 +8,26 @@ import dev.drover.model.contract.Stage;
 import java.util.Map;
 
 /**
- * Describes a resource. A clone appears together with each of its instances.
+ * Describes a primitive, group, clone or bundle. A clone has one such fact, and each of its
+ * instances has another.
  *
  * @param id the unique id; an instance carries a number, such as {@code web:0}
  * @param baseName the resource's name without instance number
  * @param kind the kind of the resource
  * @param instance the instance number, from 0; −1 if it is not an instance
- * @param failCountName the name in its fail counts
+ * @param failCountName the name under which its failures are counted; it has an instance number
+ *     only in a globally unique clone
  * @param parent the group, clone or bundle directly around it; empty if none
  * @param outermost the outermost group or clone around it, or the resource itself
  * @param standard the agent standard, such as {@code ocf} or {@code stonith}; empty for a group,
  *     clone or bundle
- * @param removed whether it is no longer configured and only known from the history
+ * @param removed whether it is no longer configured, or is an instance of a clone in excess of
+ *     {@code clone-max}
  * @param anonymous whether it is an instance of a clone whose instances do not differ
- * @param promotable whether it is part of a promotable clone
+ * @param promotable whether it is inside a promotable clone; false for the clone itself
  * @param remoteConnection whether it is a connection to a remote node
- * @param options the options in force by name
+ * @param options its options by name, including those that it inherits from its group or clone and
+ *     from the configured resource defaults
  */
 @InputFact(from = Stage.ASSESS)
 public record Resource(
@@ -54,7 +58,7 @@ public record Resource(
     return kind == ResourceKind.PRIMITIVE;
   }
 
-  /** Whether it has health checks. */
+  /** Whether the resource has health checks. */
   public boolean hasChecks() {
     return options.keySet().stream().anyMatch(name -> name.startsWith(CHECK_PREFIX));
   }
@@ -73,7 +77,7 @@ public record Resource(
         .anyMatch(role -> !"Promoted".equals(options.get(role)));
   }
 
-  /** Whether commands promote and demote it, instead of its agent. */
+  /** Whether configured role commands promote and demote the resource, instead of its agent. */
   public boolean hasRoleCommands() {
     return has(RoleCommand.QUERY.option());
   }

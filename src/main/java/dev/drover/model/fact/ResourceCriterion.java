@@ -7,6 +7,9 @@ package dev.drover.model.fact;
 public enum ResourceCriterion {
   /** The resource with the higher score for its current node comes first, inactive ones last. */
   SCORE_FOR_CURRENT_NODE,
-  /** The resource with the higher score for the best node comes first, then node by node. */
+  /**
+   * The resource with the higher score for the best node comes first. If these scores are equal,
+   * those for the further nodes are compared in turn.
+   */
   SCORE_FOR_BEST_NODES
 }

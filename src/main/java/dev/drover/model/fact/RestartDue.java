@@ -6,11 +6,12 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A provider of a primitive takes its role, so the primitive restarts if it runs.
+ * A primitive is to be restarted, or demoted and promoted again, because of a {@link RestartsWith}.
+ * This has no effect if the primitive lacks that role, is unmanaged, or is {@link Pinned}.
  *
  * @param resource the primitive's id
  * @param role {@code STARTED} or {@code PROMOTED}
- * @param cause the immediate cause
+ * @param cause the direct reason for this fact, which reports show
  */
 @InputFact(from = Stage.ORDER)
 @ConcludedFact(from = Stage.ORDER, until = Stage.ORDER)

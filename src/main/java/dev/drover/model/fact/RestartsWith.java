@@ -6,12 +6,15 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource gives up its role and takes it again when another one takes its role.
+ * A running resource, the dependent, is restarted when another one, the provider, is started or
+ * promoted. This does not order their actions: add a {@link Precedes} for that.
  *
  * @param dependent the dependent resource, of any kind
- * @param dependentRole {@code STARTED}, or {@code PROMOTED} if only its promotion does
+ * @param dependentRole {@code STARTED} to stop and start the dependent, or {@code PROMOTED} only to
+ *     demote it and promote it again
  * @param provider the resource that it depends on
- * @param providerRole {@code STARTED} or {@code PROMOTED}
+ * @param providerRole {@code STARTED} if a start of the provider causes the restart, or {@code
+ *     PROMOTED} if a promotion does
  * @param onSameNode whether each instance depends only on the instance on its own node
  */
 @InputFact(from = Stage.ORDER)
@@ -23,13 +26,19 @@ public record RestartsWith(
     return inRoles(dependent, Role.STARTED, provider, Role.STARTED);
   }
 
-  /** The dependent takes its role again when the provider takes its own. */
+  /**
+   * Creates the fact for the given roles, for example to restart the dependent when the provider is
+   * promoted.
+   */
   public static RestartsWith inRoles(
       String dependent, Role dependentRole, String provider, Role providerRole) {
     return new RestartsWith(dependent, dependentRole, provider, providerRole, false);
   }
 
-  /** Returns this relation for each instance and the instance on its node. */
+  /**
+   * Returns a copy in which each instance of the dependent restarts only with the provider's
+   * instance on the same node.
+   */
   public RestartsWith forEachNode() {
     return new RestartsWith(dependent, dependentRole, provider, providerRole, true);
   }

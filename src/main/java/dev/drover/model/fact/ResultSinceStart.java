@@ -5,7 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A result was recorded since the last start of its resource on the node.
+ * A result is that of a resource's last start, promotion or demotion on a node where it is active,
+ * or a later one. If the resource was found running, that monitor counts as its start.
  *
  * @param resource the resource's id
  * @param result the recorded result

@@ -6,8 +6,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * States which role all results with the same outcome show, unless a {@link RoleAfterResult} exists
- * for a result.
+ * States which role a resource has after any result with the given {@link OperationResultCodes}. A
+ * {@link RoleAfterResult} for a single result takes precedence.
  *
  * @param outcome the outcome
  * @param role the role

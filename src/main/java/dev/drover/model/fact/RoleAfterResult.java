@@ -6,7 +6,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * States which role a recorded result shows, and which earlier failures it ends.
+ * States which role a resource has after a recorded result, and which earlier failures then count
+ * as recovered.
  *
  * @param result the recorded result
  * @param role the role

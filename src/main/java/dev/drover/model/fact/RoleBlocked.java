@@ -10,7 +10,7 @@ import dev.drover.model.contract.Stage;
  *
  * @param resource the primitive's id
  * @param role {@code STARTED} or {@code PROMOTED}
- * @param cause the immediate cause
+ * @param cause the direct reason for this fact, which reports show
  */
 @InputFact(from = Stage.ORDER)
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)

@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * Limits the role of a resource and its members.
+ * Sets the highest role that a resource and its members may have: {@code STOPPED} keeps them
+ * stopped, and {@code UNPROMOTED} prevents their promotion.
  *
  * @param resource the resource's id
  * @param role the highest role that it may have

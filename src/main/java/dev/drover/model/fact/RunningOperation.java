@@ -7,7 +7,8 @@ import dev.drover.model.contract.Stage;
  * A node runs a recurring operation of a primitive, whether or not the primitive is active there.
  *
  * @param resource the primitive's id
- * @param result a recorded result of the operation; there is a second fact for its last failure
+ * @param result a recorded result of the operation; if its failure is recorded too, that has a fact
+ *     of its own
  */
 @InputFact(from = Stage.ACT)
 public record RunningOperation(String resource, RecordedResult result) {}

@@ -4,8 +4,10 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The stop or demotion of a primitive waits for fencing, unless an action that does not wait
- * depends on it.
+ * A healthy primitive keeps its role until fencing has succeeded, if it is stopped or demoted only
+ * for a start or promotion that waits for the fencing. With {@code inAnyCase}, the reason for its
+ * stop or demotion does not matter. It is not delayed if an action that need not wait for the
+ * fencing depends on it.
  *
  * @param resource the primitive's id
  * @param node the id of the node on which it is active

@@ -5,8 +5,9 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource may run although one that it is ordered after cannot. It still waits for it, and
- * restarts with it.
+ * The second resource of a mandatory order constraint may run even if the first one cannot. If both
+ * start, the order still applies. If the constraint is symmetrical, the second resource also still
+ * restarts when the first one starts.
  *
  * @param dependent the next resource of an order constraint
  * @param provider the first resource of that constraint

@@ -6,7 +6,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource's score for every node.
+ * Adds to a resource's score for every node.
  *
  * @param resource the resource's id
  * @param score the score; ±1 000 000 is ±INFINITY

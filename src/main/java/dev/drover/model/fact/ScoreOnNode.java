@@ -6,7 +6,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource's score for one node.
+ * Adds to a resource's score for one node.
  *
  * @param resource the resource's id
  * @param node the node's id

@@ -7,7 +7,8 @@ import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource must not run on a node or location, because an anti-colocated resource stays there.
+ * A resource must not have a role on a node, because a resource that it must be apart from stays
+ * there. The same applies to all nodes with the same value of {@code nodeAttribute}.
  *
  * @param resource the resource's id
  * @param role the role in which it must not run there; null for any

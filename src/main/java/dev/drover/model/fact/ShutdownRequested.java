@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A node asked to leave the cluster.
+ * A node has asked to leave the cluster, or is a remote or guest node whose connection was disabled
+ * or removed.
  *
  * @param node the node's id
  */

@@ -4,14 +4,14 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A node must not run resources.
+ * A node is in standby: it is given no resources, and the managed ones that run there leave it.
  *
  * @param node the node's id
- * @param byFailure whether a failure caused it
+ * @param byFailure whether a failure with {@code on-fail: standby} caused the standby
  */
 @ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record Standby(String node, boolean byFailure) {
-  /** No failure caused it. */
+  /** Creates a standby that no failure has caused. */
   public static Standby of(String node) {
     return new Standby(node, false);
   }

@@ -6,7 +6,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource and its members cannot be started or promoted now.
+ * A resource and its members may not be started, for example without quorum. Those that run and are
+ * managed are stopped.
  *
  * @param resource the resource's id
  * @param reason the reason as reports and explanations show it

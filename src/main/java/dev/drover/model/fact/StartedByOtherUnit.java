@@ -4,7 +4,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A unit that the cluster does not keep beside a primitive can make systemd start that primitive.
+ * Another systemd unit can make systemd start the unit of a primitive, and the cluster does not
+ * keep the two on the same node.
  *
  * @param resource the primitive's base name
  * @param nodeName the node's name

@@ -8,7 +8,8 @@ import dev.drover.model.contract.Stage;
  *
  * @param resource the resource's id
  * @param node the node's id
- * @param mustSucceed whether the start is impossible if the fencing is; only starts wait then
+ * @param mustSucceed makes no difference to the order: starts, promotions and live migrations wait
+ *     for the fencing in either case
  */
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record StartsAfterFencing(String resource, String node, boolean mustSucceed) {

@@ -8,8 +8,8 @@ import java.util.Set;
 /**
  * No history says whether a primitive is active on a node.
  *
- * <p>This fact exists only for nodes that may be fenced, and for remote nodes whose connection is
- * placed nowhere.
+ * <p>This fact exists only for remote nodes whose connection is placed nowhere and, from the stage
+ * {@code 6-order} on, for nodes that are to be fenced.
  *
  * @param resource the resource's id
  * @param node the node's id

@@ -4,7 +4,9 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A multiply active resource stops only on nodes where it is not placed.
+ * A resource with {@code multiple-active: stop_unexpected} is active on several nodes. The copy on
+ * the node where it is placed keeps running, unless it has another reason to restart; the other
+ * copies stop.
  *
  * @param resource the resource's id
  */

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param firstTask its task, such as {@code start} or {@code running}
  * @param next the resource whose action follows
  * @param nextTask its task
- * @param dependencyTypes the types of the dependency; not empty
+ * @param dependencyTypes what the order means, in the terms of earlier releases; not empty
  */
 @FormerName("Sequence")
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)

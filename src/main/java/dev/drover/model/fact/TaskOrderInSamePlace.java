@@ -20,7 +20,7 @@ import java.util.Set;
  *     target
  * @param nodeAttribute the attribute whose value both nodes must share; {@code #uname} for the node
  *     itself
- * @param dependencyTypes the types of the dependency; not empty
+ * @param dependencyTypes what the order means, in the terms of earlier releases; not empty
  */
 @FormerName("SequenceInPlace")
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A resource needs a ticket.
  *
- * @param id the constraint or resource set
+ * @param id the id of the constraint or resource set
  * @param resource the resource's id
  * @param role the role that needs the ticket; null for any
  * @param ticket the ticket's id

@@ -4,7 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A failure only leads to a restart, whatever the on-fail option of the operation says.
+ * A failure is handled as with {@code on-fail: restart}, whatever that option of the operation
+ * says. The failure still counts, and can ban the resource from its node.
  *
  * @param result the recorded result
  */

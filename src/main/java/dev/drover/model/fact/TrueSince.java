@@ -9,7 +9,7 @@ import dev.drover.model.contract.Stage;
  * @param name the condition's name
  * @param subject what it is true of
  * @param time when it became true, in seconds since 1970
- * @param age the seconds since then
+ * @param age the number of seconds since the condition became true
  */
 @InputFact(from = Stage.ASSESS)
 public record TrueSince(String name, String subject, long time, long age) {}

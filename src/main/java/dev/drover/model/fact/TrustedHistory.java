@@ -5,7 +5,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The history recorded on a node is used.
+ * The decision takes the operation results that are recorded for a node into account.
  *
  * @param node the node's id
  */

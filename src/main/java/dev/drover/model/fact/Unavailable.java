@@ -6,7 +6,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource does not have a role at the end of the transition.
+ * Other resources cannot rely on a resource having the given role at the end of the transition, for
+ * example because it is placed nowhere or is blocked after a failure.
  *
  * @param resource the primitive, group, clone or bundle, or a resource set of which any member is
  *     enough

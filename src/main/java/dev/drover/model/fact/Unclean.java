@@ -10,12 +10,13 @@ import dev.drover.model.contract.Stage;
  *
  * @param node the node's id
  * @param reason the reason as reports and explanations show it
- * @param reasonRank the lowest rank is reported. {@link ReasonRank} names some, from {@code
- *     NODE_REPORT} (0) and {@code HISTORY} (1) to {@code DERIVED} (1 000 000), which is the first
- *     that does not come from reports.
+ * @param reasonRank selects which of several reasons reports show: the one with the lowest rank.
+ *     {@link ReasonRank} has constants, such as {@code NODE_REPORT} (0) for the state of the node,
+ *     {@code HISTORY} (1) for the result of an operation, and {@code DERIVED} (1 000 000) for a
+ *     consequence of other conclusions.
  * @param hasLeft whether it left the cluster, so that {@code priority-fencing-delay} applies
- * @param historyPosition the position of the history that gives the reason; the lowest one comes
- *     first among reasons of the same rank
+ * @param historyPosition the {@code historyPosition} of the {@link HistorySummary} that gives the
+ *     reason, or 0; among reasons of the same rank, reports show the one with the lowest position
  */
 @ConcludedFact(from = Stage.FENCE, until = Stage.EXECUTE)
 public record Unclean(
@@ -29,7 +30,10 @@ public record Unclean(
     this(node, reason, reasonRank, hasLeft, 0);
   }
 
-  /** The node has not left the cluster. */
+  /**
+   * Creates the fact with {@code hasLeft} false, so that {@code priority-fencing-delay} does not
+   * apply.
+   */
   public static Unclean because(String node, String reason, int reasonRank) {
     return new Unclean(node, reason, reasonRank, false);
   }

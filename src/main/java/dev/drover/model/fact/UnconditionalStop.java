@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource is stopped on a node even if it is not known to be active there.
+ * The cluster runs a stop of a resource on a node, even if the resource is not known to be active
+ * there.
  *
  * @param resource the resource's id
  * @param node the node's id

@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * People may start and stop resources on a node while the cluster does not manage it.
+ * A node or the whole cluster is in maintenance, so somebody may start or stop resources on the
+ * node by hand.
  *
  * @param node the node's id
  */

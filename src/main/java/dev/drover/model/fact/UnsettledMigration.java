@@ -7,7 +7,8 @@ import dev.drover.model.contract.Stage;
  * A live migration has begun, and no result on its target has shown whether the resource is there.
  *
  * @param resource the primitive's base name
- * @param source the id of the source node; empty once nothing more can be learnt there
+ * @param source the id of the source node; empty if the source can no longer tell how the migration
+ *     ended
  * @param target the id of the target node
  */
 @InputFact(from = Stage.ASSESS)

@@ -5,7 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive uses some of its node's capacity, and capacity counts.
+ * A primitive needs an amount of a capacity that the placement takes into account, because of
+ * {@code placement-strategy} or a {@link NodeCapacity}.
  *
  * @param resource the resource's id
  */

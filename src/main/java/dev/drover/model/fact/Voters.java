@@ -9,12 +9,13 @@ import java.util.List;
  *
  * @param members the members that can run resources
  * @param witnesses the witnesses
- * @param assumed true for a file that does not state its witnesses
+ * @param assumed true if the witnesses are unknown, because a cluster file is checked that does not
+ *     state them
  */
 @InputFact(from = Stage.VERIFY)
 public record Voters(List<String> members, List<String> witnesses, boolean assumed) {
 
-  /** Whether there are two votes, so that no majority is left after a split. */
+  /** Whether there are two members and no witness, so that no majority is left after a split. */
   public boolean isPair() {
     return members.size() == 2 && witnesses.isEmpty();
   }

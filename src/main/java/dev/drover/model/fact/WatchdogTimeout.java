@@ -5,8 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * States how long fencing waits for the watchdog of a node without a fencing device. If rules
- * conclude several, the highest number counts.
+ * States how long the cluster waits until a node that is fenced by its watchdog counts as reset. If
+ * rules conclude several, the highest number counts.
  *
  * @param millis the time in milliseconds; below 0 for as long as the watchdog needs
  */

@@ -201,7 +201,7 @@ class RulesCommandTest {
     String text = out.toString();
     assertTrue(
         text.contains(
-            "factories:\n  Standby.of(node)  No failure caused it.\n  Standby.afterFailure(node)\nconcluded by:\n  1-assess/failures.drl:"),
+            "factories:\n  Standby.of(node)  Creates a standby that no failure has caused.\n  Standby.afterFailure(node)\nconcluded by:\n  1-assess/failures.drl:"),
         text);
   }
 
