@@ -12,6 +12,7 @@ import dev.drover.change.LocalParameterCheck;
 import dev.drover.change.LocationChange;
 import dev.drover.change.NodeMode;
 import dev.drover.change.NodeModeChange;
+import dev.drover.change.TicketChange;
 import dev.drover.change.edit.ConfigurationEdit;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
@@ -215,10 +216,19 @@ public final class ChangeOptions {
     if (isSimulation || isSafe) {
       throw new UsageException("this command supports `--dry-run` and `--safe` only with `--file`");
     }
+    Duration timeout = wait.timeout();
     try (ClusterStore store = source.openCluster(false)) {
-      String response = store.send(new SetTicket(ticket, state));
-      spec.commandLine().getOut().println(response);
-      return ExitCode.OK.number();
+      TicketChange change = new TicketChange(store, new SetTicket(ticket, state));
+      if (timeout == null) {
+        return printer().print(change.send());
+      }
+      ClusterWait clusterWait = new ClusterWait(store);
+      int exitCode =
+          printer()
+              .waitAndPrint(clusterWait, change.send(), timeout, ClusterWait.Outcome::isCertain);
+      return exitCode == ExitCode.OK.number()
+          ? ExitCode.ofCheck(change.isAchieved(clusterWait))
+          : exitCode;
     }
   }
 

@@ -232,4 +232,18 @@ class LiveConfigurationTest {
     assertOutput(0, "needy runs on a", "resource enable needy --wait=30s");
     assertOutput(0, "the ticket siteA is revoked", "ticket revoke siteA");
   }
+
+  @Test
+  @Order(4)
+  void waitForATicketSucceedsOnlyIfItsResourcesHaveFollowed() {
+    assertOutput(
+        0, "applied", "resource create frozen ocf:test:service --no-default-ops --disabled");
+    assertOutput(0, "applied", "constraint ticket add siteC frozen loss-policy=freeze");
+    assertOutput(0, "applied", "resource enable frozen");
+
+    assertOutput(0, "frozen runs on a", "ticket grant siteC --wait=1min");
+    assertOutput(0, "frozen does not run", "ticket standby siteC --wait=1min");
+    assertOutput(0, "\"applied\" : true", "ticket grant siteC --wait=1min --output-as=json");
+    assertOutput(1, "frozen runs on a", "ticket revoke siteC --wait=1min");
+  }
 }
