@@ -2,6 +2,7 @@
 scenario: haproxy-exits-after-move
 about: >
   An operator has moved the address to node2. It leaves while the HAProxy there is restarted, and then returns.
+  If it is banned from the other node, it stays.
 cluster: cluster.yaml
 steps:
   - when:
@@ -14,3 +15,8 @@ steps:
       - in-order: [start address on node1, start address on node2]
       - {runs: address, on: node2}
       - {runs: proxies, on: [node1, node2]}
+  - when:
+      - add-constraint: {locate: address, on: node1, score: -INFINITY}
+      - fails: {resource: haproxy, operation: monitor, on: node2, code: 7}
+    then:
+      - never: stop address on node2

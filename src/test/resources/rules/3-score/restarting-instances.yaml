@@ -27,14 +27,13 @@
   silent:
     - without: RunningAlternative
 
-"A service that was moved to a node leaves it while its instance there is restarted":
+"A location of INFINITY is only a slight preference while the instance there is restarted":
   fires:
     given:
       - RunningAlternative: [address, proxy, n1, n2]
       - LocationPreference: {id: move, resource: address, node: n1, score: INFINITY}
-      - Usable: n2
-    concludes: [{ScoreOnNode: [address, n1, -INFINITY, a failed instance of proxy]}]
+    concludes: [{ScoreOnNode: [address, n1, 1, move]}]
   silent:
     - changed: {LocationPreference: {score: 50}}
-    - without: Usable
-    - with: {LocationPreference: {id: ban, resource: address, node: n2, score: -INFINITY}}
+    - changed: {LocationPreference: {node: n2}}
+    - without: RunningAlternative

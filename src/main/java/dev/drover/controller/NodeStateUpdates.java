@@ -88,6 +88,7 @@ final class NodeStateUpdates {
       node.set(NodeFlag.JOINED_AT, now.toEpochMilli());
     }
     node.set(NodeFlag.PACEMAKER, report.pacemaker());
+    node.remove(NodeFlag.TAKEOVER_WITHHELD);
     node.markOnline();
   }
 

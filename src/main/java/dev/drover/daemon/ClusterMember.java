@@ -465,6 +465,7 @@ public final class ClusterMember
     parts.voteHandover.check();
     parts.failover.check();
     parts.takeoverAgreement.check();
+    parts.withheldTakeover.check();
     parts.splitWinner.check();
     if (parts.disk.isWritable()) {
       parts.splitLoser.check();

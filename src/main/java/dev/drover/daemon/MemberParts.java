@@ -21,6 +21,7 @@ import dev.drover.daemon.leader.MemberAdmission;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.leader.SplitWinner;
 import dev.drover.daemon.leader.TakeoverAgreement;
+import dev.drover.daemon.leader.WithheldTakeover;
 import dev.drover.daemon.membership.BlockedLogDetector;
 import dev.drover.daemon.membership.DiskMonitor;
 import dev.drover.daemon.membership.FailureDetector;
@@ -82,6 +83,7 @@ final class MemberParts {
   final LeadershipTransfer leadershipTransfer;
   final LogStatusExchange logStatusExchange;
   final TakeoverAgreement takeoverAgreement;
+  final WithheldTakeover withheldTakeover;
   final SplitWinner splitWinner;
   final SplitLoser splitLoser;
   final MemberAdmission memberAdmission;
@@ -223,6 +225,7 @@ final class MemberParts {
     takeoverAgreement =
         new TakeoverAgreement(
             context, replicatedState, leadershipManager, messaging.protocolVersions());
+    withheldTakeover = new WithheldTakeover(context, leadershipManager, networkCheck);
     splitWinner =
         new SplitWinner(
             context, replicatedState, membership, leadershipManager, logStatusExchange, nodeWorker);

@@ -167,6 +167,7 @@ public final class SafetyGate {
     boolean isOfflineOrUnclean = !assessed.online() || assessed.uncleanReason() != null;
     return isOfflineOrUnclean
         && !node.hasLeftWithRunningResources()
+        && !node.isTakeoverWithheld()
         && limits.waivesFencing(claim.primitive(), now);
   }
 }

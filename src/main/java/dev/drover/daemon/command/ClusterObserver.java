@@ -142,7 +142,7 @@ public final class ClusterObserver {
   Function<Decision, ClusterObservation> observe(
       ClusterState state, @Nullable String leader, @Nullable ActiveLeader activeLeader) {
     Instant now = context.clock().instant();
-    ReplicationState replication = replication(activeLeader);
+    ReplicationState replication = replication(activeLeader != null);
     Votes votes = leader == null ? votes() : votesThatWork(replication);
     List<ConfigurationOverride> overrides = replicatedState.current().snapshot().overrides();
     List<FencingReportEntry> fencingHistory = fencing(leader, activeLeader);
@@ -193,10 +193,7 @@ public final class ClusterObserver {
     };
   }
 
-  private ReplicationState replication(@Nullable ActiveLeader activeLeader) {
-    boolean isWithoutNetwork =
-        dependencies.failover().isWithoutNetwork()
-            || (activeLeader != null && activeLeader.isWithoutNetwork());
+  private ReplicationState replication(boolean isLeader) {
     RaftReplica replica = dependencies.membership().log().replica();
     boolean isOneOfTwo = dependencies.failover().isTwoMemberCluster();
     Map<String, Address> addresses =
@@ -209,9 +206,11 @@ public final class ClusterObserver {
         context.node(),
         dependencies.membership().log().unopenedLog(),
         replica == null || !isOneOfTwo ? null : replica.continueAloneProblem().orElse(null),
-        isWithoutNetwork ? context.site().networkCheckAddresses() : List.of(),
+        dependencies.failover().isWithoutNetwork()
+            ? context.site().networkCheckAddresses()
+            : List.of(),
         addresses,
-        replica == null || activeLeader == null ? List.of() : silentMembers(replica),
+        replica == null || !isLeader ? List.of() : silentMembers(replica),
         context.site().memberNames().stream()
             .filter(dependencies.membership().log()::lacksLog)
             .toList(),

@@ -32,7 +32,6 @@ final class LeadershipProblems extends ProblemSearch {
   List<ClusterProblem> find() {
     UnopenedLog unopenedLog = replication.unopenedLog();
     if (observation.leader() != null) {
-      addLeaderWithoutNetwork();
       addLittleQuorum();
       replication.silentMembers().forEach(this::addSilentMember);
     } else if (unopenedLog != null) {
@@ -68,18 +67,6 @@ final class LeadershipProblems extends ProblemSearch {
   private String countedVotes() {
     return "%d of %d votes"
         .formatted(observation.votes().present(), observation.votes().expected());
-  }
-
-  private void addLeaderWithoutNetwork() {
-    List<Address> addresses = replication.silentNetwork();
-    if (!addresses.isEmpty() && replication.node().equals(observation.leader())) {
-      addError(
-          "%s has lost the other member, but does not take over, because none of %s answers."
-              .formatted(
-                  replication.node(),
-                  ClusterObservation.join(addresses.stream().map(Address::toString).toList())),
-          "ping " + addresses.get(0).host());
-    }
   }
 
   private void addLittleQuorum() {

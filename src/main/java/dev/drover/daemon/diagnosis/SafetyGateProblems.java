@@ -25,6 +25,14 @@ final class SafetyGateProblems {
     List<ClusterProblem> problems = new ArrayList<>();
     for (NodeState node : nodes) {
       Refusal.of(node).forEach(refusal -> problems.add(describe(node.name(), refusal)));
+      if (node.isTakeoverWithheld()) {
+        problems.add(
+            ClusterProblem.error(
+                node.name(),
+                "%1$s is lost, but the leader does not take over until one of its `reach` addresses answers. Repair the network, or turn %1$s off and confirm that."
+                    .formatted(node.name()),
+                confirmation(node.name())));
+      }
       if (node.has(NodeFlag.SPLIT_INDEX) && !node.belongsToCluster()) {
         problems.add(
             ClusterProblem.warning(

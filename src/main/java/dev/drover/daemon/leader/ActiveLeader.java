@@ -22,6 +22,7 @@ import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.FencingAssignment;
@@ -342,9 +343,11 @@ public final class ActiveLeader
     return replica.isOnlyVoter() && SafeToRunTwice.permitsTakeover(state().configuration());
   }
 
-  /** Returns whether this leader takes over from no node, because it has no network itself. */
-  public boolean isWithoutNetwork() {
-    return reportCollector.isWaitingForNetwork() && dependencies.networkCheck().hasFailed();
+  @Override
+  public void withholdTakeover(String node) {
+    clusterController.changeStatusWithoutPlanning(
+        status -> status.node(node).set(NodeFlag.TAKEOVER_WITHHELD, true),
+        dependencies.clock().instant());
   }
 
   /** Handles a node's report. */

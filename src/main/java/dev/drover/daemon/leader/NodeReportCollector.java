@@ -7,11 +7,8 @@ import dev.drover.model.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -32,6 +29,9 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     /** Returns whether neither a majority nor a fencing would confirm that a node is lost. */
     boolean takesOverUnchecked();
 
+    /** Keeps the services of a node from starting elsewhere when that node is declared lost. */
+    void withholdTakeover(String node);
+
     void declareLost(String node);
 
     /** Runs a task after a delay, once the events that arrived meanwhile are handled. */
@@ -48,10 +48,9 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   /** The nodes that were reachable at their deadline, and have not reported since. */
   private final Set<String> overdueNodes = new TreeSet<>();
 
-  /** The nodes that are lost unless this member has lost its network, with the loss's number. */
-  private final Map<String, Long> uncheckedLosses = new TreeMap<>();
+  /** The nodes that are declared lost when the running check of the network ends. */
+  private final Set<String> nodesBeingGivenUp = new TreeSet<>();
 
-  private long lossCount;
   private boolean isCheckScheduled;
   private boolean isClosed;
 
@@ -99,35 +98,28 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     scheduleCheck();
   }
 
-  /** Declares a node lost, as soon as it is certain that this member is not the one cut off. */
+  /** Declares a node lost. The only voter first checks whether it is cut off itself. */
   private void giveUp(String node) {
     if (!leader.takesOverUnchecked()
         || !isOnline(node)
         || !dependencies.networkCheck().hasAddresses()) {
       leader.declareLost(node);
-      return;
+    } else if (nodesBeingGivenUp.add(node)) {
+      dependencies.networkCheck().check(hasNetwork -> networkChecked(node, hasNetwork));
     }
-    Long loss = ++lossCount;
-    uncheckedLosses.put(node, loss);
-    BooleanSupplier isCurrent =
-        () -> !isClosed && loss.equals(uncheckedLosses.get(node)) && isOnline(node);
-    dependencies
-        .networkCheck()
-        .runWhenReachable(
-            isCurrent,
-            () -> {
-              leader.handleQueuedEvents();
-              if (isCurrent.getAsBoolean()) {
-                networkConfirmed(node);
-              }
-            });
   }
 
-  private void networkConfirmed(String node) {
-    uncheckedLosses.remove(node);
+  private void networkChecked(String node, boolean hasNetwork) {
+    leader.handleQueuedEvents();
+    if (!nodesBeingGivenUp.remove(node) || isClosed) {
+      return;
+    }
     if (isReachable(node)) {
       expect(node);
     } else {
+      if (!hasNetwork) {
+        leader.withholdTakeover(node);
+      }
       leader.declareLost(node);
     }
     leader.handleQueuedEvents();
@@ -135,11 +127,6 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
 
   private boolean isOnline(String node) {
     return leader.state().status().findNode(node).filter(NodeState::belongsToCluster).isPresent();
-  }
-
-  /** Returns whether a node will be declared lost once this member has a network. */
-  boolean isWaitingForNetwork() {
-    return uncheckedLosses.keySet().stream().anyMatch(this::isOnline);
   }
 
   /** Handles that a node is unreachable, and that its daemon did not return in time. */
@@ -158,7 +145,6 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   /** Handles a node's report. */
   void reported(String node) {
     deadlines.reported(node);
-    uncheckedLosses.remove(node);
     overdueNodes.remove(node);
   }
 
@@ -175,7 +161,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     leader.state().status().nodes().stream()
         .filter(node -> node.session() == SessionState.ABSENT)
         .forEach(node -> awaited.remove(node.name()));
-    return awaited.isEmpty() && !isWaitingForNetwork();
+    return awaited.isEmpty() && nodesBeingGivenUp.isEmpty();
   }
 
   private void scheduleCheck() {

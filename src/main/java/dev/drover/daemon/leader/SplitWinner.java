@@ -128,6 +128,7 @@ public final class SplitWinner {
     NodeState lost =
         state.status().nodes().stream().filter(NodeState::wasLost).findFirst().orElse(null);
     if (lost != null
+        && !lost.isTakeoverWithheld()
         && context.site().members().size() == 2
         && !membership.log().hasVote(lost.name())
         && SafeToRunTwice.permitsTakeover(state.configuration())) {

@@ -15,7 +15,6 @@ public final class NetworkCheck {
   private final NodeContext context;
   private final HostProbe hostProbe;
   private final Duration reconnectTime;
-  private boolean hasFailed;
 
   /**
    * Creates a check that has not run yet.
@@ -37,16 +36,12 @@ public final class NetworkCheck {
     context
         .loop()
         .whenComplete(
-            hostProbe.isAnyReachable(context.site().networkCheckAddresses()),
-            isReachable -> {
-              hasFailed = !isReachable;
-              whenChecked.accept(isReachable);
-            });
+            hostProbe.isAnyReachable(context.site().networkCheckAddresses()), whenChecked);
   }
 
-  /** Returns whether no address has answered the latest check. */
-  public boolean hasFailed() {
-    return hasFailed;
+  /** Runs a task like {@link #runWhenReachable}, if the network is known to have been missing. */
+  public void runAfterOutage(BooleanSupplier isWanted, Runnable task) {
+    runWhenReachable(isWanted, task, true);
   }
 
   /**

@@ -122,6 +122,12 @@ public record NodeFlag<T>(
    */
   public static final NodeFlag<Boolean> TAKEOVER_AGREED = mark("takeover-agreed");
 
+  /**
+   * The flag of a member that the only voter has lost while it had no network itself. The services
+   * of that member start nowhere else, although they are safe to run twice.
+   */
+  public static final NodeFlag<Boolean> TAKEOVER_WITHHELD = mark("takeover-withheld");
+
   /** The flag of an exported node with the milliseconds since its boot, if they are known. */
   public static final NodeFlag<Long> UPTIME = number("uptime", 18);
 

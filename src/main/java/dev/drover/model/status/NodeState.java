@@ -134,6 +134,11 @@ public record NodeState(
     return ReportedMembership.LOST.membershipStatus.equals(membershipStatus) && shouldBeUp();
   }
 
+  /** Returns whether the node was lost by a leader that has had no network since then. */
+  public boolean isTakeoverWithheld() {
+    return wasLost() && has(NodeFlag.TAKEOVER_WITHHELD);
+  }
+
   /** Returns whether the node was shut down or fenced. */
   public boolean wentOffline() {
     return ReportedMembership.OFFLINE.expected.equals(expected) && !belongsToCluster();

@@ -480,7 +480,7 @@ class TakeoverWithoutFencingTest {
 
       assertWaits(cluster);
       assertThat(cluster.sendTo("n2", "status", Map.of()).text())
-          .contains("n2 has lost the other member, but does not take over");
+          .contains("n1 is lost, but the leader does not take over");
 
       reconnect.run();
       cluster.awaitRunning("web", "n2");
@@ -498,6 +498,19 @@ class TakeoverWithoutFencingTest {
 
       assertWaits(cluster);
       assertThat(cluster.countCalls("stop web n1")).as(cluster::log).isZero();
+    }
+  }
+
+  @Test
+  void onlyVoterWithoutANetworkTakesOverAfterAConfirmation() {
+    try (ScriptedCluster cluster = markedPair()) {
+      isolateOnlyVoter(cluster);
+      cluster.cutPower("n1");
+      assertWaits(cluster);
+
+      assertThat(cluster.sendTo("n2", "fence-confirm", Map.of("node", "n1")).succeeded()).isTrue();
+
+      cluster.awaitRunning("web", "n2");
     }
   }
 
