@@ -10,10 +10,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides how long a leader waits for the report of each node before it declares the node lost.
+ * Decides how long a leader waits for the report of each node.
  *
- * <p>The leader does not wait for a node that the majority cannot reach either. Every other node
- * has a deadline. The first answer to the leader and the first heartbeat each extend it once.
+ * <p>An unreachable node is lost at once if the leader was not cut off itself, unless the node
+ * still answers the leader's replication. Every other node has a deadline. The first such answer
+ * and the first heartbeat can each extend it once. At its deadline, an unreachable node is lost. A
+ * reachable node is not: the leader decides without its report.
  *
  * <p>Every call passes the time of a clock that never jumps, and stands still while the leader is
  * paused.
