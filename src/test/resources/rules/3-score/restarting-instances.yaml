@@ -4,7 +4,7 @@
       - MarkedServices: {unmarked: []}
       - Resource: {id: address, kind: PRIMITIVE, outermost: address}
       - Resource: {id: proxies, kind: CLONE, outermost: proxies}
-      - Resource: {id: "proxy:1", kind: PRIMITIVE, baseName: proxy, outermost: proxies}
+      - Resource: {id: "proxy:1", kind: PRIMITIVE, baseName: proxy, failCountName: proxy, outermost: proxies}
       - ColocationPair: {id: c, dependent: address, primary: proxies, nodeAttribute: "#uname", score: INFINITY}
       - Active: {resource: "proxy:1", node: n2}
       - Online: n2
@@ -13,6 +13,7 @@
   silent:
     - with: [{Resource: {id: "proxy:0", baseName: proxy, outermost: proxies}}, {Active: {resource: "proxy:0", node: n1}}]
     - with: {Failed: ["proxy:1", n2, true]}
+    - with: {UnresolvedCheckFailure: [proxy, n2]}
     - with: {HistorySummary: {resource: "proxy:1", node: n2, starting: true}}
     - changed: {ColocationPair: {score: 100}}
     - changed: {TotalFailCount: {count: 0}}
