@@ -4,6 +4,7 @@ import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.model.DurationParser;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.RemoteNodes;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the faults that can happen to a cluster next. */
@@ -52,6 +54,7 @@ final class FaultCatalogue {
   /** The outermost resource of each configured primitive. */
   private final Map<String, String> servicesByPrimitive = new HashMap<>();
 
+  private final Set<String> nodeChecks;
   private final Map<String, Set<String>> attributes;
 
   FaultCatalogue(Configuration configuration, Map<String, Set<String>> attributes) {
@@ -60,6 +63,12 @@ final class FaultCatalogue {
     remoteNodes = RemoteNodes.of(configuration);
     witnesses = StatedWitnesses.of(configuration).orElse(List.of());
     devices = FencingTargetOptions.allOf(configuration);
+    nodeChecks =
+        configuration
+            .allResources()
+            .filter(resource -> CheckConfig.NODE_AGENT.equals(resource.agent()))
+            .map(ResourceConfig::id)
+            .collect(Collectors.toSet());
     for (ResourceConfig service : configuration.resources()) {
       service
           .selfAndDescendants()
@@ -70,11 +79,19 @@ final class FaultCatalogue {
   }
 
   /**
-   * Whether a service can get faults. Scenarios cannot name the parts that Drover adds to a bundle,
-   * and a connection fails only with its node.
+   * Whether faults can refer to a service. Scenarios cannot name the parts that Drover adds to a
+   * bundle, and a connection fails only with its node.
    */
   boolean isConfigured(String service) {
     return servicesByPrimitive.containsKey(InstanceName.primitiveOf(service));
+  }
+
+  /**
+   * Whether a service can die, and its operations can fail. The checks of a node have no process
+   * and no agent: the daemon itself answers their operations.
+   */
+  boolean canFail(String service) {
+    return isConfigured(service) && !nodeChecks.contains(InstanceName.primitiveOf(service));
   }
 
   boolean isFencingDevice(String service) {
@@ -186,7 +203,7 @@ final class FaultCatalogue {
   private void forEachService(MachineSnapshot machines, BiConsumer<String, String> serviceOnNode) {
     for (String node : machines.answering()) {
       machines.services().getOrDefault(node, Map.of()).keySet().stream()
-          .filter(service -> isConfigured(service) && !isFencingDevice(service))
+          .filter(service -> canFail(service) && !isFencingDevice(service))
           .forEach(service -> serviceOnNode.accept(service, node));
     }
   }
@@ -223,12 +240,12 @@ final class FaultCatalogue {
     String service = observed.started().service();
     String node = action.node();
     Fault.Point point = observed.point();
-    boolean canFail =
+    boolean isEligible =
         point == null
             ? action.task().isMigration()
             : point.action().type() != ActionType.MONITOR
                 && point.occurrence() <= StepObserver.MAX_OCCURRENCES;
-    if (service == null || node == null || !canFail || !isConfigured(service)) {
+    if (service == null || node == null || !isEligible || !canFail(service)) {
       return List.of();
     }
     // A fault affects the next operation, so a later attempt is made to fail during the one before.

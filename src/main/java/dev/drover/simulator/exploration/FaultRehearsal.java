@@ -68,9 +68,12 @@ public final class FaultRehearsal {
             primitive, Task.MONITOR.text(), node, OcfExitCode.NOT_RUNNING, 1, ""));
   }
 
-  /** Whether a primitive can fail alone. Connections and the parts of a bundle cannot. */
+  /**
+   * Whether a primitive can fail alone. Connections, the checks of a node and the parts of a bundle
+   * cannot.
+   */
   public boolean canFail(String primitive) {
-    return catalogue.isConfigured(primitive) && !catalogue.isFencingDevice(primitive);
+    return catalogue.canFail(primitive) && !catalogue.isFencingDevice(primitive);
   }
 
   /**

@@ -104,6 +104,18 @@ class ExplorerTest {
   }
 
   @Test
+  void checksOfANodeHaveNoProcessOrOperationThatFails() throws InputException {
+    Exploration result = explore(PAIR + "checks: {disk: {command: check-disk}}", 1000);
+
+    assertThat(result.table().rows().stream().flatMap(row -> row.faults().stream()))
+        .filteredOn(fault -> fault.contains("node-check"))
+        .containsExactlyInAnyOrder(
+            "check disk of node-check fails on a",
+            "check disk of node-check fails on b",
+            "check disk of node-check fails everywhere");
+  }
+
+  @Test
   void remoteNodesGetFaults() throws InputException {
     String cluster =
         PAIR.replace("a b", "a b far")
