@@ -187,7 +187,7 @@ public final class GivenFile {
     return markedServices;
   }
 
-  boolean isNodeCheck(String service) {
+  public boolean isNodeCheck(String service) {
     return primitives.containsKey(service)
         && CheckConfig.NODE_AGENT.equals(primitives.get(service).agent());
   }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -36,8 +37,14 @@ public final class SimulatedRequests {
   /** The services whose checks fail although they run. */
   public final Set<String> refusingServices = new HashSet<>();
 
+  /** The names of the checks of this node that fail. */
+  public final Set<String> failingNodeChecks = new HashSet<>();
+
   /** The height at which each stalled service stays, also after a restart. */
   public final Map<String, Long> stalledHeights = new HashMap<>();
+
+  /** What happens once, just before the next check of a service is answered. */
+  public final Map<String, Runnable> beforeNextCheck = new HashMap<>();
 
   private final SimulatedServices services;
 
@@ -70,9 +77,9 @@ public final class SimulatedRequests {
     }
     if (call.task() == Task.STATUS) {
       String service = ClusterFile.serviceOf(call.resource().replaceFirst("/.*", ""));
+      Optional.ofNullable(beforeNextCheck.remove(service)).ifPresent(Runnable::run);
       if (file != null && file.isNodeCheck(service)) {
-        // A healthy node has no lag, and nothing waits there.
-        return ResourceAgent.completeWithoutRunning(output("0"), whenEnded);
+        return ResourceAgent.completeWithoutRunning(checkNode(call), whenEnded);
       }
       boolean answers =
           !isRefusing
@@ -95,6 +102,15 @@ public final class SimulatedRequests {
                 AgentResult.isRunning(result.operationResult())
                     ? output(isPromoted(result) ? "promoted" : "unpromoted")
                     : result));
+  }
+
+  private AgentResult checkNode(AgentCall call) {
+    String check = call.resource().replaceFirst(".*/", "");
+    if (failingNodeChecks.contains(check)) {
+      return AgentResult.error("the node is unhealthy", Duration.ZERO);
+    }
+    // A healthy node has no lag, and nothing waits there.
+    return output("0");
   }
 
   /** Returns a response that has the height where a JSON pointer looks for it. */

@@ -51,6 +51,9 @@ final class DaemonTrial implements AutoCloseable {
   /** The score that {@code explore} assumes of each agent. */
   private static final String PROMOTION_SCORE = "100";
 
+  /** The time that {@code explore} assumes of each operation. */
+  private static final Duration CALL_TIME = Duration.ofSeconds(1);
+
   private final SimulatedCluster cluster;
   private final GivenFile file;
   private final List<SimulatedMachine> nodes;
@@ -100,10 +103,13 @@ final class DaemonTrial implements AutoCloseable {
   /** In {@code explore}, scores are equal and starts end in the order of the nodes. */
   private void adoptAssumptions(SimulatedMachine node) {
     node.services.fixedPromotionScore = PROMOTION_SCORE;
-    Duration startTime = Duration.ofMillis(1_000 + 200L * nodes.indexOf(node));
+    setCallTime(node, "start", CALL_TIME.plusMillis(200L * nodes.indexOf(node)));
+  }
+
+  private void setCallTime(SimulatedMachine node, String task, Duration time) {
     services.values().stream()
         .flatMap(List::stream)
-        .forEach(primitive -> node.services.callTimes.put("start " + primitive, startTime));
+        .forEach(primitive -> node.services.callTimes.put(task + " " + primitive, time));
   }
 
   private boolean isMonitorAwaited() {
@@ -128,7 +134,7 @@ final class DaemonTrial implements AutoCloseable {
     services.forEach(
         (service, primitives) -> {
           List<State> states = new ArrayList<>();
-          nodes.forEach(node -> primitives.forEach(each -> states.add(node.services.state(each))));
+          nodes.forEach(node -> primitives.forEach(each -> states.add(stateOf(node, each))));
           if (!states.equals(lastStates.put(service, states))) {
             disturbed.add(service);
             if (primitives.stream().noneMatch(this::restartsWithoutPause)) {
@@ -136,6 +142,18 @@ final class DaemonTrial implements AutoCloseable {
             }
           }
         });
+  }
+
+  /** Returns the true state of a primitive. The checks of a node exist only inside its daemon. */
+  private State stateOf(SimulatedMachine node, String primitive) {
+    if (!file.isNodeCheck(primitive)) {
+      return node.services.state(primitive);
+    }
+    boolean isStarted =
+        node.member()
+            .filter(member -> member.nodeWorker().startedResources().contains(primitive))
+            .isPresent();
+    return isStarted ? State.STARTED : State.STOPPED;
   }
 
   /** A check that fails everywhere restarts its service for ever, once in each startup time. */
@@ -158,7 +176,7 @@ final class DaemonTrial implements AutoCloseable {
 
   private boolean serves(SimulatedMachine node, String primitive) {
     State wanted = file.maxPromoted(primitive) > 0 ? State.PROMOTED : State.STARTED;
-    return node.services.state(primitive) == wanted
+    return stateOf(node, primitive) == wanted
         && !node.services.requests.refusingServices.contains(primitive)
         && !node.services.requests.stalledHeights.containsKey(primitive);
   }
@@ -199,16 +217,37 @@ final class DaemonTrial implements AutoCloseable {
     } else if (event instanceof AgentEvent.FencingDeviceFails) {
       begin(Step.Kind.DEVICE_FAILS, nodes.get(0).name, "");
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
-      nodes.stream()
-          .filter(node -> result.node() == null || result.node().equals(node.name))
-          .forEach(node -> breakCheck(node.services.requests, result));
+      if (result.node() == null) {
+        breakCheckEverywhere(result);
+      } else {
+        breakCheck(cluster.machine(result.node()).services.requests, result);
+      }
     } else {
       throw new IllegalArgumentException("the daemons have no fault for: " + event.description());
     }
   }
 
-  private static void breakCheck(SimulatedRequests requests, ScenarioEvent.CheckReturns result) {
-    if (result.fails()) {
+  /**
+   * Breaks a check on all nodes, with the timing that {@code explore} assumes: the first node
+   * notices first, and the others before a stop has ended.
+   */
+  private void breakCheckEverywhere(ScenarioEvent.CheckReturns result) {
+    nodes.forEach(node -> setCallTime(node, "stop", CALL_TIME));
+    SimulatedMachine first =
+        nodes.stream()
+            .filter(node -> stateOf(node, result.resource()).isActive())
+            .findFirst()
+            .orElseThrow();
+    Map<String, Runnable> pending = first.services.requests.beforeNextCheck;
+    pending.put(
+        result.resource(), () -> nodes.forEach(node -> breakCheck(node.services.requests, result)));
+    assertTrue(cluster.time.runUntil(pending::isEmpty, REACTION_TIME), "the check does not run");
+  }
+
+  private void breakCheck(SimulatedRequests requests, ScenarioEvent.CheckReturns result) {
+    if (result.fails() && file.isNodeCheck(result.resource())) {
+      requests.failingNodeChecks.add(result.check());
+    } else if (result.fails()) {
       requests.refusingServices.add(result.resource());
     } else {
       requests.stalledHeights.put(result.resource(), requests.height.getAsLong());

@@ -58,7 +58,8 @@ class ExploreMatchesDaemonsTest {
           "validator-pair witness: (the network cuts off pcmk1|q loses power)",
           "role-commands three-members: pcmk1 enters standby",
           "postgresql pair: (the network splits|monitor of db hangs on node2)",
-          "haproxy pair: (node1 loses power|the network).*",
+          "postgresql-pair pair: (node2 enters standby|check db-lag of node-check fails on node1)",
+          "haproxy pair: (node1 loses power|the network|check up of haproxy fails everywhere).*",
           "no-lagging-backup pair: (check height of peerservice stalls on.*|block-height.*)");
 
   private static final Pattern SELECTED =
