@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * leads. A request is also repeated when a link to the leader ends, or the leader changes.
  *
  * <p>Agents must be able to monitor and stop their services without a leader. So if none is elected
- * soon, a member answers queries itself. A change of its own attributes fails at once then, because
- * it is not committed, but is still sent to the next leader.
+ * soon, a member answers queries itself. A change of its own attributes then counts as successful,
+ * although it is not committed, and is sent to the next leader.
  */
 public final class AgentToolForwarder implements ToolRequestFolder.RequestHandler {
   /** Port: sends a request to the leader. Called on the event loop. */

@@ -28,6 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OrdinaryDaysTest {
   private static final String SAMPLE = "1/400";
 
+  /** With all pairs, the largest cluster outlasts the other tests, and would leave a core idle. */
+  private static final int THREADS = Sweeps.IS_EXHAUSTIVE ? 2 : 1;
+
   /** Scenarios interrupt the transitions of this file. It is no example for operators. */
   private static final String FIXTURE = "scenarios/interruptions/cluster.yaml";
 
@@ -40,7 +43,7 @@ class OrdinaryDaysTest {
         DaySearch.commandLine()
             .setOut(new PrintWriter(output))
             .execute(
-                "--threads=1",
+                "--threads=" + THREADS,
                 "--cluster=" + Step.word(cluster),
                 "--part=" + (Sweeps.IS_EXHAUSTIVE ? "1/1" : SAMPLE));
 
