@@ -37,6 +37,11 @@ public final class RatisLogFiles {
     return groupFolder.resolve("current");
   }
 
+  /** Returns the file in which Ratis keeps the voters, because a snapshot does not contain them. */
+  public Path votersFile() {
+    return currentFolder().resolve("raft-meta.conf");
+  }
+
   /** Reads the latest term that Ratis has stored, if there is one. */
   public Optional<Long> readTerm() throws IOException {
     Path file = currentFolder().resolve("raft-meta");
@@ -86,8 +91,17 @@ public final class RatisLogFiles {
    * Without them, the log lacks its beginning, and no entry is ever applied.
    */
   public void restoreSnapshotFolder() throws IOException {
+    Path folder = findSnapshotFolder();
+    if (!folder.equals(snapshotFolder())) {
+      DurableFiles.delete(snapshotFolder());
+      DurableFiles.replace(folder, snapshotFolder());
+    }
+  }
+
+  /** Returns the directory that has the snapshots, even if Ratis has moved it aside. */
+  private Path findSnapshotFolder() throws IOException {
     if (lastSnapshot().isPresent()) {
-      return;
+      return snapshotFolder();
     }
     List<Path> formerFiles = new ArrayList<>();
     for (Path folder : listFiles(groupFolder)) {
@@ -95,11 +109,7 @@ public final class RatisLogFiles {
         formerFiles.addAll(listFiles(folder));
       }
     }
-    Optional<Path> formerFolder = lastSnapshotOf(formerFiles).map(Path::getParent);
-    if (formerFolder.isPresent()) {
-      DurableFiles.delete(snapshotFolder());
-      DurableFiles.replace(formerFolder.get(), snapshotFolder());
-    }
+    return lastSnapshotOf(formerFiles).map(Path::getParent).orElseGet(this::snapshotFolder);
   }
 
   /**
@@ -114,9 +124,25 @@ public final class RatisLogFiles {
     }
   }
 
+  /**
+   * Deletes all segments if they end before a snapshot. Ratis would keep the open segment, and
+   * could never append to it.
+   */
+  void deleteSupersededSegments(long snapshotIndex) throws IOException {
+    if (lastSegmentIndex() < snapshotIndex) {
+      for (LogSegmentFile segment : listSegments()) {
+        DurableFiles.delete(segment.file());
+      }
+    }
+  }
+
   /** Returns the index of the last entry in the log or a snapshot, or -1 if there is none. */
   public long lastIndex() throws IOException {
-    long last = lastSnapshotIndex();
+    return Math.max(lastSnapshotIndex(), lastSegmentIndex());
+  }
+
+  private long lastSegmentIndex() throws IOException {
+    long last = -1;
     for (LogSegmentFile segment : listSegments()) {
       last =
           Math.max(
@@ -148,9 +174,11 @@ public final class RatisLogFiles {
   public void copyTo(RatisLogFiles other) throws IOException {
     for (String folderName : List.of("current", SNAPSHOT_FOLDER_NAME)) {
       Path targetFolder = Files.createDirectories(other.groupFolder().resolve(folderName));
-      for (Path file : listFiles(groupFolder.resolve(folderName))) {
+      boolean hasSnapshots = folderName.equals(SNAPSHOT_FOLDER_NAME);
+      Path sourceFolder = hasSnapshots ? findSnapshotFolder() : currentFolder();
+      for (Path file : listFiles(sourceFolder)) {
         Path copy = targetFolder.resolve(String.valueOf(file.getFileName()));
-        if (folderName.equals(SNAPSHOT_FOLDER_NAME)
+        if (hasSnapshots
             || LogSegmentFile.parse(file)
                 .filter(segment -> segment.lastIndex().isPresent())
                 .isPresent()) {
@@ -177,8 +205,10 @@ public final class RatisLogFiles {
         .toList();
   }
 
-  private long lastSnapshotIndex() throws IOException {
-    return lastSnapshot().map(RatisLogFiles::snapshotIndex).orElse(-1L);
+  long lastSnapshotIndex() throws IOException {
+    return lastSnapshotOf(listFiles(findSnapshotFolder()))
+        .map(RatisLogFiles::snapshotIndex)
+        .orElse(-1L);
   }
 
   /** Returns the snapshot that Ratis loads when it opens the group. */

@@ -9,15 +9,18 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stands between Ratis and its transport, and fails the vote requests that the listener refuses. It
- * is a proxy because Ratis has no interceptor for the requests that it sends.
+ * is a proxy because Ratis has no interceptor for the requests that it sends. It also passes
+ * received snapshots to {@link SnapshotInstallation}.
  */
 final class ElectionGuard implements InvocationHandler {
   static final String LISTENER_KEY = "drover.listener";
@@ -62,6 +65,9 @@ final class ElectionGuard implements InvocationHandler {
         }
         throw new IOException("the candidate may lack committed entries");
       }
+    } else if (request instanceof InstallSnapshotRequestProto snapshot
+        && target instanceof RaftServer server) {
+      return SnapshotInstallation.receive(server, snapshot);
     }
     try {
       return method.invoke(target, args);

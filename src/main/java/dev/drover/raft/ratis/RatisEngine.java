@@ -10,6 +10,7 @@ import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.log.RatisLogFiles;
+import dev.drover.raft.log.ReceivedSnapshotFile;
 import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,6 +58,7 @@ public final class RatisEngine implements RaftEngine {
       // Otherwise Ratis would prefer an older snapshot, and apply the entries since then again.
       RatisLogFiles.writeChecksum(snapshot.get());
     }
+    new ReceivedSnapshotFile(files).completeInstallation();
     try {
       return new RatisNode(dependencies, credentials, folder, complete, listener);
     } catch (CompletionException e) {

@@ -107,15 +107,29 @@ public final class RatisStateMachine extends BaseStateMachine {
   /** Pauses before Ratis installs the leader's snapshot, and calls {@link #reinitialize}. */
   @Override
   public void pause() {
+    RaftLog log;
     try {
-      RaftLog log = getServer().join().getDivision(getGroupId()).getRaftLog();
-      PendingWrites.await(log, MAX_WAIT_FOR_WRITES);
+      log = getServer().join().getDivision(getGroupId()).getRaftLog();
     } catch (IOException groupIsClosed) {
-      // Nothing writes the log any more.
+      // A survivor may be copying the files, so they must stay as they are.
+      throw new UncheckedIOException(groupIsClosed);
     }
+    PendingWrites.await(log, MAX_WAIT_FOR_WRITES);
+    prepareInstallation(log);
     syncReceivedSnapshot();
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
+  }
+
+  /** Throws if the log cannot be prepared, so that Ratis does not install the snapshot. */
+  private void prepareInstallation(RaftLog log) {
+    RatisLogFiles files = new RatisLogFiles(storageDirectory().getRoot().toPath());
+    try {
+      SnapshotInstallation.prepare(log, files, MAX_WAIT_FOR_WRITES);
+    } catch (IOException e) {
+      groupListener.failed(e);
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Ratis replaces the log by the leader's snapshot without syncing that file. */

@@ -5,6 +5,7 @@ import dev.drover.raft.RaftMember;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.log.RatisLogFiles;
+import dev.drover.raft.log.ReceivedSnapshotFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,8 +42,9 @@ final class SurvivorLog {
     RatisLogFiles copy = new RatisLogFiles(temporaryFolder);
     new RatisLogFiles(logFolder.groupFolder(oldIdentity)).copyTo(copy);
     copy.truncateTornEntry();
+    new ReceivedSnapshotFile(copy).completeInstallation();
     DurableFiles.write(
-        copy.currentFolder().resolve("raft-meta.conf"),
+        copy.votersFile(),
         toConfigurationEntry(origin.initialMembers(), copy.lastIndex() + 1).toByteArray());
     DurableFiles.replace(temporaryFolder, groupFolder);
     LogFolder.LogOrigin completeOrigin =
