@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -23,6 +24,12 @@ final class SnapshotInstallation {
   /** Passes a part of a snapshot to Ratis. */
   static InstallSnapshotReplyProto receive(RaftServer server, InstallSnapshotRequestProto request)
       throws IOException {
+    RaftGroupId group = RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
+    if (request.getLeaderTerm() < server.getDivision(group).getInfo().getCurrentTerm()) {
+      // Ratis rejects the snapshot of a former leader, but would still adopt its voters.
+      return server.installSnapshot(
+          request.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
+    }
     REQUEST.set(request);
     try {
       return server.installSnapshot(request);
