@@ -65,7 +65,7 @@ public final class TicketChange {
     return new Result(0, Status.APPLIED, store.send(request), "", null, List.of(), subjects, text);
   }
 
-  /** Whether all that needs the ticket runs if it is granted, and none of it otherwise. */
+  /** Whether each enabled dependent uses the ticket if it is granted, and none does otherwise. */
   public boolean isAchieved(ClusterWait clusterWait) throws IOException, InputException {
     for (Dependent dependent : dependents) {
       if (!hasFollowed(dependent, clusterWait.outcome(dependent.names()))) {
@@ -84,6 +84,6 @@ public final class TicketChange {
       return outcome.isCertain() && !usesTicket;
     }
     boolean isDisabled = outcome.isAsConfigured() && outcome.roles().isEmpty();
-    return isDisabled || (outcome.isAsConfigured() && usesTicket);
+    return isDisabled || (outcome.isCertain() && usesTicket);
   }
 }

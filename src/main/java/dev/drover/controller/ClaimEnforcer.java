@@ -360,6 +360,7 @@ public final class ClaimEnforcer {
         decision.transition().executedActions().stream()
             .anyMatch(action -> action.task() == Task.FENCE && node.name().equals(action.node()));
     return !isFenced
+        && !node.isTakeoverWithheld()
         && !SafetyGate.isWaived(node, claim, decision.assessment(), limits, now)
         && (history == null
             || !history.mayBeActive()

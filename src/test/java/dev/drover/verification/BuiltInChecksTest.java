@@ -329,9 +329,16 @@ class BuiltInChecksTest {
               .unless("score: -INFINITY => score: -INFINITY, influence: false")
               .unless("score: -INFINITY => score: -500")
               .unless("priority: 1} => priority: 10}"),
-          reports(MOVES_IMPORTANT, "helper", HELPER, "{colocate: helper, with: web, score: INFINITY}", "resource-stickiness: 100 => resource-stickiness: INFINITY")
+          reports(
+                  MOVES_IMPORTANT,
+                  "helper",
+                  HELPER,
+                  "{colocate: helper, with: web, score: INFINITY}",
+                  "resource-stickiness: 100 => resource-stickiness: INFINITY")
               .fixed()
-              .unless("with: web, score: INFINITY => with: web, score: 500", "resource-stickiness: INFINITY => resource-stickiness: 100")
+              .unless(
+                  "with: web, score: INFINITY => with: web, score: 500",
+                  "resource-stickiness: INFINITY => resource-stickiness: 100")
               .unless("with: web => with: db-clone"),
           reports(MOVES_IMPORTANT, "helper", HELPER, WITH_PROMOTED, IMPORTANT_DB)
               .fixed()

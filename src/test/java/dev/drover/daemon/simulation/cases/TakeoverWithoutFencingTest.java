@@ -498,6 +498,7 @@ class TakeoverWithoutFencingTest {
 
       assertWaits(cluster);
       assertThat(cluster.countCalls("stop web n1")).as(cluster::log).isZero();
+      assertThat(cluster.events()).doesNotContain("counts as active again");
     }
   }
 
