@@ -43,7 +43,9 @@ class InterruptedSnapshotTest {
       for (int i = 0; i < UNCOMMITTED_ENTRIES; i++) {
         var unused = former.append("uncommitted " + i);
       }
-      Waiting.await().until(() -> former.hasOnDisk("uncommitted " + (UNCOMMITTED_ENTRIES - 1)));
+      Waiting.await()
+          .ignoreExceptions()
+          .until(() -> former.hasOnDisk("uncommitted " + (UNCOMMITTED_ENTRIES - 1)));
       former.stop();
       cluster.changeSignal.await("its leadership ends", () -> !former.leads());
       cluster.endIsolation();
