@@ -3,12 +3,17 @@ package dev.drover.daemon.readiness;
 import dev.drover.daemon.readiness.DeviceResults.BrokenDevice;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.StateReferenceCommands;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.status.FaultPrediction.Obstacle;
+import dev.drover.model.status.FaultPrediction.Trigger;
 import dev.drover.simulator.exploration.Effect;
 import dev.drover.simulator.exploration.RehearsalResult;
 import java.util.HashMap;
@@ -30,6 +35,40 @@ final class OutageCauses {
 
   OutageCauses(DeviceResults devices) {
     this.devices = devices;
+  }
+
+  /** Returns why the cluster does not manage a service on its node; empty if it does. */
+  static Optional<Obstacle> findUnmanaged(
+      ClusterAssessment assessment, String service, String node, Trigger trigger) {
+    if (trigger != Trigger.SERVICE_FAILURE && isOnlyNodeInMaintenance(assessment, node)) {
+      // Such a node is still fenced when it is lost, and its services fail over.
+      return Optional.empty();
+    }
+    return assessment.resources().stream()
+        .filter(root -> root.id().equals(service))
+        .flatMap(ResourceAssessment::primitives)
+        .filter(part -> part.activeOn().contains(node) && !part.managed() && !part.blocked())
+        .findFirst()
+        .map(part -> explainUnmanaged(assessment, part.baseName(), node));
+  }
+
+  private static boolean isOnlyNodeInMaintenance(ClusterAssessment assessment, String node) {
+    return assessment.management() != ManagementMode.MAINTENANCE
+        && assessment.findNode(node).filter(NodeAssessment::maintenance).isPresent();
+  }
+
+  private static Obstacle explainUnmanaged(
+      ClusterAssessment assessment, String primitive, String node) {
+    String why = "drover why " + ShellCommand.quote(primitive);
+    if (assessment.management() == ManagementMode.MAINTENANCE) {
+      return new Obstacle("the whole cluster is in maintenance", "End the maintenance.", why);
+    }
+    return isOnlyNodeInMaintenance(assessment, node)
+        ? new Obstacle(
+            node + " is in maintenance",
+            "",
+            "drover node unmaintenance " + ShellCommand.quote(node))
+        : new Obstacle(primitive + " is not managed", "", why);
   }
 
   /** Returns why a node is still not fenced at the end of a simulation; empty if all are. */

@@ -313,7 +313,9 @@ public final class ReadinessPredictor {
       return staysDown(
           trigger,
           node,
-          causes.findUnfencedNode(result).orElseGet(() -> causes.explain(effect, result)));
+          OutageCauses.findUnmanaged(decision.assessment(), service.config.id(), node, trigger)
+              .or(() -> causes.findUnfencedNode(result))
+              .orElseGet(() -> causes.explain(effect, result)));
     }
     if (effect.nodes().stream()
         .anyMatch(host -> !host.equals(node) && service.hosts.contains(host))) {

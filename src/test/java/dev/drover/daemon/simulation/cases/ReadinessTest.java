@@ -86,6 +86,23 @@ class ReadinessTest {
   }
 
   @Test
+  void maintenanceIsNamedAsTheCause() throws IOException {
+    try (ScriptedCluster cluster = startShipped(VALIDATOR_PAIR)) {
+      Runnable end = cluster.begin(Kind.MAINTENANCE, "pcmk1");
+      awaitStatus(cluster, "after a failure on pcmk1: pcmk1 is in maintenance");
+      end.run();
+
+      String file =
+          Files.readString(Path.of(VALIDATOR_PAIR))
+              .replace("\noptions:\n", "\noptions:\n  maintenance-mode: true\n");
+      cluster.succeed("config-apply", Map.of("name", "cluster.yaml", "text", file));
+      awaitStatus(cluster, "the whole cluster is in maintenance");
+
+      assertThat(status(cluster)).doesNotContain("can fence", "the failure is ignored");
+    }
+  }
+
+  @Test
   void validatorPairIsReadyUntilItsBackupIsInStandby() throws IOException {
     try (ScriptedCluster cluster = startShipped(VALIDATOR_PAIR)) {
       assertThat(status(cluster))
