@@ -755,7 +755,7 @@ class BuiltInChecksTest {
 
   private void check(Case mistake) throws InputException, IOException {
     List<Finding> findings = find(mistake, text(mistake.changes()), mistake.changes());
-    assertThat(findings).isNotEmpty();
+    assertThat(findings).as("%s with %s", mistake.check(), mistake.changes()).isNotEmpty();
     assertThat(mistake.isFixedByCommand() || !mistake.harmless().isEmpty()).isTrue();
     for (List<Object> changes : mistake.harmless()) {
       assertThat(find(mistake, text(changes), changes)).as("with %s", changes).isEmpty();
