@@ -6,16 +6,17 @@ import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.format.InputException;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.ResourceSet;
-import dev.drover.model.config.TicketConstraint;
+import dev.drover.model.config.ContainerConfig;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.status.InstanceName;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.SetTicket;
+import dev.drover.scheduler.constraints.ConstraintNameResolver;
+import dev.drover.scheduler.constraints.TicketFacts;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Changes a ticket of a running cluster, and finds out whether its resources have followed. */
 public final class TicketChange {
@@ -25,7 +26,7 @@ public final class TicketChange {
   private final ClusterStore store;
   private final SetTicket request;
   private final ConfigurationText text;
-  private final List<Dependent> dependents = new ArrayList<>();
+  private final List<Dependent> dependents;
 
   /** Reads which resources need the ticket, and changes nothing yet. */
   public TicketChange(ClusterStore store, SetTicket request) throws IOException, InputException {
@@ -33,29 +34,29 @@ public final class TicketChange {
     this.request = request;
     this.text = store.read();
     Configuration configuration = text.readState().configuration();
-    configuration.tickets().stream()
-        .filter(constraint -> constraint.ticket().equals(request.ticket()))
-        .forEach(constraint -> addDependents(configuration, constraint));
+    this.dependents =
+        TicketFacts.of(configuration, new ConstraintNameResolver(configuration)).stream()
+            .filter(need -> need.ticket().equals(request.ticket()))
+            .map(
+                need ->
+                    new Dependent(
+                        namesWithin(configuration, need.resource()), need.role() == Role.PROMOTED))
+            .toList();
   }
 
-  private void addDependents(Configuration configuration, TicketConstraint constraint) {
-    String resource = constraint.resource();
-    if (resource != null) {
-      addNamed(configuration, resource, constraint.role());
-    }
-    for (ResourceSet set : constraint.sets()) {
-      set.resources().forEach(name -> addNamed(configuration, name, set.role()));
-    }
-  }
-
-  /** Adds a resource, or those of a tag or template. */
-  private void addNamed(Configuration configuration, String name, @Nullable Role role) {
-    List<String> ids = configuration.tags().getOrDefault(name, List.of(name));
-    configuration
+  private static Set<String> namesWithin(Configuration configuration, String id) {
+    String name = InstanceName.primitiveOf(id);
+    return configuration
         .allResources()
-        .filter(each -> ids.contains(each.id()) || name.equals(each.template()))
-        .map(each -> new Dependent(NameCheck.namesWithin(each), role == Role.PROMOTED))
-        .forEach(dependents::add);
+        .filter(each -> each.id().equals(name) || isBundleWithClone(each, name))
+        .findFirst()
+        .map(NameCheck::namesWithin)
+        .orElse(Set.of(name));
+  }
+
+  private static boolean isBundleWithClone(ResourceConfig resource, String clone) {
+    ContainerConfig bundle = resource.container();
+    return bundle != null && clone.equals(bundle.cloneName(resource.id()));
   }
 
   /** Sends the change, and returns when the cluster has stored it. */
