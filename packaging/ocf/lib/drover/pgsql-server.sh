@@ -36,7 +36,7 @@ is_marked() { [[ -L $marker ]]; }
 has_data() {
   local link
   missing="$datadir has no data or no pg_wal; mount it, or copy the primary with pg_basebackup"
-  [[ -e $datadir/PG_VERSION && -d $datadir/pg_wal ]] || return
+  [[ -e $datadir/PG_VERSION ]] && compgen -G "$datadir/pg_wal/*" >/dev/null || return
   for link in "$datadir"/pg_tblspc/*; do
     missing="the tablespace $link is missing; mount it, or copy the primary with pg_basebackup"
     [[ ! -L $link ]] || compgen -G "$link/PG_$(<"$datadir/PG_VERSION")_*" >/dev/null || return

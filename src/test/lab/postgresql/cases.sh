@@ -328,6 +328,17 @@ case_never-fills-a-missing-mount() {
   expect "the content of the mount point" "$(ls -A "$(data node1)")" ''
 }
 
+case_never-fills-a-missing-mount-of-the-wal() {
+  local wal
+  fail_over
+  wal=$(data node1)/pg_wal
+  mv "$wal" "$ROOT/node1/unmounted"
+  owner mkdir -m 700 "$wal"
+  returns 1 node1 start
+  require "the start does not name the mount" has_logged node1 'mount it'
+  expect "the content of the mount point" "$(ls -A "$wal")" ''
+}
+
 # add_tablespace DIRECTORY: creates one on node1 alone, with the table `spaced`.
 add_tablespace() {
   lead node1
