@@ -45,7 +45,7 @@ cluster:
   load-threshold: {type: percentage, default: 80%, meaning: "In Pacemaker: the load of nodes above which recovery slows down; Drover ignores it."}
   cluster-delay: {type: duration, default: 60s, meaning: "In Pacemaker: how much later than its timeout a result may arrive; Drover ignores it."}
   transition-delay: {type: duration, default: 0s, meaning: "In Pacemaker: how long to wait for more events before acting; Drover ignores it."}
-  cluster-recheck-interval: {type: duration, default: 15min, meaning: "The time without any event after which the cluster decides again, for rules that depend on the time; 0 for never."}
+  cluster-recheck-interval: {type: duration, default: 15min, meaning: "The time without any event after which the cluster decides again, for rules that depend on the time; a running cluster waits at most one minute."}
   dc-deadtime: {type: duration, default: 20s, meaning: "In Pacemaker: how long to wait for other nodes at the start; Drover ignores it."}
   election-timeout: {type: duration, default: 2min, meaning: "In Pacemaker: how long the election of a leader may take; in Drover, the replicated log elects the leader."}
   join-integration-timeout: {type: duration, default: 3min, meaning: "In Pacemaker: how long nodes may take to answer a request to join; Drover ignores it."}

@@ -198,7 +198,7 @@ public final class TestCommand implements Callable<Integer> {
       }
       out.println();
     }
-    out.println("Instead of one quoted name, most steps accept several: \"a\", \"b\" and \"c\".");
+    out.println("Instead of one quoted name, many steps accept several: \"a\", \"b\" and \"c\".");
     out.flush();
   }
 }
