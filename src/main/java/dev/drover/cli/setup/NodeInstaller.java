@@ -62,20 +62,35 @@ final class NodeInstaller {
   private static final String CHECK_PACKAGE =
       "command -v drover >/dev/null || { echo 'found no `drover`, expected the installed package'; echo 'hint: install Drover there first'; exit 1; }";
 
+  /** A shell condition: the directory contains more than secret files, or cannot be listed. */
+  private static final String HAS_NODE_FILES =
+      "[ -e %1$s ] && ls -A %1$s 2>&1 | grep -qvx secrets"
+          .formatted(ClusterCommand.INSTALLATION_FOLDER);
+
   private static final String CHECK =
-      "if [ -e %1$s ]; then echo '%1$s already exists, expected a machine without a cluster'; echo 'hint: check the address; if that cluster is no longer in use, stop Drover there, and move %1$s and its data away'; exit 1; fi; "
-              .formatted(ClusterCommand.INSTALLATION_FOLDER)
+      "if %2$s; then echo '%1$s already exists, expected a machine without a cluster'; echo 'hint: check the address; if that cluster is no longer in use, stop Drover there, and move %1$s and its data away'; exit 1; fi; "
+              .formatted(ClusterCommand.INSTALLATION_FOLDER, HAS_NODE_FILES)
           + CHECK_PACKAGE;
 
   private static final String CHECK_FORMER_NODE =
-      "site() { tr -d \"'\" <%1$s/site.yaml; }; if [ -e %1$s ] && ! { site | grep -qxF 'cluster: %2$s' && site | grep -qxF %3$s; }; then echo '%1$s belongs to another node, expected a machine without one'; echo 'hint: check the address; if that node is no longer in use, stop Drover there, and move %1$s away'; exit 1; fi; "
+      "site() { tr -d \"'\" <%1$s/site.yaml; }; if %4$s && ! { site | grep -qxF 'cluster: %2$s' && site | grep -qxF %3$s; }; then echo '%1$s belongs to another node, expected a machine without one'; echo 'hint: check the address; if that node is no longer in use, stop Drover there, and move %1$s away'; exit 1; fi; "
           + CHECK_PACKAGE;
 
   private static final String START = "systemctl enable --quiet --now drover";
 
-  /** Keeps the files of a former node. Can be repeated after an interruption. */
-  private static final String SWITCH_FOLDER =
-      "systemctl stop drover && if [ -e %1$s ]; then rm -rf %1$s.old && mv %1$s %1$s.old; fi && mv %1$s.new %1$s"
+  private static final String STOP = "systemctl stop drover";
+
+  /** Receives the copy, which would become a subdirectory of an existing directory. */
+  private static final String STAGING_FOLDER = ClusterCommand.INSTALLATION_FOLDER + ".new";
+
+  /** Keeps the files of a former node, and gives its secret files to the new one. Repeatable. */
+  private static final String SET_FORMER_NODE_ASIDE =
+      "if [ -e %1$s.new ] && %2$s; then if [ -e %1$s/secrets ]; then cp -a %1$s/secrets %1$s.new/; fi && rm -rf %1$s.old && mv %1$s %1$s.old; fi"
+          .formatted(ClusterCommand.INSTALLATION_FOLDER, HAS_NODE_FILES);
+
+  /** Moves the copied files into place, beside any secret files. Repeatable. */
+  private static final String MOVE_INTO_PLACE =
+      "if [ ! -e %1$s ]; then mv %1$s.new %1$s; elif [ -e %1$s.new ]; then cp -a %1$s.new/. %1$s && rm -rf %1$s.new; fi"
           .formatted(ClusterCommand.INSTALLATION_FOLDER);
 
   private static final String UNIT_FOLDER = "/etc/systemd/system/drover.service.d";
@@ -119,7 +134,9 @@ final class NodeInstaller {
         formerNames.stream()
             .map(name -> "-e 'node: " + name + "'")
             .collect(Collectors.joining(" "));
-    check(CHECK_FORMER_NODE.formatted(ClusterCommand.INSTALLATION_FOLDER, cluster, names));
+    check(
+        CHECK_FORMER_NODE.formatted(
+            ClusterCommand.INSTALLATION_FOLDER, cluster, names, HAS_NODE_FILES));
   }
 
   private void check(String script) throws IOException {
@@ -143,8 +160,11 @@ final class NodeInstaller {
    */
   void install(ClusterFolder folder) throws IOException {
     List<Step> steps = new ArrayList<>();
-    nodes.forEach(node -> steps.add(copy(node, folder, ClusterCommand.INSTALLATION_FOLDER)));
-    nodes.forEach(node -> steps.add(shell(node, START)));
+    for (NewClusterNodes.NewNode node : nodes) {
+      steps.add(shell(node, "rm -rf " + STAGING_FOLDER));
+      steps.add(copy(node, folder));
+    }
+    nodes.forEach(node -> steps.add(shell(node, MOVE_INTO_PLACE + " && " + START)));
     runAll(steps);
   }
 
@@ -154,17 +174,23 @@ final class NodeInstaller {
    * @throws IOException if a command fails; the message contains it and the remaining ones
    */
   void reinstall(ClusterFolder folder) throws IOException {
-    String target = ClusterCommand.INSTALLATION_FOLDER + ".new";
     for (NewClusterNodes.NewNode node : nodes) {
       String unit =
           node.role() == PeerRole.WORKER ? RUN_AS_WORKER : "rm -f " + UNIT_FOLDER + "/agent.conf";
       runAll(
           List.of(
-              shell(node, "rm -rf " + target),
-              copy(node, folder, target),
+              shell(node, "rm -rf " + STAGING_FOLDER),
+              copy(node, folder),
               shell(
                   node,
-                  String.join(" && ", SWITCH_FOLDER, unit, "systemctl daemon-reload", START))));
+                  String.join(
+                      " && ",
+                      STOP,
+                      SET_FORMER_NODE_ASIDE,
+                      MOVE_INTO_PLACE,
+                      unit,
+                      "systemctl daemon-reload",
+                      START))));
     }
   }
 
@@ -183,17 +209,17 @@ final class NodeInstaller {
     InterruptionNotice.set("Drover is installed, and is starting\nhint: see `drover status`");
   }
 
-  private Step copy(NewClusterNodes.NewNode node, ClusterFolder folder, String target) {
+  private Step copy(NewClusterNodes.NewNode node, ClusterFolder folder) {
     String source = folder.nodeFolder(node.name()).toString();
     return new Step(
         node,
         isThisMachine.test(host(node))
-            ? List.of("cp", "-rp", source, target)
+            ? List.of("cp", "-rp", source, STAGING_FOLDER)
             : List.of(
                 "scp",
                 "-rpq",
                 source,
-                "root@%s:%s".formatted(node.addresses().get(0).bracketedHost(), target)));
+                "root@%s:%s".formatted(node.addresses().get(0).bracketedHost(), STAGING_FOLDER)));
   }
 
   private Step shell(NewClusterNodes.NewNode node, String command) {

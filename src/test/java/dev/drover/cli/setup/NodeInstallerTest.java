@@ -17,9 +17,12 @@ import org.junit.jupiter.api.Test;
 
 /** Tests {@code drover cluster init --install} without other machines. */
 class NodeInstallerTest {
-  private static final String COPY_HERE = "cp -rp shop/alice /etc/drover";
-  private static final String COPY_THERE = "scp -rpq shop/bob root@[fd00::2]:/etc/drover";
+  private static final String COPY_HERE = "cp -rp shop/alice /etc/drover.new";
+  private static final String COPY_THERE = "scp -rpq shop/bob root@[fd00::2]:/etc/drover.new";
   private static final String START = "systemctl enable --quiet --now drover";
+  private static final String MOVE_AND_START =
+      "if [ ! -e /etc/drover ]; then mv /etc/drover.new /etc/drover; elif [ -e /etc/drover.new ]; then cp -a /etc/drover.new/. /etc/drover && rm -rf /etc/drover.new; fi && "
+          + START;
 
   private final List<String> commands = new ArrayList<>();
   private String failing = "none";
@@ -29,7 +32,14 @@ class NodeInstallerTest {
   void copiesAllFilesBeforeItStartsANode() throws IOException {
     installer().install(new ClusterFolder(Path.of("shop")));
     assertEquals(
-        List.of(COPY_HERE, COPY_THERE, "sh -c " + START, "ssh root@fd00::2 " + START), commands);
+        List.of(
+            "sh -c rm -rf /etc/drover.new",
+            COPY_HERE,
+            "ssh root@fd00::2 rm -rf /etc/drover.new",
+            COPY_THERE,
+            "sh -c " + MOVE_AND_START,
+            "ssh root@fd00::2 " + MOVE_AND_START),
+        commands);
   }
 
   @Test
@@ -43,9 +53,10 @@ class NodeInstallerTest {
         """
         bob (fd00::2): scp: no space left
         hint: fix that, and continue with these commands:
-          scp -rpq shop/bob 'root@[fd00::2]:/etc/drover'
-          sh -c 'systemctl enable --quiet --now drover'
-          ssh root@fd00::2 'systemctl enable --quiet --now drover'""",
+          scp -rpq shop/bob 'root@[fd00::2]:/etc/drover.new'
+          sh -c '%1$s'
+          ssh root@fd00::2 '%1$s'"""
+            .formatted(MOVE_AND_START),
         problem.getMessage());
   }
 
@@ -92,7 +103,7 @@ class NodeInstallerTest {
         .startsWith("ssh root@fd00::2 ")
         .contains("'cluster: shop'", "-e 'node: bob' -e 'node: old'");
     assertThat(commands.subList(1, 3))
-        .containsExactly("ssh root@fd00::2 rm -rf /etc/drover.new", COPY_THERE + ".new");
+        .containsExactly("ssh root@fd00::2 rm -rf /etc/drover.new", COPY_THERE);
     assertThat(commands.get(3))
         .startsWith("ssh root@fd00::2 systemctl stop drover && ")
         .containsSubsequence(
