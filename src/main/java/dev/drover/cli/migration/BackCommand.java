@@ -19,6 +19,7 @@ import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -152,6 +153,7 @@ final class BackCommand implements Callable<Integer> {
     if (CheckConfig.hasChecksOrRoles(configuration)) {
       sender.warn("Pacemaker runs neither `checks` nor `roles`");
     }
+    warnOfSecretFiles(configuration, sender);
     if (!snapshot.rules().isEmpty()) {
       sender.warn("Pacemaker does not run the cluster's own rules");
     }
@@ -161,6 +163,17 @@ final class BackCommand implements Callable<Integer> {
             override ->
                 sender.warn(
                     override.describe() + ": this becomes a location constraint without an end"));
+  }
+
+  private static void warnOfSecretFiles(Configuration configuration, CommandSender sender) {
+    ConfigurationSettings.list(configuration).stream()
+        .filter(setting -> Secrets.isFileReference(setting.name(), setting.value()))
+        .map(
+            setting ->
+                "`%s` of %s is a `secret-file:` value, which Pacemaker takes literally%nhint: replace it with the secret in cib.xml before you give that file to Pacemaker"
+                    .formatted(setting.name(), setting.owner().name()))
+        .distinct()
+        .forEach(sender::warn);
   }
 
   private static List<ResourceConfig> templates(ClusterStateSnapshot snapshot)

@@ -407,7 +407,9 @@ class MigrateCommandTest {
           .contains("manages resources already");
 
       assertThat(run("cluster backup /saved.tar.gz" + site)).startsWith("0\n");
-      assertThat(run("migrate back --output /back" + site)).startsWith("0\n");
+      assertThat(run("migrate back --output /back" + site))
+          .startsWith("0\n")
+          .doesNotContain("secret-file:");
       assertThat(cluster.status()).contains("in maintenance for a migration");
       assertThat(read("back/cib.xml"))
           .contains(
@@ -427,6 +429,13 @@ class MigrateCommandTest {
       cluster.start("a").awaitLeader();
       assertThat(run("cluster restore /saved.tar.gz --site /ann.yaml")).startsWith("0\n");
       assertThat(cluster.status()).doesNotContain("maintenance");
+
+      assertThat(
+              run("resource update web password=secret-file:/missing/web --force --site /ann.yaml"))
+          .startsWith("0\n");
+      assertThat(run("migrate back --force --output /with-secret --site /ann.yaml"))
+          .startsWith("0\n")
+          .contains("warning: `password` of web is a `secret-file:` value");
     }
   }
 }
