@@ -6,6 +6,7 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.Role;
 import dev.drover.model.status.InstanceName;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,6 +49,25 @@ public final class ClusterWait {
   public boolean awaitCompletion(ConfigurationText configuration, Duration timeout)
       throws IOException, InputException {
     return Polling.await(store.timer(), timeout, () -> isCompleted(configuration));
+  }
+
+  /**
+   * Checks that the operator may request the previews by which completion is detected.
+   *
+   * @throws FailedCommandException if the cluster rejects them, as it does for the role {@code
+   *     read}
+   */
+  public void requirePermission(ConfigurationText configuration)
+      throws IOException, InputException {
+    CommandResponse response;
+    try {
+      response = store.preview(configuration);
+    } catch (IOException leaderChanges) {
+      return;
+    }
+    if (response.exitCode() == CommandResponse.REJECTED) {
+      throw new FailedCommandException(response);
+    }
   }
 
   private boolean isCompleted(ConfigurationText configuration) throws InputException {

@@ -2,6 +2,7 @@ package dev.drover.cli.configuration;
 
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ClusterWait;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.FailedCommandException;
 import dev.drover.change.Polling;
 import dev.drover.cli.common.CommandSender;
@@ -52,7 +53,10 @@ public final class ClusterWaitCommand implements Callable<Integer> {
       return awaitReadiness(timeout);
     }
     try (ClusterStore store = site.createClient().openStore(false)) {
-      if (new ClusterWait(store).awaitCompletion(store.read(), timeout)) {
+      ConfigurationText configuration = store.read();
+      ClusterWait wait = new ClusterWait(store);
+      wait.requirePermission(configuration);
+      if (wait.awaitCompletion(configuration, timeout)) {
         return ExitCode.OK.number();
       }
       Diagnostics.error(
