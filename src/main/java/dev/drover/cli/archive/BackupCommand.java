@@ -64,6 +64,13 @@ public final class BackupCommand implements Callable<Integer> {
       files.putAll(readKeys(site.file().toAbsolutePath().normalize().resolveSibling("")));
     }
     TextArchive.write(file, cluster + "-backup", files, now);
+    for (String name : files.keySet()) {
+      if (name.endsWith("/authority.key")) {
+        sender.warn(
+            "the backup contains `%s`, which can issue certificates for any node or operator%nhint: protect the backup like that key, and do not keep it on a node"
+                .formatted(name));
+      }
+    }
     return sender.print(
         "Saved %d files in %s%s.%nTo restore them: drover cluster restore --dry-run %s"
             .formatted(

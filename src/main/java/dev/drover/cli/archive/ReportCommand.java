@@ -1,5 +1,6 @@
 package dev.drover.cli.archive;
 
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.StartTime;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Spec;
     name = "report",
     description = {
       "Collect diagnostics in a `.tar.gz` archive of text files: status, events, recorded decisions, configuration, versions, and the site file and journal of this node.",
-      "Passwords and keys are masked. Run it on each node for its journal."
+      "Passwords and keys are masked; a warning says if that is incomplete. Run it on each node for its journal."
     },
     footer = "  drover cluster report --since 2h report.tar.gz")
 public final class ReportCommand implements Callable<Integer> {
@@ -64,18 +65,27 @@ public final class ReportCommand implements Callable<Integer> {
     String name = "drover-report-%s-%s".formatted(ownSite.node(), FILE_TIME.format(now));
     Path chosen = file;
     Path archive = chosen == null ? Path.of(name + ".tar.gz") : chosen;
-    Map<String, String> texts =
-        new ReportContent(site.access(), site.readOperatorSite(), site.file(), start, now)
-            .collect(new JournalReader()::read);
+    ReportContent content =
+        new ReportContent(site.access(), site.readOperatorSite(), site.file(), start, now);
+    Map<String, String> texts = content.collect(new JournalReader()::read);
     TextArchive.write(archive, name, texts, now);
     PrintWriter out = spec.commandLine().getOut();
     out.printf(
-        "Saved %s in %s.%nPasswords and keys are masked. Names, addresses, rules and log messages are not: review the report before you share it.%n",
+        "Saved %s in %s.%n",
         texts.keySet().stream()
             .map(path -> ReportedRecordings.isPart(path) ? RecordingFolder.NAME : path)
             .distinct()
             .collect(Collectors.joining(", ")),
         archive);
+    if (content.knowsSecrets()) {
+      out.println(
+          "Passwords and keys are masked. Names, addresses, rules and log messages are not: review the report before you share it.");
+    } else {
+      out.flush();
+      Diagnostics.warning(
+          spec.commandLine().getErr(),
+          "the report may contain passwords: the secrets of the configuration could not be read, so only text that looks like a secret is masked in the journal\nhint: review the report before you share it, or create it with the role `operate` while the cluster has a leader");
+    }
     return ExitCode.OK.number();
   }
 }

@@ -10,6 +10,7 @@ import dev.drover.format.report.JsonMasking;
 import dev.drover.format.xml.PrivateParameters;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.Secrets;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
@@ -42,6 +43,8 @@ final class ReportContent {
   /** The secrets of the configuration, once it was read. */
   private Secrets secrets = Secrets.NONE;
 
+  private boolean knowsSecrets;
+
   /**
    * Creates a collector.
    *
@@ -67,7 +70,7 @@ final class ReportContent {
   }
 
   /**
-   * Returns the texts by file name, without secrets.
+   * Returns the texts by file name, with masked secrets; see {@link #knowsSecrets()}.
    *
    * @param journal returns what the daemon of this node has logged since a time
    */
@@ -91,6 +94,11 @@ final class ReportContent {
     add(texts, "journal.txt", () -> secrets.maskText(journal.apply(start)));
 
     return texts;
+  }
+
+  /** Returns whether the collected texts were searched for the configuration's secret values. */
+  boolean knowsSecrets() {
+    return knowsSecrets;
   }
 
   private void add(Map<String, String> texts, String name, Part part) {
@@ -129,6 +137,10 @@ final class ReportContent {
     PrivateParameters isPrivate =
         ShownConfiguration.findPrivateParameters(session::send, configuration);
     secrets = Secrets.of(configuration, List.of(), isPrivate);
+    // The role `read` receives a configuration that is masked already.
+    knowsSecrets =
+        ConfigurationSettings.list(configuration).stream()
+            .noneMatch(setting -> Secrets.isMasked(setting.name(), setting.value()));
     return ClusterFileWriter.write(
         Secrets.replace(configuration, isPrivate, secret -> Secrets.MASK));
   }

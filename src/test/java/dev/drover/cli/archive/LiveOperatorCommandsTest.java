@@ -78,6 +78,8 @@ class LiveOperatorCommandsTest {
       esac
       """;
 
+  private static final String UNKNOWN_SECRETS = "warning: the report may contain passwords";
+
   private CommandCluster cluster;
   private Path folder;
 
@@ -277,6 +279,36 @@ class LiveOperatorCommandsTest {
     assertRun(0, "", "ann", "cluster wait 30s");
   }
 
+  @Test
+  @Order(3)
+  void waitRejectsAReaderAtOnce() {
+    assertRun(1, "this command requires the role `operate`", "rita", "cluster wait 5s");
+    assertRun(0, "", "otto", "cluster wait 30s");
+  }
+
+  @Test
+  @Order(4)
+  void reportOfAReaderWarnsOfUnknownSecrets() {
+    String claim = "Passwords and keys are masked";
+    String output = assertRun(0, UNKNOWN_SECRETS, "rita", "cluster report " + path("rita.tar.gz"));
+    assertFalse(output.contains(claim), output);
+    output = assertRun(0, claim, "otto", "cluster report " + path("otto.tar.gz"));
+    assertFalse(output.contains(UNKNOWN_SECRETS), output);
+  }
+
+  @Test
+  @Order(4)
+  void backupWarnsOfTheKeyOfTheAuthority() throws Exception {
+    String backup = "cluster backup --with-keys ";
+    String output = assertRun(0, "Saved", "ann", backup + path("node.tar.gz"));
+    assertFalse(output.contains("warning:"), output);
+
+    Files.writeString(Files.createDirectory(path("shop")).resolve("authority.key"), "key");
+    String warning = "warning: the backup contains `keys/shop/authority.key`";
+    assertRun(0, warning, "ann", backup + path("all.tar.gz"));
+    assertTrue(TextArchive.read(path("all.tar.gz")).containsKey("keys/shop/authority.key"));
+  }
+
   /** The built-in rules, which a report contains, name the prefix {@code secret-file:}. */
   private static boolean hasSecret(String text) {
     return text.replace("secret-file", "").contains("secret-");
@@ -398,6 +430,17 @@ class LiveOperatorCommandsTest {
     Path calls = newFolder.resolve("calls");
     String made = Files.exists(calls) ? Files.readString(calls) : "";
     assertFalse(made.contains("start web"), made);
+  }
+
+  @Test
+  @Order(7)
+  void reportWithoutALeaderWarnsOfUnknownSecrets(@TempDir Path newFolder) throws Exception {
+    cluster.close();
+    cluster = new CommandCluster("ring", newFolder, "a");
+    cluster.start();
+    cluster.resetWithoutDaemon("a");
+
+    assertRun(0, UNKNOWN_SECRETS, "ann", "cluster report " + path("down.tar.gz"));
   }
 
   private Path path(String name) {
