@@ -13,3 +13,4 @@
     - changed: {CurrentFailCount: {count: 1000000}}
     - changed: {FailureResponse: {onFail: STOP}}
     - with: {FailureResponse: [{historyId: peer@n1, operation: start}, RESTART]}
+    - with: {FailureResponse: [{historyId: peer@n1, operation: demote}, RESTART]}
