@@ -133,6 +133,24 @@
     - changed: {Operation: {id: monitor, options: {role: Promoted}}}
     - with: {ToleratedFailure: [*h]}
 
+"A failed demotion that inherits on-fail fence stops the resource where fencing is disabled":
+  fires:
+    given:
+      - RecordedResult: &h {resource: db, operation: demote, rc: 1}
+      - ClassifiedResult: [*h, FAILURE]
+      - Operation: {id: demote, resource: db, name: demote}
+      - Operation: {id: monitor, resource: db, name: monitor, intervalMs: 10000, options: {role: Promoted, on-fail: fence}}
+      - ClusterOption: [fencing-enabled, "false"]
+    concludes:
+      - FailureResponse: [*h, STOP]
+  silent:
+    - with: {ToleratedFailure: [*h]}
+    - changed: {ClusterOption: [fencing-enabled, "true"]}
+    - changed: {Operation: {id: demote, options: {on-fail: restart}}}
+    - changed: {Operation: {id: monitor, options: {role: Promoted, on-fail: block}}}
+    - changed: {Operation: {id: monitor, options: {role: Unpromoted, on-fail: fence}}}
+    - changed: {Operation: {id: monitor, options: {role: Promoted, on-fail: fence, enabled: false}}}
+
 "Any other failure leads to a restart":
   fires:
     given:
