@@ -198,7 +198,7 @@ final class EventApplier {
   }
 
   private void applyAgentEvent(AgentEvent event) {
-    Set<String> services = findServices(event.resource());
+    Set<String> services = findServicesAndInstances(event.resource());
     if (event instanceof AgentEvent.OperationFails fails) {
       faults.add(fails, services);
       monitors.failMonitorsOf(services);
@@ -208,19 +208,13 @@ final class EventApplier {
     } else if (event instanceof AgentEvent.AgentRepaired repaired) {
       faults.repair(repaired, services);
     } else if (event instanceof AgentEvent.ServiceDies dies) {
-      for (SimulatedMachines.Machine machine : machines.machines()) {
-        if (dies.node() == null || dies.node().equals(machine.name())) {
-          services.forEach(
-              service ->
-                  machines.setRole(
-                      machine.name(), service, Role.STOPPED, event.description(), false));
-        }
-      }
+      killServices(dies, services);
     } else if (event instanceof AgentEvent.ServiceStartedManually started) {
-      services.forEach(
-          service ->
-              ManualStarts.start(
-                  world, configuration, service, started.node(), event.description()));
+      findServices(event.resource())
+          .forEach(
+              service ->
+                  ManualStarts.start(
+                      world, configuration, service, started.node(), event.description()));
     } else if (event instanceof AgentEvent.FencingDeviceFails breaks) {
       faults.setHealth(breaks.resource(), Health.FAILS);
     } else if (event instanceof AgentEvent.FencingDeviceHangs hangs) {
@@ -230,6 +224,21 @@ final class EventApplier {
     } else if (event instanceof AgentEvent.AgentSetsAttribute sets) {
       faults.add(sets, services);
     }
+  }
+
+  private void killServices(AgentEvent.ServiceDies event, Set<String> services) {
+    machines
+        .runningServices()
+        .forEach(
+            (node, roles) -> {
+              if (event.node() == null || event.node().equals(node)) {
+                for (String service : roles.keySet()) {
+                  if (ServiceNames.includes(services, service)) {
+                    machines.setRole(node, service, Role.STOPPED, event.description(), false);
+                  }
+                }
+              }
+            });
   }
 
   /** Does what {@code drover resource cleanup} does. */
@@ -264,6 +273,14 @@ final class EventApplier {
     return node.attributes().keySet().stream().anyMatch(name -> name.startsWith(failCount))
         || history.operations().stream()
             .anyMatch(each -> each.recordsLastFailure() || each.recordsFailedMigration());
+  }
+
+  /** Also covers all instances of a unique clone, unless the resource is a single instance. */
+  private Set<String> findServicesAndInstances(String resource) {
+    Stream<String> instances =
+        ServiceNames.primitivesOf(configuration, resource).map(ServiceNames::allInstancesOf);
+    return Stream.concat(findServices(resource).stream(), instances)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /**

@@ -32,8 +32,13 @@ public final class InjectedFaults {
       return new Fault(services, operation, node, result, remainingTimes - 1);
     }
 
+    boolean affectsAnyOf(Set<String> others) {
+      return services.stream().anyMatch(service -> ServiceNames.includes(others, service))
+          || others.stream().anyMatch(other -> ServiceNames.includes(services, other));
+    }
+
     boolean matches(String service, String operation, String node) {
-      return services.contains(service)
+      return ServiceNames.includes(services, service)
           && covers(this.operation, operation)
           && (this.node == null || this.node.equals(node));
     }
@@ -81,7 +86,7 @@ public final class InjectedFaults {
   List<AgentEvent.AgentSetsAttribute> attributeWrites(
       String service, String operation, String node) {
     return attributeWrites.stream()
-        .filter(write -> write.services.contains(service))
+        .filter(write -> ServiceNames.includes(write.services, service))
         .map(AttributeWrite::event)
         .filter(event -> covers(event.operation(), operation))
         .filter(event -> event.node() == null || event.node().equals(node))
@@ -97,7 +102,7 @@ public final class InjectedFaults {
   public void repair(AgentEvent.AgentRepaired event, Set<String> services) {
     faults.removeIf(
         fault ->
-            fault.services.stream().anyMatch(services::contains)
+            fault.affectsAnyOf(services)
                 && (event.operation() == null || fault.operation.equals(event.operation()))
                 && (event.node() == null || fault.node == null || event.node().equals(fault.node)));
   }

@@ -3,11 +3,15 @@ package dev.drover.simulator.cluster;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Maps configured resources to the names of their services. */
 public final class ServiceNames {
-  /** Ends a name that stands for the numbered parts of a bundle. No resource has such a name. */
+  /**
+   * Ends a name that stands for numbered instances or parts of a bundle. No resource has such a
+   * name.
+   */
   private static final String ANY_REPLICA = "*";
 
   private ServiceNames() {}
@@ -60,6 +64,18 @@ public final class ServiceNames {
       return isNumbered(service, name.substring(0, name.length() - ANY_REPLICA.length()));
     }
     return service.equals(name) || isNumbered(service, name + ":");
+  }
+
+  /** Returns a name that stands for all numbered instances of a primitive. */
+  public static String allInstancesOf(String primitive) {
+    return primitive + ":" + ANY_REPLICA;
+  }
+
+  /** Returns whether one of the names is that of the service, or stands for all its instances. */
+  public static boolean includes(Set<String> names, String service) {
+    return names.contains(service)
+        || names.stream()
+            .anyMatch(name -> name.endsWith(ANY_REPLICA) && isInstanceOf(service, name));
   }
 
   private static boolean isNumbered(String service, String prefix) {

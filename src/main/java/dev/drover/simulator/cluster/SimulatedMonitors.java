@@ -118,7 +118,7 @@ public final class SimulatedMonitors {
   public void failMonitorsOf(Set<String> services) {
     for (DueMonitor due : findActiveMonitors()) {
       String service = due.operation.resource();
-      if (services.contains(service)) {
+      if (ServiceNames.includes(services, service)) {
         faults
             .useFault(service, Task.MONITOR.text(), due.node)
             .ifPresent(result -> reportInjectedFailure(due, service, result));
