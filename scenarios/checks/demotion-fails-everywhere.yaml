@@ -2,7 +2,7 @@
 scenario: demotion-fails-everywhere
 about: >
   A check fails on every node, and so does each demotion that follows. The instances are stopped, and start again despite their
-  migration threshold.
+  migration threshold. If their promotions fail too, they stay stopped instead of restarting without a pause.
 cluster:
   nodes: [ash, elm]
   resources:
@@ -26,3 +26,8 @@ steps:
     then:
       - in-order: [stop signer on ash, start signer on ash]
       - {runs: signer, on: [ash, elm]}
+  - when:
+      - fails: {resource: signer, operation: promote, times: always}
+      - time-passes: 5min
+    then:
+      - stopped: signer

@@ -30,6 +30,7 @@ steps:
       - {runs: signer, on: ash, role: Promoted}
   - when:
       - fails: {resource: signer, operation: promote, times: always}
+      - fails: {resource: signer, operation: demote, times: always}
       - time-passes: 2min
     then:
       - stopped: signer

@@ -294,7 +294,7 @@ class PackageIT {
         .toList();
   }
 
-  /** {@code cluster init --install} rejects a machine on which {@code /etc/drover} exists. */
+  /** {@code cluster init --install} rejects a machine with node files in {@code /etc/drover}. */
   @Test
   void rpmOwnsItsOwnFoldersAndNoneOfTheSystemOrOfTheOperator() {
     List<String> folders = rpm.keySet().stream().filter(name -> rpm.get(name).isFolder()).toList();
