@@ -166,4 +166,9 @@ public record ClusterObservation(
         .filter(node -> node.kind() == NodeKind.GUEST)
         .isPresent();
   }
+
+  /** Whether a member is lost and its services wait, which {@link SafetyGateProblems} reports. */
+  boolean awaitsLostMember(String node) {
+    return state().status().findNode(node).filter(state()::awaitsLostMember).isPresent();
+  }
 }

@@ -44,7 +44,8 @@ final class NodeProblems extends ProblemSearch {
     nodes.forEach(this::addFencingProblem);
     addRuleWarnings(Set.copyOf(observation.decision().assessment().uncleanNodes()));
     for (NodeAssessment node : nodes) {
-      if (node.leftRunningCondition() != RecoveryWaitCondition.NOTHING) {
+      if (node.leftRunningCondition() != RecoveryWaitCondition.NOTHING
+          && !observation.awaitsLostMember(node.name())) {
         addLeftRunning(node);
       }
       if (node.standby()) {

@@ -286,17 +286,16 @@ final class ResourceProblems extends ProblemSearch {
 
   /** Adds a resource that is left alone for a reason of its own, and not because of its node. */
   private void addUnmanaged(ResourceAssessment root) {
-    Set<String> nodesInMaintenance =
+    Set<String> nodesLeftAlone =
         decision.assessment().nodes().stream()
-            .filter(node -> node.maintenance())
+            .filter(node -> node.maintenance() || observation.awaitsLostMember(node.name()))
             .map(node -> node.name())
             .collect(Collectors.toUnmodifiableSet());
     List<String> names =
         root.primitives()
             .filter(
                 primitive -> !primitive.managed() && !primitive.blocked() && !primitive.removed())
-            .filter(
-                primitive -> primitive.activeOn().stream().noneMatch(nodesInMaintenance::contains))
+            .filter(primitive -> primitive.activeOn().stream().noneMatch(nodesLeftAlone::contains))
             .map(ResourceAssessment::baseName)
             .distinct()
             .toList();

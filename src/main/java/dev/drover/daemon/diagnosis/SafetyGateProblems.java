@@ -3,6 +3,7 @@ package dev.drover.daemon.diagnosis;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -13,19 +14,28 @@ import java.util.List;
 
 /** Finds the operations that the safety gate refuses, and the nodes for which it would. */
 final class SafetyGateProblems {
+  private final ClusterState state;
   private final List<NodeState> nodes;
   private final Configuration configuration;
 
   SafetyGateProblems(ClusterObservation observation) {
-    nodes = observation.state().status().nodes();
-    configuration = observation.state().configuration();
+    state = observation.state();
+    nodes = state.status().nodes();
+    configuration = state.configuration();
   }
 
   List<ClusterProblem> find() {
     List<ClusterProblem> problems = new ArrayList<>();
     for (NodeState node : nodes) {
       Refusal.of(node).forEach(refusal -> problems.add(describe(node.name(), refusal)));
-      if (node.isTakeoverWithheld()) {
+      if (state.awaitsLostMember(node)) {
+        problems.add(
+            ClusterProblem.error(
+                node.name(),
+                "%s is lost, and fencing is disabled: its services may still run there, so they start nowhere else. Bring it back, or turn it off and confirm that."
+                    .formatted(node.name()),
+                confirmation(node.name())));
+      } else if (node.isTakeoverWithheld()) {
         problems.add(
             ClusterProblem.error(
                 node.name(),

@@ -10,8 +10,10 @@ import dev.drover.controller.TransitionListener;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.PauseDetector;
+import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.messaging.MessageSender;
@@ -23,6 +25,7 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.FencingAssignment;
@@ -194,7 +197,15 @@ public final class ActiveLeader
       isDeciding = false;
       clusterController.pausePlanning();
     }
-    clusterController.configurationChanged(configuration, dependencies.clock().instant());
+    Instant now = dependencies.clock().instant();
+    clusterController.batch(
+        List.of(
+            () -> clusterController.configurationChanged(configuration, now),
+            () ->
+                state().status().nodes().stream()
+                    .filter(NodeState::wasLost)
+                    .forEach(this::updateWithheldTakeover)),
+        now);
     if (isFirstConfiguration) {
       reportCollector.expectNewNodes();
       handleQueuedEvents();
@@ -350,6 +361,30 @@ public final class ActiveLeader
         dependencies.clock().instant());
   }
 
+  /** Withholds the takeover from a lost member, or leaves it to fencing once that is enabled. */
+  private void updateWithheldTakeover(NodeState node) {
+    Instant now = dependencies.clock().instant();
+    boolean isFencingEnabled = FencingService.isEnabled(state().configuration(), now);
+    if (isFencingEnabled && node.isTakeoverWithheld()) {
+      clusterController.changeStatusWithoutPlanning(
+          status -> status.node(node.name()).remove(NodeFlag.TAKEOVER_WITHHELD), now);
+    } else if (!isFencingEnabled && isTakeoverUnsafe(node)) {
+      withholdTakeover(node.name());
+    }
+  }
+
+  /** Whether a member without a vote may keep running services that must not run twice. */
+  private boolean isTakeoverUnsafe(NodeState node) {
+    String name = node.name();
+    return replica.isOnlyVoter()
+        && dependencies.nodes().get().member(name).isPresent()
+        && node.shouldBeUp()
+        // The takeover has happened already, and the safety gate refuses all unmarked services.
+        && !node.has(NodeFlag.SPLIT_INDEX)
+        && !SafeToRunTwice.permitsTakeover(state().configuration())
+        && !NodeListUpdater.runsNothing(LostNodeMarker.withMemberLost(state(), name), name);
+  }
+
   /** Handles a node's report. */
   void reported(NodeReport report) {
     enqueue(
@@ -428,6 +463,7 @@ public final class ActiveLeader
         .forEach(
             assignment ->
                 fencingEnded(assignment, false, node + " was assigned to fence it and is lost"));
+    state().status().findNode(node).ifPresent(this::updateWithheldTakeover);
     clusterController.nodeLost(node, dependencies.clock().instant());
   }
 

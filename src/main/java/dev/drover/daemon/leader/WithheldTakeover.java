@@ -2,6 +2,7 @@ package dev.drover.daemon.leader;
 
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.NetworkCheck;
+import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import java.util.Optional;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Removes {@link NodeFlag#TAKEOVER_WITHHELD} once the leader has a network again, and the other
- * member has had the time to reconnect. On the event loop only.
+ * member has had the time to reconnect. The flag stays if the configuration permits no takeover. On
+ * the event loop only.
  */
 public final class WithheldTakeover {
   private final NodeContext context;
@@ -39,7 +41,9 @@ public final class WithheldTakeover {
 
   private Optional<String> findLostMember() {
     return Optional.ofNullable(leadershipManager.activeLeader()).stream()
-        .flatMap(leader -> leader.state().status().nodes().stream())
+        .map(ActiveLeader::state)
+        .filter(state -> SafeToRunTwice.permitsTakeover(state.configuration()))
+        .flatMap(state -> state.status().nodes().stream())
         .filter(NodeState::isTakeoverWithheld)
         .map(NodeState::name)
         .findFirst();

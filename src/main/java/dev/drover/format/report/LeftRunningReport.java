@@ -34,6 +34,7 @@ final class LeftRunningReport {
   static List<String> lines(ClusterAssessment assessment) {
     return assessment.nodes().stream()
         .filter(node -> node.leftRunningCondition() != RecoveryWaitCondition.NOTHING)
+        .filter(node -> !rolesOn(assessment, node).isEmpty())
         .map(node -> line(node, rolesOn(assessment, node)))
         .toList();
   }

@@ -1,6 +1,7 @@
 package dev.drover.model.status;
 
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SafeToRunTwice;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -11,6 +12,11 @@ public record ClusterState(Configuration configuration, ReportedClusterStatus st
     return memory == status.memory()
         ? this
         : new ClusterState(configuration, status.withMemory(memory));
+  }
+
+  /** Returns whether the services of a lost member wait until it returns or is confirmed off. */
+  public boolean awaitsLostMember(NodeState node) {
+    return node.isTakeoverWithheld() && !SafeToRunTwice.permitsTakeover(configuration);
   }
 
   /** Returns a copy in which a function has replaced the state of each node. */

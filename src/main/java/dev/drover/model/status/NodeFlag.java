@@ -123,8 +123,8 @@ public record NodeFlag<T>(
   public static final NodeFlag<Boolean> TAKEOVER_AGREED = mark("takeover-agreed");
 
   /**
-   * The flag of a member that the only voter has lost while it had no network itself. The services
-   * of that member start nowhere else, although they are safe to run twice.
+   * The flag of a member that the only voter has lost while fencing is disabled. Its services start
+   * nowhere else, because the configuration permits no takeover, or the voter has no network.
    */
   public static final NodeFlag<Boolean> TAKEOVER_WITHHELD = mark("takeover-withheld");
 

@@ -134,7 +134,7 @@ public record NodeState(
     return ReportedMembership.LOST.membershipStatus.equals(membershipStatus) && shouldBeUp();
   }
 
-  /** Returns whether the node was lost by a leader that has had no network since then. */
+  /** Returns whether the node is lost, and the only voter must not take over its services. */
   public boolean isTakeoverWithheld() {
     return wasLost() && has(NodeFlag.TAKEOVER_WITHHELD);
   }

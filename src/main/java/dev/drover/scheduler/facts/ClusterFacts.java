@@ -87,7 +87,8 @@ final class ClusterFacts {
         Optional.ofNullable(report.get(NodeFlag.PACEMAKER))
             .ifPresent(pacemaker -> facts.add(new PacemakerOnNode(node.id(), pacemaker)));
       }
-      if (report != null && report.hasLeftWithRunningResources()) {
+      if (report != null
+          && (report.hasLeftWithRunningResources() || state.awaitsLostMember(report))) {
         facts.add(new LeftWithRunningServices(node.id()));
       }
       SessionState session =
