@@ -359,8 +359,9 @@ public final class ClaimEnforcer {
     boolean isFenced =
         decision.transition().executedActions().stream()
             .anyMatch(action -> action.task() == Task.FENCE && node.name().equals(action.node()));
+    boolean awaitsNetwork = node.isTakeoverWithheld() && !current.state().awaitsLostMember(node);
     return !isFenced
-        && !node.isTakeoverWithheld()
+        && !awaitsNetwork
         && !SafetyGate.isWaived(node, claim, decision.assessment(), limits, now)
         && (history == null
             || !history.mayBeActive()

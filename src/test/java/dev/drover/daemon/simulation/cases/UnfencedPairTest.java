@@ -103,6 +103,16 @@ class UnfencedPairTest {
   }
 
   @Test
+  void cleanupBeforeTheLossIsNoticedStopsNoHealthyService() {
+    try (ScriptedCluster cluster = start(UNFENCED)) {
+      cluster.begin(Kind.SEPARATE, "pcmk1", "pcmk2");
+      send(cluster, "cleanup", Map.of("resource", "Peer"));
+
+      assertWaits(cluster);
+    }
+  }
+
+  @Test
   void leaderKeepsAndRestartsItsOwnValidator() {
     try (ScriptedCluster cluster = start(UNFENCED, "pcmk2")) {
       cluster.begin(Kind.SEPARATE, "pcmk1", "pcmk2");
