@@ -6,7 +6,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A primitive runs on a node, or must be assumed to run there, for example after a failed stop.
+ * A primitive runs on a node, or must be assumed to run there, for example after a failed stop. An
+ * extra copy that the rules stop as a {@link ForeignCopy} has no such fact.
  *
  * @param resource the resource's id
  * @param node the node's id

@@ -6,7 +6,7 @@ import dev.drover.model.contract.Stage;
 /**
  * The state of a resource is unknown on a node that is still joining, and cannot be probed yet.
  *
- * @param resource the primitive, or the clone or bundle of interchangeable instances around it
+ * @param resource the primitive, or the anonymous clone around it unless that clone is in a bundle
  * @param node the node's id
  */
 @InputFact(from = Stage.ORDER)

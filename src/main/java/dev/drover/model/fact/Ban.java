@@ -5,7 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource and its members must not run on a node.
+ * A resource and its members must not run on a node. A ban does not move or stop a resource that is
+ * unmanaged, or that {@link Stays} still holds.
  *
  * @param resource the resource's id
  * @param node the node's id

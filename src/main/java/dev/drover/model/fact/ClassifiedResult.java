@@ -5,7 +5,10 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * States whether a recorded result is pending, a success or a kind of failure.
+ * States whether a recorded result is pending, a success or a kind of failure. The built-in rules
+ * do not classify an expected exit code 7 (not running), a cancelled operation, or a result for
+ * which {@code changesState()} is false. An expired failure has no such fact either, unless its
+ * outcome is {@code NOT_INSTALLED}.
  *
  * @param result the recorded result
  * @param outcome the classification

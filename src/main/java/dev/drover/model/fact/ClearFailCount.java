@@ -5,7 +5,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource's fail count on a node is cleared.
+ * A resource's fail count on a node is cleared. This has no effect while the resource is unmanaged.
  *
  * @param resource the resource's id, or the id of the history that gave the reason
  * @param node the node's id

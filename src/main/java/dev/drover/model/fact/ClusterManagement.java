@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The whole cluster is in maintenance or keeps all resources stopped.
+ * The whole cluster is in maintenance or keeps all resources stopped. This fact only reports the
+ * mode. To affect resources, conclude {@link ManagementSuspended} or {@link MustNotBePlaced}.
  *
  * @param mode {@code maintenance} or {@code stopped}
  */

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * negative. If rules conclude several of these facts for one configured constraint, with the same
  * value of {@code influence}, the one whose {@code pull} is closest to 0 counts.
  *
- * @param id the id of the configured constraint, or a name that the rule chooses
+ * @param id the id of the configured constraint, or a name that the rule chooses. With a configured
+ *     id, the fact is ignored unless its resources, roles, attribute and score equal those of the
+ *     {@link ColocationPair}.
  * @param dependent the resource that is placed relative to the primary
  * @param dependentRole the role of the dependent to which the colocation applies; null for any
  * @param primary the resource relative to which the dependent is placed

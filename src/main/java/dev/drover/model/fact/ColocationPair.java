@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a configured colocation of two resources. Built-in rules turn it into the {@link
- * Colocation} that the placement uses.
+ * Colocation} that the placement uses. If the constraint names a resource inside a clone, the fact
+ * names the clone.
  *
  * @param id the id of the constraint or resource set
  * @param dependent the resource that is placed relative to the primary

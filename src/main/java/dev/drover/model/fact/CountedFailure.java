@@ -13,7 +13,8 @@ import dev.drover.model.task.TaskRange;
  *     failCountName} of {@link Resource}
  * @param baseName the resource's name without instance number
  * @param node the node's id
- * @param operation the operation's name
+ * @param operation the operation's name; {@code monitor} for a probe, unlike in {@link
+ *     RecordedResult}
  * @param time when the operation failed, in seconds since 1970
  */
 @InputFact(from = Stage.ASSESS)

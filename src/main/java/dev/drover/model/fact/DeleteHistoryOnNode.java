@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The history of a resource is deleted by the node on which it was recorded.
+ * The history of a resource is deleted by the node on which it was recorded. This has no effect
+ * while the resource is unmanaged.
  *
  * @param resource the resource's id
  * @param node the node's id

@@ -11,7 +11,8 @@ public enum DependencyType {
   ANY_N_OF,
   /**
    * Stands for {@code Precedes.ifPossible}. If the first resource cannot perform its task, the next
-   * resource does not migrate live.
+   * resource does not migrate live. If the first task is a stop or demotion that cannot run, it can
+   * still prevent the next task.
    */
   @FormerName("FIRST_ELSE_THEN")
   BLOCKED_FIRST_STARTS_THEN(Effect.HELD_STOP_PREVENTS, Effect.NEXT_NOT_LIVE),
@@ -30,7 +31,10 @@ public enum DependencyType {
   FIRST_REQUIRES_THEN(Effect.MANDATORY, Effect.RESTARTS_NEXT),
   /** Stands for {@code Precedes.always} and {@code RestartsWith}. */
   FIRST_REQUIRES_THEN_ON_SAME_NODE(Effect.MANDATORY, Effect.RESTARTS_NEXT),
-  /** Stands for {@code Precedes.ifPossible}. */
+  /**
+   * Stands for {@code Precedes.ifPossible}. If the first task is a stop or demotion that cannot
+   * run, it can still prevent the next task.
+   */
   GUEST_ALLOWED(Effect.HELD_STOP_PREVENTS),
   /**
    * Stands for {@code Precedes.always} and {@code DependsOn.toTake}. In addition, the next task
@@ -47,14 +51,20 @@ public enum DependencyType {
   NO_MIGRATION_IN_CYCLE,
   /** Stands for {@code Precedes.ifPossible}. */
   ORDERED,
-  /** Stands for {@code Precedes.ifPossible}. */
+  /**
+   * Stands for {@code Precedes.ifPossible}. If the first task is a stop or demotion that cannot
+   * run, it can still prevent the next task.
+   */
   PROMOTED_THEN_REQUIRES_FIRST(Effect.HELD_STOP_PREVENTS),
   /**
    * Stands for {@code Precedes.always}. If the first task is a start or promotion that is needed
    * but cannot run, the next task does not run either.
    */
   REQUIRED_FIRST_MUST_RUN(Effect.MANDATORY, Effect.BLOCKED_START_PREVENTS),
-  /** Stands for {@code Precedes.ifPossible}, applied only to tasks on the same node. */
+  /**
+   * Stands for {@code Precedes.ifPossible}, applied only to tasks on the same node. If the first
+   * task is a stop or demotion that cannot run, it can still prevent the next task.
+   */
   REQUIRED_ON_SAME_NODE(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
   /**
    * If the next task is performed, a start or promotion of the first resource is left to a later
@@ -62,11 +72,20 @@ public enum DependencyType {
    */
   @FormerName("THEN_CANCELS_FIRST")
   REQUIRED_THEN_CANCELS_FIRST(Effect.DEFERS_FIRST),
-  /** Stands for {@code Precedes.ifPossible}, applied only to tasks on the same node. */
+  /**
+   * Stands for {@code Precedes.ifPossible}, applied only to tasks on the same node. If the first
+   * task is a stop or demotion that cannot run, it can still prevent the next task.
+   */
   SAME_NODE(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
-  /** Stands for {@code Precedes.ifPossible}, applied only to tasks on the same node. */
+  /**
+   * Stands for {@code Precedes.ifPossible}, applied only to tasks on the same node. If the first
+   * task is a stop or demotion that cannot run, it can still prevent the next task.
+   */
   SAME_NODE_OR_TARGET(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
-  /** Stands for {@code Precedes.ifPossible}. */
+  /**
+   * Stands for {@code Precedes.ifPossible}. If the first task is a stop or demotion that cannot
+   * run, it can still prevent the next task.
+   */
   SERIALIZE(Effect.HELD_STOP_PREVENTS),
   /**
    * Stands for {@code Precedes.ifPossible}. If the first task is a stop that would not happen
@@ -84,7 +103,10 @@ public enum DependencyType {
   UNLESS_CYCLE,
   /** Stands for {@code Precedes.ifPossible} and {@code RunsWithout}. */
   UNLESS_FIRST_BLOCKED(Effect.NO_NEED),
-  /** Stands for {@code Precedes.ifPossible}. */
+  /**
+   * Stands for {@code Precedes.ifPossible}. If the first task is a stop or demotion that cannot
+   * run, it can still prevent the next task.
+   */
   UNLESS_FIRST_MIGRATES(Effect.HELD_STOP_PREVENTS),
   /** Stands for {@code Precedes.ifPossible}. Despite its name, it never prevents the first task. */
   UNMIGRATABLE_THEN_BLOCKS_FIRST;

@@ -5,7 +5,9 @@ import dev.drover.model.contract.Stage;
 
 /**
  * The last value of a transient node attribute. The fact remains after the attribute was erased,
- * for example when its node was fenced.
+ * for example when its node was fenced. At most 64 attributes of each node have this fact. Secrets,
+ * names or values of more than 128 characters, and internal attributes such as fail counts and
+ * {@code shutdown} have none.
  *
  * @param node the node's id
  * @param name the attribute's name

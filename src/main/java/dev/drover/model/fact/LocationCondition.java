@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A location constraint depends on a node attribute, whether or not a node meets the condition now.
  *
  * @param id the rule, as in {@link LocationPreference}
- * @param resource the resource's id, as configured
+ * @param resource the resource's id, as in {@link LocationPreference}
  * @param attribute the attribute's name
  * @param changing whether the attribute can change at run time: a node has it as a transient
  *     attribute, or no node has it yet

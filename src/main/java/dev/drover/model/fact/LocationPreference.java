@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
  * A location constraint gives a resource a score for one node.
  *
  * @param id the constraint or rule
- * @param resource the resource's id, as configured
+ * @param resource the resource's id; that of the clone if the constraint names a resource inside a
+ *     clone
  * @param node the node's id
  * @param score the score; ±1 000 000 is ±INFINITY
- * @param role the role that it applies to; null for any
+ * @param role {@code PROMOTED} or {@code STOPPED}; null if the constraint has no role, or the role
+ *     {@code Started} or {@code Unpromoted}
  * @param discovery the option {@code resource-discovery}: {@code never} or {@code exclusive}; null
  *     for {@code always}
  */

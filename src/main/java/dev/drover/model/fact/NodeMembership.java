@@ -5,7 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * Describes what was last reported about a node's membership.
+ * Describes what was last reported about a node's membership. Remote and guest nodes have no such
+ * fact, and neither has a member with {@link NeverReported}.
  *
  * @param node the node's id
  * @param memberSince since when the node has been in the cluster, in seconds since 1970; 0 if it is

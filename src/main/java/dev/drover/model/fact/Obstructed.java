@@ -7,7 +7,8 @@ import dev.drover.model.task.TaskRange;
 
 /**
  * A task of a primitive cannot run, because a mandatory order puts it after a stop or demotion that
- * cannot be performed.
+ * cannot be performed. The fact also exists if the task needs capacity that a stop cannot free
+ * first.
  *
  * @param resource the primitive's id
  * @param task its task

@@ -9,7 +9,9 @@ import java.util.Optional;
  * #overrules} decides how the resource is recovered.
  */
 public enum OnFail {
-  /** The resource is stopped, and may no longer run on the node. */
+  /**
+   * The resource is stopped, and may no longer run on the node. This is {@code on-fail: migrate}.
+   */
   BAN(Recovery.STOP_RESOURCE, Exclusion.RESOURCE_ON_NODE),
   /** The cluster no longer starts, stops or moves the resource. */
   BLOCK(Recovery.WAIT_FOR_OPERATOR, Exclusion.NONE),

@@ -11,7 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes an operation of a primitive, with defaults applied.
+ * Describes an operation of a primitive, with defaults applied. If {@code configured} is false, the
+ * fact exists only if the operation has a {@link RecordedResult}. In {@code 8-verify}, it also
+ * exists for the start, stop, promotion and demotion of every configured primitive.
  *
  * @param id the configured id; empty if only defaults apply
  * @param resource the primitive's base name
@@ -63,7 +65,7 @@ public record Operation(
     return OnFail.parse(option("on-fail")).orElse(null);
   }
 
-  /** The timeout in milliseconds; above 0. */
+  /** The timeout in milliseconds; 20 000 if no positive timeout is configured. */
   public long timeoutMs() {
     long configured = millis("timeout");
     return configured > 0 ? configured : DEFAULT_TIMEOUT_MS;

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes two actions that an order constraint puts in sequence. A constraint with resource sets
  * gives several pairs. If any one member of a set suffices, the name of the set takes the place of
- * a resource.
+ * a resource. If the constraint names a resource inside a clone, the fact names the clone. A pair
+ * is omitted if an earlier optional or serializing order has the same resources and actions.
  *
  * @param id the id of the constraint or resource set
  * @param first the resource whose action comes first; null for a resource set

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * States the lowest total score with which a resource may run on a node, whether configured
- * capacities count, and how ties between nodes and between resources are broken. If rules conclude
- * several strategies, the highest minimum score and the criteria of all of them apply.
+ * capacities count, and how ties between nodes and between resources are broken. A minimum score
+ * above 0 counts as 0. If rules conclude several strategies, the highest minimum score and the
+ * criteria of all of them apply.
  *
  * @param minimumScore the lowest sum of scores with which a resource may run on a node, 0 or less;
  *     {@code -INFINITY} is always a ban

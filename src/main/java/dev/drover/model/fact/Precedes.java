@@ -17,8 +17,9 @@ import dev.drover.model.task.TaskRange;
  * @param next the resource whose task follows
  * @param nextTask the task that follows; a live migration counts as a stop and a start
  * @param mandatory whether the next task is prevented if the first task is a stop or demotion that
- *     cannot be performed. An order that is not mandatory is dropped if actions would otherwise
- *     wait for each other in a cycle.
+ *     cannot be performed. A mandatory order of a start before a stop also prevents the stop while
+ *     the first resource is {@link Unavailable}. An order that is not mandatory is dropped if
+ *     actions would otherwise wait for each other in a cycle.
  * @param nodeAttribute the attribute whose value the nodes of both tasks must share; {@code #uname}
  *     for the node itself, empty for any nodes
  */

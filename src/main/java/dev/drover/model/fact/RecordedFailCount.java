@@ -5,7 +5,8 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * States how often a primitive failed on a node, by the fail-count attributes of the node.
+ * States how often a primitive failed on a node, by the fail-count attributes of the node. The
+ * count includes expired failures until they are cleared.
  *
  * @param resource the name under which its failures are counted, as {@code failCountName} of {@link
  *     Resource}

@@ -46,12 +46,18 @@ public record RecordedMigration(
     return Task.MIGRATE_TO.matches(result.operation());
   }
 
-  /** Whether the source is known, and has no result that is newer than this migration. */
+  /**
+   * Whether {@code source} is not empty, and that node has no result that is newer than this
+   * migration.
+   */
   public boolean mayBeOnSource() {
     return !source.isEmpty() && !sourceHasNewerResult;
   }
 
-  /** Whether the target is known, and has no result that is newer than this migration. */
+  /**
+   * Whether {@code target} is not empty, and that node has no result that is newer than this
+   * migration.
+   */
   public boolean mayBeOnTarget() {
     return !target.isEmpty() && !targetHasNewerResult;
   }

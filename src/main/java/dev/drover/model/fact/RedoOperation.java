@@ -7,7 +7,8 @@ import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.TaskRange;
 
 /**
- * An operation is done again, because its definition changed or its failure expired.
+ * An operation is done again, because its definition changed or its failure expired. This has an
+ * effect only for a recurring operation, and for {@code start}, which restarts the resource.
  *
  * @param resource the resource's id
  * @param operation the name of the operation to do again

@@ -9,7 +9,7 @@ public enum ResourceCriterion {
   SCORE_FOR_CURRENT_NODE,
   /**
    * The resource with the higher score for the best node comes first. If these scores are equal,
-   * those for the further nodes are compared in turn.
+   * the scores for all nodes are compared in the order of the node names.
    */
   SCORE_FOR_BEST_NODES
 }

@@ -7,7 +7,9 @@ import dev.drover.model.contract.Stage;
 
 /**
  * A running resource, the dependent, is restarted when another one, the provider, is started or
- * promoted. This does not order their actions: add a {@link Precedes} for that.
+ * promoted. This does not order their actions: add a {@link Precedes} for that. If the provider is
+ * a clone of which one instance keeps its role, a primitive or group restarts only with the
+ * instance on its own node.
  *
  * @param dependent the dependent resource, of any kind
  * @param dependentRole {@code STARTED} to stop and start the dependent, or {@code PROMOTED} only to

@@ -26,8 +26,15 @@ public record RoleAfterResult(
    * OnFail}.
    */
   public enum Clears {
+    /** No earlier failure counts as recovered. */
     NOTHING,
+    /** Only failures with the response {@code OnFail.DEMOTE} count as recovered. */
     DEMOTION,
+    /**
+     * Earlier failures count as recovered, unless their response is {@code BAN}, {@code FENCE},
+     * {@code STANDBY} or {@code STOP}. With a {@code reconnect_interval}, {@code RESET_REMOTE} ends
+     * only if the result shows the connection active.
+     */
     ALL
   }
 

@@ -4,7 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A node is in standby: it is given no resources, and the managed ones that run there leave it.
+ * A node is in standby: it is given no resources, and the managed ones that run there leave it,
+ * unless {@link Stays} holds them.
  *
  * @param node the node's id
  * @param byFailure whether a failure with {@code on-fail: standby} caused the standby

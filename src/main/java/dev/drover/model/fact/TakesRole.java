@@ -5,7 +5,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * The transition starts or promotes a resource. A live migration does not count.
+ * The transition starts or promotes a resource. A live migration does not count. A clone or bundle
+ * has this fact only if none of its instances keeps the role meanwhile.
  *
  * @param resource the primitive, group, clone or bundle
  * @param role {@code STARTED} or {@code PROMOTED}

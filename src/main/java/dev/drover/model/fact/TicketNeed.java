@@ -6,7 +6,8 @@ import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource needs a ticket.
+ * A resource needs a ticket. If the constraint names a resource inside a clone, the fact names the
+ * clone.
  *
  * @param id the id of the constraint or resource set
  * @param resource the resource's id

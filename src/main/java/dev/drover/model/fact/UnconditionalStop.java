@@ -6,12 +6,13 @@ import dev.drover.model.contract.Stage;
 
 /**
  * The cluster runs a stop of a resource on a node, even if the resource is not known to be active
- * there.
+ * there. The stop does not run if the resource is unmanaged or {@link Pinned}, or if the node is
+ * {@link Unreachable}.
  *
  * @param resource the resource's id
  * @param node the node's id
- * @param afterMigration whether a live migration left it there, so that the stop does not affect
- *     the resource on other nodes
+ * @param afterMigration whether a live migration left it there or it is a {@link ForeignCopy}, so
+ *     that the stop does not affect the resource on other nodes
  */
 @FormerName("ForcedStop")
 @ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)

@@ -9,7 +9,11 @@ import dev.drover.model.contract.Stage;
  * this.
  *
  * @param node the node's id
- * @param state the state of the daemon's session with the leader
+ * @param state the state of the daemon's session with the leader: {@code UNSEEN} (it has never
+ *     reported), {@code ABSENT} (the node is down, or runs no daemon and no managed resource),
+ *     {@code SHUT_DOWN} (it was stopped while connected), {@code READY} (it has reported, and the
+ *     connection is stopped), {@code CONNECTED}, or {@code LOST} (it was lost while resources could
+ *     run there, and the node is not fenced yet)
  */
 @InputFact(from = Stage.ASSESS)
 public record WorkerSession(String node, SessionState state) {}
