@@ -27,6 +27,9 @@ public final class EarlierCopy {
   private static final String LATER_RULE =
       "\"An unexpected result that is not a success is a failure, however old it is\"";
 
+  /** The last release whose rules lack the supplied ones. */
+  private static final String LAST_INCOMPLETE_RELEASE = "0.4.0";
+
   private EarlierCopy() {}
 
   /**
@@ -59,7 +62,7 @@ public final class EarlierCopy {
     List<RuleDescription> today = RuleCatalogue.of(builtIn).rules();
     ReleaseHistory history = ReleaseHistory.endingWith(today);
     Release origin = history.findOrigin(rules);
-    if (history.after(origin.version()).isEmpty()
+    if (history.after(LAST_INCOMPLETE_RELEASE).contains(origin)
         || currentNames(rules).stream().noneMatch(origin.fingerprints()::containsKey)) {
       return copy;
     }

@@ -36,9 +36,15 @@ class CopyConversionTest {
     assertBecomesEmptyPolicy(CurrentFactNames.applyTo(reformatted), "0.1.0");
   }
 
+  /** Until a rule is added or changed, the built-in rules are those of the last release. */
   @Test
   void uneditedCopyOfThisReleaseBecomesAnEmptyPolicy() {
-    assertBecomesEmptyPolicy(BUILT_IN, "this release");
+    List<RuleDescription> builtIn = RuleCatalogue.of(BUILT_IN).rules();
+    List<Release> releases = ReleaseHistory.endingWith(builtIn).releases();
+    Release lastReleased = releases.get(releases.size() - 2);
+    boolean isUnchanged = builtIn.stream().allMatch(lastReleased::contains);
+
+    assertBecomesEmptyPolicy(BUILT_IN, isUnchanged ? lastReleased.version() : "this release");
   }
 
   private static void assertBecomesEmptyPolicy(RuleFolder copy, String origin) {
