@@ -120,9 +120,11 @@ final class PerformedActionLog {
   }
 
   static String describe(Action action) {
-    return action.kind() == ExecutorKind.FENCE
-        ? "fence " + action.node()
-        : taskName(action) + " " + action.resource() + " on " + action.node();
+    if (action.kind() == ExecutorKind.FENCE) {
+      return "fence " + action.node();
+    }
+    String subject = action.resource() == null ? "" : " " + action.resource();
+    return taskName(action) + subject + " on " + action.node();
   }
 
   private static String taskName(Action action) {

@@ -185,6 +185,14 @@ class ScenarioSimulatorTest {
   }
 
   @Test
+  void describesShutdownWithoutAResource() {
+    ScenarioSimulator simulator = createTwoNodeCluster();
+    runStep(simulator);
+    List<String> actions = describeActions(runStep(simulator, new NodeEvent.ShutsDown("quay")));
+    assertTrue(actions.contains("do_shutdown on quay"), actions::toString);
+  }
+
+  @Test
   void failedExpectationSaysWhatIsTrueInstead() {
     StepReport step = runStep(createTwoNodeCluster());
     assertEquals(

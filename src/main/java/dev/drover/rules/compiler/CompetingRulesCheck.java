@@ -55,7 +55,7 @@ final class CompetingRulesCheck {
           single("RequiredCapacity", "the highest amount wins", "resource", "name"),
           single("SkippableFencingDelay", "the longest delay wins", "node"),
           single("StartDelay", "the longest delay wins", "operation"),
-          single("Stickiness", "the highest stickiness wins", "resource"),
+          single("Stickiness", "different values add up", "resource"),
           single("TargetRole", "the lowest role wins", "resource"),
           single("WatchdogTimeout", "the highest number wins"));
 
