@@ -62,6 +62,18 @@
     - changed: {Resource: {kind: GROUP}}
     - changed: {Resource: {parent: other, outermost: other}}
 
+"The service in a bundle that needs a missing ticket lacks it":
+  fires:
+    given:
+      - TicketUnusable: [site, true]
+      - TicketLossPolicy: [{id: c, resource: box, role: PROMOTED, ticket: site}, fence]
+      - BundleReplica: {bundle: box, service: "db:0"}
+    concludes: [{LacksTicket: ["db:0", site, PROMOTED, fence, true]}]
+  silent:
+    - changed: {TicketUnusable: {ticket: other}}
+    - changed: {BundleReplica: {bundle: other}}
+    - changed: {BundleReplica: {service: ""}}
+
 "With loss-policy freeze, a resource that is active in a role that lost its ticket is blocked":
   fires:
     given:

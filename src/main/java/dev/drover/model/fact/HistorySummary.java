@@ -9,9 +9,8 @@ import java.util.Set;
 /**
  * Summarizes what the history of a resource on a node says about its role and its failures.
  *
- * <p>The
- * fact is omitted for a configured resource that is stopped there if the {@link RecordedResult}
- * facts of that history are omitted. It is also omitted for a node without a {@link
+ * <p>The fact is omitted for a configured resource that is stopped there if the {@link
+ * RecordedResult} facts of that history are omitted. It is also omitted for a node without a {@link
  * TrustedHistory}.
  *
  * @param resource the primitive or instance

@@ -1,0 +1,25 @@
+scenario: demoted-in-a-bundle
+about: >
+  A held service is demoted if its bundle loses the ticket for the promoted role.
+cluster:
+  nodes: [a, b]
+  resources:
+    - {primitive: device, agent: "stonith:fence_ipmilan"}
+    - bundle: box
+      container: {engine: podman, image: "db:1", replicas: 1, promoted-max: 1}
+      network: {ip-range-start: 192.0.2.10}
+      of: {primitive: db, agent: "ocf:pacemaker:Stateful"}
+  constraints:
+    - {ticket: site, resource: box, role: Promoted}
+    - {locate: box, on: b, score: 100}
+  tickets: {site: granted}
+steps:
+  - when:
+      - agent-sets: {resource: db, operation: start, name: master-db, value: 10}
+    then:
+      - happens: promote db
+  - when:
+      - ticket: {name: site, is: revoked}
+    then:
+      - happens: demote db
+      - never: [stop db, promote db]

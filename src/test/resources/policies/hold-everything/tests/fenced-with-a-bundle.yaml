@@ -1,0 +1,25 @@
+scenario: fenced-with-a-bundle
+about: >
+  With loss-policy fence for a whole bundle, the node of its container is fenced.
+cluster:
+  nodes: [a, b]
+  resources:
+    - {primitive: device, agent: "stonith:fence_ipmilan"}
+    - bundle: box
+      container: {engine: podman, image: "db:1", replicas: 1, promoted-max: 1}
+      network: {ip-range-start: 192.0.2.10}
+      of: {primitive: db, agent: "ocf:pacemaker:Stateful"}
+  constraints:
+    - {ticket: site, resource: box, loss-policy: fence}
+    - {locate: box, on: b, score: 100}
+  tickets: {site: granted}
+steps:
+  - when:
+      - agent-sets: {resource: db, operation: start, name: master-db, value: 10}
+    then:
+      - happens: promote db
+  - when:
+      - ticket: {name: site, is: revoked}
+    then:
+      - happens: fence b
+      - stopped: box
