@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.scenario.Expectation;
@@ -15,6 +17,7 @@ import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,8 +29,12 @@ class ScenarioSimulatorTest {
   private static final Instant START_TIME = Instant.parse("2026-01-01T00:00:00Z");
 
   private ScenarioSimulator createSimulator(ClusterState state) {
+    return createSimulator(new RulelessScheduler(), state);
+  }
+
+  private ScenarioSimulator createSimulator(TransitionPlanner planner, ClusterState state) {
     return new ScenarioSimulator(
-        new RulelessScheduler(),
+        planner,
         new Scenario(
             "",
             "",
@@ -186,7 +193,10 @@ class ScenarioSimulatorTest {
 
   @Test
   void describesShutdownWithoutAResource() {
-    ScenarioSimulator simulator = createTwoNodeCluster();
+    ScenarioSimulator simulator =
+        createSimulator(
+            SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
+            TestClusters.of(List.of("dock", "quay"), TestClusters.device("power", Map.of())));
     runStep(simulator);
     List<String> actions = describeActions(runStep(simulator, new NodeEvent.ShutsDown("quay")));
     assertTrue(actions.contains("do_shutdown on quay"), actions::toString);
