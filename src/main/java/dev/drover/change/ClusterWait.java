@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -70,15 +71,34 @@ public final class ClusterWait {
     }
   }
 
+  /**
+   * A preview assumes that running operations succeed. It therefore counts only if the status shows
+   * the same idle resources before and after it.
+   */
   private boolean isCompleted(ConfigurationText configuration) throws InputException {
     try {
+      Optional<Outcome> before = readOutcomeIfIdle();
+      if (before.isEmpty()) {
+        return false;
+      }
       ChangePreview preview = store.preview(configuration).result().preview();
-      return preview != null
-          && !preview.hasActions()
-          && primitives(readStatus()).stream().noneMatch(ClusterWait::hasOperation);
+      return preview != null && !preview.hasActions() && before.equals(readOutcomeIfIdle());
     } catch (IOException leaderChanges) {
       return false;
     }
+  }
+
+  /** Returns where all resources run; empty while an operation changes one of them. */
+  private Optional<Outcome> readOutcomeIfIdle() throws IOException, InputException {
+    YamlNode.Mapping status = readStatus();
+    Set<String> names = new HashSet<>();
+    for (YamlNode.Mapping resource : primitives(status)) {
+      if (hasOperation(resource)) {
+        return Optional.empty();
+      }
+      names.add(InstanceName.primitiveOf(String.valueOf(YamlNodes.getText(resource, "name"))));
+    }
+    return Optional.of(outcome(status, names));
   }
 
   private static boolean hasOperation(YamlNode.Mapping resource) {
