@@ -43,7 +43,11 @@ class EarlierCopyTest {
   }
 
   private static RuleFolder withEditedRule(String name, UnaryOperator<String> edit) {
-    RuleFolder copy = copyOf("0.4.0");
+    return withEditedRule(copyOf("0.4.0"), name, edit);
+  }
+
+  private static RuleFolder withEditedRule(
+      RuleFolder copy, String name, UnaryOperator<String> edit) {
     return new RuleFolder(
         copy.path(),
         copy.files().stream()
@@ -92,7 +96,7 @@ class EarlierCopyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
+  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"})
   void uneditedCopyBecomesAnEmptyPolicy(String version) {
     CopyConversion.Result result = CopyConversion.convert(copyOf(version), BUILT_IN);
 
@@ -155,6 +159,16 @@ class EarlierCopyTest {
         .singleElement()
         .asString()
         .startsWith("disabled: " + RETIRED);
+  }
+
+  /** Without this rule, only the fingerprints tell that the copy is of a later release. */
+  @Test
+  void editedCopyOfTheFifthReleaseIsLeftAsItIs() {
+    String name = "An unexpected result that is not a success is a failure, however old it is";
+    RuleFolder copy = withEditedRule(copyOf("0.5.0"), name, text -> "");
+
+    assertThat(namesAfterLoading(copy)).doesNotContain(name);
+    assertThat(EarlierCopy.complete(copy, () -> BUILT_IN)).isSameAs(copy);
   }
 
   @Test
