@@ -1,5 +1,5 @@
-# The leader's daemon is killed while it removes a voter, and the third member has lost its log. No member leads afterwards,
-# even after the advice of `status`. Nothing runs twice.
+# The leader's daemon is killed while it removes a voter, and the third member has lost its log. A member must lead afterwards.
+# No particular fix is known to make these steps pass, so the manual still lists the fault.
 seed 5721190, members 2, workers 1, two-links, promotable, device-delay, fencing-off, slow-disks, guest-node, live-migration, spare-machines
 60s on voter-change move n2 web
 60s on fencing cleanup leader address

@@ -1,4 +1,5 @@
-# One disk hangs, the other member loses its log, and the pair is split. A marked service runs twice while no member can lead.
+# One disk hangs, the other member loses its log, and the pair is split. A marked service must not keep running twice.
+# No particular fix is known to make these steps pass.
 seed 8400290, members 2, workers 0, group, network-check, safe-twice
 280s hang-disk leader all for 215s
 283.5s configure n1 signer
