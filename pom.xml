@@ -29,10 +29,22 @@
     <!-- The tests use the quick compiler, as the daemon does. Its default code cache of 48 MB fills up
          within minutes, and all later tests would then be interpreted. Decisions are quicker with the parallel
          collector and huge pages. A full collection would cost the daemons of tests their leader, so the spaces
-         begin large, and System.gc() does nothing. Survivors are copied only twice, which shortens the other pauses. -->
+         begin large, and System.gc() does nothing. Survivors are copied only twice, which shortens the other pauses.
+         `NetworkGuard` needs the open package. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=512m -XX:+UseParallelGC -XX:InitialRAMPercentage=25
       -XX:MetaspaceSize=2g -XX:+DisableExplicitGC -XX:InitialTenuringThreshold=1 -XX:MaxTenuringThreshold=1
-      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
+    <!-- `-Dgroups=NAME` runs one of these levels instead; see `TestLevel`. -->
+    <groups>!(lint | real | sweeps | slow | systemd | containers | lab)</groups>
+    <test.threads>3</test.threads>
+    <test.results>${project.build.directory}/test-results/${maven.build.timestamp}.jsonl</test.results>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
+    <failsafe.printSummary>false</failsafe.printSummary>
+    <maven.test.skip>false</maven.test.skip>
+    <skipTests>${maven.test.skip}</skipTests>
+    <!-- The profile `lint` shows them. -->
+    <maven.compiler.showWarnings>false</maven.compiler.showWarnings>
     <slf4j.version>2.0.20</slf4j.version>
     <netty.version>4.2.22.Final</netty.version>
     <micrometer.version>1.18.1</micrometer.version>
@@ -406,6 +418,22 @@
               <cleanupDaemonThreads>false</cleanupDaemonThreads>
             </configuration>
           </execution>
+          <execution>
+            <id>summary</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <mainClass>dev.drover.levels.BuildSummary</mainClass>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>${project.basedir}</argument>
+                <argument>${test.results}</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -421,13 +449,14 @@
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 5
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 5
+              junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.threads}
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${test.threads}
               junit.jupiter.testclass.order.default = dev.drover.tidy.ClustersFirst
             </configurationParameters>
           </properties>
           <systemPropertyVariables>
             <drover.home>${project.basedir}</drover.home>
+            <drover.results>${test.results}</drover.results>
             <!-- as in `Drover.main` -->
             <picocli.disable.closures>true</picocli.disable.closures>
           </systemPropertyVariables>
@@ -488,10 +517,76 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>3.1.0</version>
+        <configuration>
+          <lineEndings>UNIX</lineEndings>
+          <java>
+            <googleJavaFormat>
+              <version>${google-java-format.version}</version>
+            </googleJavaFormat>
+          </java>
+          <formats>
+            <format>
+              <includes>
+                <include>rules/**/*.drl</include>
+                <include>src/test/resources/**/*.drl</include>
+                <include>features/**/*.feature</include>
+                <include>**/*.md</include>
+              </includes>
+              <excludes>
+                <exclude>target/**</exclude>
+              </excludes>
+              <trimTrailingWhitespace/>
+              <endWithNewline/>
+              <indent>
+                <spaces>true</spaces>
+                <spacesPerTab>2</spacesPerTab>
+              </indent>
+            </format>
+          </formats>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- `-Ddrover.exhaustive` runs all levels of each commit, with complete sweeps. -->
+      <id>exhaustive</id>
+      <activation>
+        <property>
+          <name>drover.exhaustive</name>
+        </property>
+      </activation>
+      <properties>
+        <groups>!(slow | systemd | containers | lab)</groups>
+        <test.threads>5</test.threads>
+      </properties>
+    </profile>
+    <profile>
+      <!-- `-Dtest=NAME` finds a test at any level. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <groups>any() | none()</groups>
+              <redirectTestOutputToFile>false</redirectTestOutputToFile>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- The tests of the jar and its launcher; `-Dfast` leaves them out. -->
       <id>integration</id>
@@ -527,6 +622,7 @@
                     </configurationParameters>
                   </properties>
                   <systemPropertyVariables>
+                    <drover.results>${test.results}</drover.results>
                     <drover.built>${project.build.directory}</drover.built>
                     <drover.version>${project.version}</drover.version>
                     <drover.repository>${settings.localRepository}</drover.repository>
@@ -1212,14 +1308,14 @@ and fence agents.</description>
       </build>
     </profile>
     <profile>
-      <!-- Everything that judges the code and not its results; `-Dfast` leaves it out of the compile loop. -->
-      <id>strict</id>
-      <activation>
-        <property>
-          <name>!fast</name>
-        </property>
-      </activation>
+      <!-- `mvn -Plint test-compile` runs Error Prone and NullAway. It begins with an empty directory, so they see all code. -->
+      <id>lint</id>
+      <properties>
+        <exec.skip>true</exec.skip>
+        <maven.compiler.showWarnings>true</maven.compiler.showWarnings>
+      </properties>
       <build>
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -1262,41 +1358,14 @@ and fence agents.</description>
             </executions>
           </plugin>
           <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.1.0</version>
-            <configuration>
-              <lineEndings>UNIX</lineEndings>
-              <java>
-                <googleJavaFormat>
-                  <version>${google-java-format.version}</version>
-                </googleJavaFormat>
-              </java>
-              <formats>
-                <format>
-                  <includes>
-                    <include>rules/**/*.drl</include>
-                    <include>src/test/resources/**/*.drl</include>
-                    <include>features/**/*.feature</include>
-                    <include>**/*.md</include>
-                  </includes>
-                  <excludes>
-                    <exclude>target/**</exclude>
-                  </excludes>
-                  <trimTrailingWhitespace/>
-                  <endWithNewline/>
-                  <indent>
-                    <spaces>true</spaces>
-                    <spacesPerTab>2</spacesPerTab>
-                  </indent>
-                </format>
-              </formats>
-            </configuration>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <version>3.2.0</version>
             <executions>
               <execution>
-                <phase>verify</phase>
+                <phase>initialize</phase>
                 <goals>
-                  <goal>check</goal>
+                  <goal>clean</goal>
                 </goals>
               </execution>
             </executions>

@@ -1,4 +1,4 @@
-# Installs the tools of the build on Debian. The scripts in this directory source this file.
+# Installs the tools of the build on Debian, and runs jobs. The scripts in this directory source this file.
 
 as_root=()
 [ "$(id -u)" -eq 0 ] || as_root=(sudo)
@@ -16,10 +16,50 @@ install_build_tools() {
   [ ${#missing[@]} -eq 0 ] || install "${missing[@]}"
 }
 
-# Installs the programs that only some tests need. Those tests are skipped without them.
+install_missing() {
+  local missing=() package
+  for package; do
+    [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
+  done
+  [ ${#missing[@]} -eq 0 ] || install "${missing[@]}"
+}
+
+# Installs the programs that the tests of the level `real` need. The package prometheus contains promtool.
 install_test_tools() {
-  # contains promtool, which checks the metrics and alerts
-  command -v promtool >/dev/null || install prometheus || echo "== no promtool: some tests of monitoring are skipped"
-  # opens the pages of simulations
-  command -v chromium >/dev/null || install chromium || echo "== no chromium: tests of pages are skipped"
+  install_missing chromium dbus fence-agents iproute2 pacemaker pacemaker-cli-utils pcs postgresql-15 procps prometheus python3 \
+    resource-agents resource-agents-paf systemd
+}
+
+# Debian 12 has no Ruff, so it comes from conda-forge if micromamba is installed, and otherwise from PyPI.
+install_linters() {
+  local directory=$PWD/target/linters ruff=0.16.9
+  install_missing shellcheck
+  command -v npm >/dev/null || install npm
+  mkdir -p "$directory"
+  cp .ci/linters/package.json "$directory"
+  npm install --prefix "$directory" --ignore-scripts --no-audit --no-fund --loglevel error
+  if [ "$("$directory/ruff/bin/ruff" --version 2>/dev/null)" = "ruff $ruff" ]; then
+    return
+  elif command -v micromamba >/dev/null; then
+    micromamba create -q -y -p "$directory/ruff" -c conda-forge "ruff=$ruff"
+  else
+    install_missing python3-venv
+    python3 -m venv "$directory/ruff"
+    "$directory/ruff/bin/pip" install -q "ruff==$ruff"
+  fi
+}
+
+# run_job NAME [ARGUMENT…]: runs one of the calling script's JOBS, or prints that script's help.
+run_job() {
+  if [[ " ${JOBS[*]} " != *" ${1:-} "* ]]; then
+    sed -n '2,/^set /{/^set /d;s/^# \{0,1\}//p}' "$script"
+    [ "${1:-}" = --help ] || exit 64
+    return
+  fi
+  echo "== $1"
+  install_build_tools || exit 69
+  # The tests of upgrades, and the choice of scripts to lint, need the commits of earlier releases.
+  [ "$(git rev-parse --is-shallow-repository)" = false ] || git fetch -q --unshallow
+  export DROVER_ALLOWED_SKIPS=.ci/allowed-skips
+  "$@"
 }

@@ -12,7 +12,16 @@ env:
   LANG: C.UTF-8
 
 jobs:
-  test:
+  check:
+    name: ${{ matrix.check }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {check: lint}
+          - {check: default}
+          - {check: real}
+          - {check: sweeps}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:
@@ -30,4 +39,4 @@ jobs:
           # The tests of upgrades read the rules of earlier releases from their commits.
           fetch-depth: 0
           persist-credentials: false
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.check }}

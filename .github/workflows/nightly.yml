@@ -18,11 +18,15 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - {check: exhaustive, minutes: 300, options: --init}
+          # The lab, systemd, container engines and a fresh Debian need namespaces and mounts.
+          - {check: exhaustive, minutes: 300, options: --init --privileged}
           - {check: seeds, minutes: 90, options: --init}
           - {check: releases, minutes: 60, options: --init}
-          # The fresh Debian needs namespaces and mounts.
+          - {check: slow, minutes: 90, options: --init}
           - {check: packages, minutes: 60, options: --init --privileged}
+          - {check: systemd, minutes: 60, options: --init --privileged}
+          - {check: containers, minutes: 60, options: --init --privileged}
+          - {check: lab, minutes: 120, options: --init --privileged}
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ matrix.minutes }}
     container:

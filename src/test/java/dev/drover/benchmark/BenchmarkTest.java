@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.ResourceConfig;
 import java.io.PrintWriter;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -32,6 +34,7 @@ class BenchmarkTest {
   @Test
   @Timeout(120)
   @EnabledIfSystemProperty(named = "drover.exhaustive", matches = "true")
+  @Tag(TestLevel.REAL)
   void measuresATinyClusterInEverySituation() {
     StringWriter out = new StringWriter();
     int code =

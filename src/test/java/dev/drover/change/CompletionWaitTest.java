@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.daemon.TestCluster;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
@@ -16,10 +17,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes the cluster between the requests by which a command finds out that it is idle. */
+@Tag(TestLevel.REAL)
 class CompletionWaitTest {
   private static final Moment PLANNED = new Moment("activeOn: {a: unpromoted}", true);
   private static final Moment PROMOTING =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.daemon.TestCluster;
 import dev.drover.format.InputException;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ConfirmConfigurationIndex;
@@ -20,12 +21,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Interleaves and interrupts the requests of DRBD's handlers. */
+@Tag(TestLevel.REAL)
 class DrbdFencingTest {
   private static SiteConfiguration alpha;
   private static SiteConfiguration beta;

@@ -9,6 +9,7 @@ import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.yaml.ClusterFiles;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.policy.Sweeps;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What the first release decided in some scenarios, and its rule files: both the rules of today and
  * those files still decide the same.
  */
+@Tag(TestLevel.SWEEPS)
 class DecisionsOfFirstReleaseTest {
   private static final Path FORMATS = Path.of("src/test/resources/formats");
 

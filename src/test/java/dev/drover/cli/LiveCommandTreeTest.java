@@ -10,6 +10,7 @@ import dev.drover.client.CommandClient.CommandSession;
 import dev.drover.daemon.TestScripts;
 import dev.drover.daemon.simulation.CommandCluster;
 import dev.drover.format.yaml.ClusterFiles;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -34,6 +36,7 @@ import picocli.CommandLine;
 /** Runs the examples in the help of all commands in one cluster of simulated daemons. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(TestLevel.SWEEPS)
 class LiveCommandTreeTest {
   /** An agent whose services are files, and which describes itself. */
   private static final String AGENT =

@@ -12,6 +12,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFileWriter;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
 import java.io.ByteArrayInputStream;
@@ -31,6 +32,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -45,6 +47,7 @@ import picocli.CommandLine;
  * results with those recorded from {@code pcs}.
  */
 @Execution(ExecutionMode.SAME_THREAD)
+@Tag(TestLevel.SWEEPS)
 class PcsDifferentialTest {
   /** A form, with the lines below it by their keywords. */
   private record Form(String text, Map<String, String> notes) {

@@ -9,6 +9,7 @@ import dev.drover.docs.ManualPage;
 import dev.drover.docs.ManualPage.CodeBlock;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.executor.process.TimeLimitedProgram.Result;
+import dev.drover.levels.TestLevel;
 import dev.drover.policy.Sweeps;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -34,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * demo.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag(TestLevel.REAL)
 final class ReadmeIT {
   private static final Path README = Path.of("README.md");
   private static final String PROMPT = "$ ";
@@ -96,7 +99,7 @@ final class ReadmeIT {
     List<String> firstScreen = Files.readAllLines(README).subList(0, 25);
     assertTrue(firstScreen.stream().anyMatch(line -> line.startsWith("./drover simulate ")));
     assertTrue(firstScreen.stream().anyMatch(line -> line.startsWith(TEST_COMMAND)));
-    assertThat(Files.readAllLines(Path.of(".ci/run"))).contains(TEST_COMMAND);
+    assertThat(Files.readAllLines(Path.of(".ci/run"))).map(String::strip).contains(TEST_COMMAND);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.drover.cucumber;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,10 +10,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the example project of the manual with Maven, offline, against the jars of this build. */
+@Tag(TestLevel.REAL)
 class CucumberProjectIT {
   private static final Path EXAMPLE = Path.of("docs/cucumber");
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -80,7 +81,9 @@ class CucumberStepsTest {
     Path feature =
         Files.writeString(folder.resolve("test.feature"), HEAD + String.join("\n", steps));
     SummaryGeneratingListener listener = new SummaryGeneratingListener();
-    LauncherFactory.create()
+    // These features fail on purpose, and must not appear in the summary of the build.
+    LauncherFactory.create(
+            LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
         .execute(
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectFile(feature.toFile()))

@@ -3,17 +3,20 @@ package dev.drover.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Changes the agent of a running resource, to an installed one and to an unknown one. */
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class AgentChangeTest {
   private static final String OTHER_AGENT =
       TestScripts.TWO_NODE_CONFIGURATION.replace("test:service", "test:other");

@@ -3,6 +3,7 @@ package dev.drover.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,12 +11,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Compares the answers of the agents' tools with those that Pacemaker gave in the lab. */
 @ResourceLock(TestCluster.SECOND_LOCK)
+@Tag(TestLevel.REAL)
 class AgentToolAnswersTest {
   private static final Path CALLS = Path.of("src/test/resources/agent-tools/calls.txt");
 

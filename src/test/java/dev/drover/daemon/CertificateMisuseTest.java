@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.client.CommandClient;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.transport.Disconnection.DisconnectReason;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(TestCluster.SECOND_LOCK)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(TestLevel.REAL)
 class CertificateMisuseTest {
   private static final ClusterMessage STATUS_COMMAND =
       new ClusterMessage.CommandRequest(1, "x", "status", Map.of());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.StartupLogSelection;
+import dev.drover.levels.TestLevel;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.LeadershipListener;
 import dev.drover.raft.RaftSettings;
@@ -22,12 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Starts clusters whose members did not all take part when the log was created. */
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class ClusterCreationTest {
   private static final LeadershipListener NO_LISTENER =
       new LeadershipListener() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.client.CommandClient.CommandSession;
+import dev.drover.levels.TestLevel;
 import dev.drover.raft.AppendHistory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -56,11 +58,13 @@ class ConfigurationDurabilityTest {
   @TempDir Path folder;
 
   @Test
+  @Tag(TestLevel.REAL)
   void noChangeIsLostInTwentySeconds() throws Exception {
     run(Duration.ofSeconds(20), Duration.ofSeconds(3), 2, MIN_CHANGES_PER_MINUTE / 20);
   }
 
   @Test
+  @Tag(TestLevel.SLOW)
   void noChangeIsLostInFiveMinutes() throws Exception {
     run(Duration.ofMinutes(5), Duration.ofSeconds(8), 20, 5 * MIN_CHANGES_PER_MINUTE);
   }

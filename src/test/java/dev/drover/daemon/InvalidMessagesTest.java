@@ -3,6 +3,7 @@ package dev.drover.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OperationResult;
@@ -38,6 +39,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +50,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * them, and continue.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(TestLevel.REAL)
 class InvalidMessagesTest {
   private static final int ASK = 11;
   private static final LeaderToken LATER_TERM = new LeaderToken(99, 99, 99);

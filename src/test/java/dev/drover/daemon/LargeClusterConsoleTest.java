@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.console.Console;
 import dev.drover.cli.console.ConsolePage;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileWriter;
 import java.io.PrintWriter;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * mvn -Dfast test -Dtest=LargeClusterConsoleTest -Ddrover.resources=1000}.
  */
 @EnabledIfSystemProperty(named = "drover.resources", matches = "\\d+")
+@Tag(TestLevel.SLOW)
 class LargeClusterConsoleTest {
   private static final List<String> MEMBERS = List.of("a", "b", "c");
   private static final List<String> WORKERS =

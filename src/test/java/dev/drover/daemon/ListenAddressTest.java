@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -14,6 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * Starts members with an address that cannot be used, here because another program listens there.
  */
 @ResourceLock(TestCluster.SECOND_LOCK)
+@Tag(TestLevel.REAL)
 class ListenAddressTest {
   @TempDir Path folder;
   private final StringWriter log = new StringWriter();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.drover.levels.TestLevel;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,11 +52,13 @@ class ManyWorkerNodesTest {
   @TempDir Path folder;
 
   @Test
+  @Tag(TestLevel.REAL)
   void thirtyWorkerNodesFollowNextLeader() throws Exception {
     run(30, new TestCluster(folder, names(30)).withHeartbeat(Duration.ofSeconds(1), 5));
   }
 
   @Test
+  @Tag(TestLevel.SLOW)
   void requestedNumberOfWorkerNodesFollowsNextLeader() throws Exception {
     int count = Integer.getInteger("drover.agents", 0);
     Assumptions.assumeTrue(

@@ -3,6 +3,7 @@ package dev.drover.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.Address;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -13,12 +14,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Asks the daemons of a cluster for their health and metrics, as monitoring programs do. */
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class MonitoringTest {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 

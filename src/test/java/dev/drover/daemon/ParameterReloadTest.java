@@ -3,14 +3,17 @@ package dev.drover.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Changes parameters that agents can reload while their service runs. */
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class ParameterReloadTest {
   /** An agent of OCF 1.1 that can reload its color, but not its port. */
   private static final String OCF_1_1_AGENT =

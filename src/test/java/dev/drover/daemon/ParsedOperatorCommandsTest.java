@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.rules.AddedRules;
 import dev.drover.rules.ShippedRules;
@@ -14,12 +15,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Sends the commands of operators to a running cluster of two members. */
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class ParsedOperatorCommandsTest {
   private static final int BAD_DATA = 65;
 

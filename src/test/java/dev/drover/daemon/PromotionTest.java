@@ -3,16 +3,19 @@ package dev.drover.daemon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs a promotable agent that sets its promotion score like agents of databases do. */
 @ResourceLock(TestCluster.SECOND_LOCK)
+@Tag(TestLevel.REAL)
 class PromotionTest {
   private static final String CLUSTER =
       """

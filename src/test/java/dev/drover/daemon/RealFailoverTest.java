@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.Drover;
+import dev.drover.levels.TestLevel;
 import dev.drover.raft.log.LogFolder.PeerContactSinceBoot;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -67,6 +69,7 @@ class RealFailoverTest {
   }
 
   @Test
+  @Tag(TestLevel.REAL)
   void restartedDaemonFencesPartnerThatLostPowerMeanwhile() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a", "b")) {
       startPair(cluster);
@@ -86,6 +89,7 @@ class RealFailoverTest {
   }
 
   @Test
+  @Tag(TestLevel.REAL)
   void newLeaderOfThreeMovesServiceToWorkerNode() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a", "b", "c", "agent1").withoutRestarts()) {
       String leader = cluster.start("a", "b", "c", "agent1").awaitLeader();
@@ -106,6 +110,7 @@ class RealFailoverTest {
   }
 
   @Test
+  @Tag(TestLevel.REAL)
   void commandLineStopsAllNodesAndWaitsForThem() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a", "b", "c")) {
       cluster.start("a", "b", "c").applyConfiguration(TestScripts.THREE_NODE_CONFIGURATION);

@@ -2,11 +2,13 @@ package dev.drover.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.policy.RecipePolicies;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @EnabledIfSystemProperty(named = "drover.realRecipes", matches = "true")
 @ResourceLock(TestCluster.SECOND_LOCK)
+@Tag(TestLevel.SLOW)
 class RealRecipePoliciesTest {
   @TempDir Path folder;
 

@@ -9,6 +9,7 @@ import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.NodeListFile;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.raft.RaftRpcClient;
@@ -38,6 +39,7 @@ import java.util.zip.GZIPInputStream;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Removes {@code a} from a pair of real daemons, and tests what {@code b} does afterwards. */
 @ResourceLock(TestCluster.SECOND_LOCK)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(TestLevel.REAL)
 class RemovedNodeTest {
   private Path folder;
   private TestCluster cluster;

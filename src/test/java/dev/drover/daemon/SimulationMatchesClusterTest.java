@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.task.Task;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * simulated.
  */
 @ResourceLock(TestCluster.SECOND_LOCK)
+@Tag(TestLevel.REAL)
 class SimulationMatchesClusterTest {
   private static final String SCENARIO =
       """

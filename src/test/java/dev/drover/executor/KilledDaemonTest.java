@@ -10,6 +10,7 @@ import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.executor.process.TestPrograms;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.OperationReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +28,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the monitor of a daemon that is killed. */
+@Tag(TestLevel.REAL)
 class KilledDaemonTest {
   private static final long HOUR = 3_600_000;
 

@@ -15,6 +15,7 @@ import dev.drover.fencing.FencingExecutor.FencingConfiguration;
 import dev.drover.fencing.FencingResult.Certainty;
 import dev.drover.fencing.agent.FenceAgentProgram;
 import dev.drover.fencing.device.PowerAnswer;
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,10 +26,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests an agent of the fence-agents package if it is installed. */
+@Tag(TestLevel.REAL)
 class FenceDummyTest {
   @TempDir Path folder;
 

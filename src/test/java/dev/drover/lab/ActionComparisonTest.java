@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.lab.LabProgram.Result;
+import dev.drover.levels.TestLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests {@code bin/compare-actions}, which compares the actions of a simulation with the events of
  * a live cluster.
  */
+@Tag(TestLevel.REAL)
 class ActionComparisonTest {
   /** The start depends on the fencing through a pseudo action. The stop depends on nothing. */
   private static final String SIMULATED =

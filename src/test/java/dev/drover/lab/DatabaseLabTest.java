@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.lab.LabProgram.Result;
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class DatabaseLabTest {
   @Test
+  @Tag(TestLevel.REAL)
   void verdictsReportEachKindOfFault() throws Exception {
     LabProgram.requirePython();
     Result result = LabProgram.run(Map.of(), "lib/self-test-database");
@@ -25,6 +28,7 @@ class DatabaseLabTest {
   }
 
   @Test
+  @Tag(TestLevel.REAL)
   void listsTheDatabasesWhenOneIsUnknown() throws Exception {
     Result result = runOnce("sqlite");
     assertEquals(64, result.exitCode(), result.output());
@@ -36,6 +40,7 @@ class DatabaseLabTest {
   @ParameterizedTest
   @ValueSource(strings = {"postgresql", "postgresql-sync", "redis", "mariadb", "galera"})
   @Timeout(20 * 60)
+  @Tag(TestLevel.LAB)
   void passesAllSteps(String database) throws Exception {
     assumeTrue(System.getProperty("drover.lab") != null, "not requested with -Ddrover.lab");
     Result result = runOnce(database);

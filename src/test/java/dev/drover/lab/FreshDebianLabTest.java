@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.lab.LabProgram.Result;
+import dev.drover.levels.TestLevel;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,6 +21,7 @@ class FreshDebianLabTest {
   private static final int MAX_COMMANDS = 12;
 
   @Test
+  @Tag(TestLevel.REAL)
   void quickStartIsShort() throws Exception {
     LabProgram.requirePython();
     Result result = LabProgram.run(Map.of(), "bin/follow-page", "--list", "docs/quick-start.md");
@@ -30,6 +33,7 @@ class FreshDebianLabTest {
 
   @Test
   @Timeout(60 * 60)
+  @Tag(TestLevel.LAB)
   void quickStartWorksOnFreshMachines() throws Exception {
     boolean isRequested = System.getProperty(SYSTEM_PROPERTY) != null;
     if (!isRequested) {
@@ -46,6 +50,7 @@ class FreshDebianLabTest {
   }
 
   @Test
+  @Tag(TestLevel.REAL)
   void rejectsAnUnknownOption() throws Exception {
     Result result = LabProgram.run(Map.of(), "fresh-debian", "--earthquake");
     assertEquals(64, result.exitCode(), result.output());

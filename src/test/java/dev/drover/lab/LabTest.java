@@ -4,14 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.lab.LabProgram.Result;
+import dev.drover.levels.TestLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests the lab in {@code src/test/lab} without a cluster. */
+@Tag(TestLevel.REAL)
 class LabTest {
   @Test
   @Timeout(120)

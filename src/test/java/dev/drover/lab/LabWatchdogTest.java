@@ -9,6 +9,7 @@ import dev.drover.executor.process.SystemTimer;
 import dev.drover.fencing.KernelWatchdog;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
+import dev.drover.levels.TestLevel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests {@code bin/watchdog}, the simulated watchdog device of the lab, with the code that uses
  * real devices. The device exits when it expires.
  */
+@Tag(TestLevel.REAL)
 class LabWatchdogTest {
   private static final WatchdogProperties PROPERTIES =
       new WatchdogProperties(Optional.of(Duration.ofSeconds(2)), false);

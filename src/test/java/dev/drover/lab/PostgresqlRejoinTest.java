@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.lab.LabProgram.Result;
+import dev.drover.levels.TestLevel;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests the shipped agent and checks for PostgreSQL with real servers, if they are installed. */
+@Tag(TestLevel.REAL)
 class PostgresqlRejoinTest {
   @Test
   @Timeout(30 * 60)

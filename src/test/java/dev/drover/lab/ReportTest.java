@@ -2,14 +2,17 @@ package dev.drover.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.levels.TestLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code report}, which creates a table from the results of lab runs. */
+@Tag(TestLevel.REAL)
 class ReportTest {
   private static final String RUN_RESULT =
       """

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.lab.LabProgram.Result;
+import dev.drover.levels.TestLevel;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -18,6 +20,7 @@ class ValidatorPairLabTest {
 
   @Test
   @Timeout(40 * 60)
+  @Tag(TestLevel.LAB)
   void liveClusterActsAsSimulated() throws Exception {
     boolean isRequested = System.getProperty(SYSTEM_PROPERTY) != null;
     if (!isRequested) {
@@ -33,6 +36,7 @@ class ValidatorPairLabTest {
   }
 
   @Test
+  @Tag(TestLevel.REAL)
   void rejectsAnUnknownOption() throws Exception {
     Result result = LabProgram.run(Map.of(), "validator-pair", "--earthquake");
     assertEquals(64, result.exitCode(), result.output());

@@ -10,6 +10,7 @@ import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.TimeLimitedProgram;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.Address;
 import java.io.File;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a real Java, as the launcher starts it, can run agents. */
+@Tag(TestLevel.REAL)
 class DaemonEnvironmentTest {
   private static final String PARAMETER = "päss";
   private static final String SUCCESS = "exit 0: " + PARAMETER;

@@ -6,17 +6,20 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.executor.process.TimeLimitedProgram.Result;
+import dev.drover.levels.TestLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code .ci/check-agreement} with a stand-in for the comparison with Pacemaker. */
+@Tag(TestLevel.REAL)
 class AgreementCheckTest {
   @TempDir private Path folder;
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.executor.systemd.UnitGuards;
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * order of dpkg or rpm, below a temporary root and with stand-ins for all programs that change the
  * system.
  */
+@Tag(TestLevel.REAL)
 class MaintainerScriptsTest {
   private static final String STAND_INS =
       """

@@ -2,6 +2,7 @@ package dev.drover.policy;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.Decision;
 import dev.drover.policy.ScenarioRun.RecordedDecision;
 import dev.drover.rules.RuleEngine;
@@ -17,12 +18,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that every rule changes the decision of some scenario. Any other rule is untested or
  * useless. The scenarios of recipes count, because some rules only serve rules of operators.
  */
+@Tag(TestLevel.SWEEPS)
 class EveryRuleMattersTest {
   /** The recorded decisions, each with its rules. */
   private static final Map<RecordedDecision, Set<String>> RULES =

@@ -10,6 +10,7 @@ import static dev.drover.rules.source.StageNames.SCORE;
 import static dev.drover.rules.source.StageNames.VERIFY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.TestRuleEngines;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
@@ -37,10 +38,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the annotations of the facts with what the scheduler and the rules do. */
+@Tag(TestLevel.LINT)
 class FactContractTest {
   private static final Path SCHEDULER = Path.of("src/main/java/dev/drover/scheduler");
   private static final Pattern READ = Pattern.compile("\\b([A-Z]\\w+)\\.class\\b");

@@ -2,6 +2,7 @@ package dev.drover.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.NodeAssessment;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * may stop each other endlessly, as in Pacemaker; see {@code
  * docs/reference/pacemaker-compatibility.md}.
  */
+@Tag(TestLevel.SWEEPS)
 class GeneratedScenariosTest {
   private static final int SCENARIOS = Integer.getInteger("drover.scenarios", Sweeps.seedCount(20));
   private static final Scheduler SCHEDULER = ShippedRules.scheduler(ShippedRules.rules());

@@ -1,12 +1,13 @@
 package dev.drover.policy;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.cib.CibText;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.preview.SimulatedDecision;
@@ -19,69 +20,44 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Compares the placement of resources in generated clusters with Pacemaker's simulator, and prints
- * the share of equal lines. Releases of Pacemaker differ from each other, too.
- */
+/** Compares the placement of resources in generated clusters with Pacemaker's simulator. */
+@Tag(TestLevel.REAL)
 class PacemakerAgreementTest {
-  private static final int CLUSTERS = Integer.getInteger("drover.scenarios", 40);
+  private static final int CLUSTERS = 40;
 
-  /** The minimum share of equal lines. A smaller share means an error in Drover. */
-  private static final double MIN_AGREEMENT = 0.8;
+  /** The release in Debian 12. Other releases place some resources differently. */
+  private static final String RELEASE = "Pacemaker 2.1.5";
 
+  private static final Path EXPECTED_DIFFERENCES =
+      Path.of("src/test/resources/dev/drover/policy/pacemaker-differences.txt");
+  private static final Path ACTUAL_DIFFERENCES = Path.of("target/pacemaker-differences.txt");
   private static final String SECTION = "Revised Cluster Status:";
 
   @TempDir private Path temp;
 
-  /** The numbers of equal lines and of all lines in two reports. */
-  private record Agreement(int same, int all) {
-    boolean isWhole() {
-      return same == all;
-    }
-  }
-
   @Test
   void resourcesEndUpWherePacemakerPutsThem() throws Exception {
-    boolean installed = run("crm_simulate", "--version").contains("Pacemaker");
-    if (!installed) {
-      System.out.println("comparing with Pacemaker is skipped: crm_simulate is not installed");
-    }
-    assumeTrue(installed, "crm_simulate is not installed");
+    assumeTrue(
+        run("crm_simulate", "--version").contains(RELEASE),
+        "crm_simulate of " + RELEASE + " is not installed");
     Scheduler scheduler = ShippedRules.scheduler(ShippedRules.rules());
-    int same = 0;
-    int all = 0;
-    int compared = 0;
-    List<Long> different = new ArrayList<>();
+    List<String> differences = new ArrayList<>();
     for (long seed = 1; seed <= CLUSTERS; seed++) {
-      Agreement agreement = compare(seed, scheduler);
-      if (agreement.all() == 0) {
-        continue;
-      }
-      compared++;
-      same += agreement.same();
-      all += agreement.all();
-      if (!agreement.isWhole()) {
-        different.add(seed);
+      for (String difference : findDifferences(seed, scheduler)) {
+        differences.add("seed " + seed + ", " + difference);
       }
     }
-    System.out.println(
-        "agreement with Pacemaker: "
-            + (compared - different.size())
-            + " of "
-            + compared
-            + " generated clusters end up the same, "
-            + same
-            + " of "
-            + all
-            + " lines; different: "
-            + different);
-    assertTrue(same >= MIN_AGREEMENT * all, same + " of " + all);
+
+    Files.write(ACTUAL_DIFFERENCES, differences);
+    assertThat(ACTUAL_DIFFERENCES).hasSameTextualContentAs(EXPECTED_DIFFERENCES);
   }
 
-  private Agreement compare(long seed, Scheduler scheduler) throws Exception {
+  /** Returns the lines that only one of the two final statuses has. */
+  private List<String> findDifferences(long seed, Scheduler scheduler) throws Exception {
     Scenario scenario = GeneratedScenario.of(seed);
     ClusterState cluster = scenario.cluster();
     Path file = temp.resolve(seed + ".xml");
@@ -103,14 +79,18 @@ class PacemakerAgreementTest {
                 file.toString(),
                 "-t",
                 scenario.startTime().toString()));
-    int same = 0;
-    List<String> left = new ArrayList<>(ours);
+    if (theirs.isEmpty()) {
+      return List.of("Pacemaker gives no result");
+    }
+    List<String> differences = new ArrayList<>();
+    List<String> onlyOurs = new ArrayList<>(ours);
     for (String line : theirs) {
-      if (left.remove(line)) {
-        same++;
+      if (!onlyOurs.remove(line)) {
+        differences.add("Pacemaker: " + line);
       }
     }
-    return new Agreement(same, theirs.isEmpty() ? 0 : Math.max(ours.size(), theirs.size()));
+    onlyOurs.forEach(line -> differences.add("Drover: " + line));
+    return differences;
   }
 
   /** Replaces option names, because releases of Pacemaker before 3.0 know only the former ones. */

@@ -3,6 +3,7 @@ package dev.drover.policy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -34,6 +36,7 @@ class RecipesTest {
   }
 
   @Test
+  @Tag(TestLevel.LINT)
   void checksFindNothingSuspicious() throws IOException {
     RuleFolder shipped = RuleFolder.read(ShippedRules.RULES);
     List<RuleFile> files = new ArrayList<>(shipped.files());

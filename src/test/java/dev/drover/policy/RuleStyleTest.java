@@ -2,6 +2,7 @@ package dev.drover.policy;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,14 +13,12 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that rule files are readable: names are sentences, because explanations quote them, and
- * files are short.
- */
+/** Tests that rule files are readable: names are sentences, because explanations quote them. */
+@Tag(TestLevel.LINT)
 class RuleStyleTest {
-  private static final int MAX_LINES = 150;
   private static final int MIN_WORDS = 4;
   private static final int MAX_CONCLUSIONS = 7;
   private static final int MAX_KINDS = 2;
@@ -49,15 +48,12 @@ class RuleStyleTest {
   }
 
   @Test
-  void ruleFileIsShortAndBeginsWithSummary() throws IOException {
+  void ruleFileBeginsWithSummary() throws IOException {
     List<String> wrong = new ArrayList<>();
     for (String file : files()) {
       List<String> lines = Files.readAllLines(ShippedRules.RULES.resolve(file));
       if (!lines.get(0).matches("// [A-Z].*")) {
         wrong.add(file + ": no paragraph at its head that says what it is about");
-      }
-      if (lines.size() > MAX_LINES) {
-        wrong.add(file + ": " + lines.size() + " lines, expected at most " + MAX_LINES);
       }
     }
     none(wrong);

@@ -3,11 +3,14 @@ package dev.drover.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
+import dev.drover.levels.TestLevel;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs scenarios with a policy that holds every running service. */
+@Tag(TestLevel.SWEEPS)
 class UnsafeHoldsTest {
   private static final String POLICY = "src/test/resources/policies/hold-everything";
 

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.log.RatisLogFiles;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * snapshot.
  */
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class InterruptedSnapshotTest {
   /** Enough to reach beyond the snapshot, even after unplanned elections. */
   private static final int UNCOMMITTED_ENTRIES = 30;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.raft.log.DamagedLogException;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
@@ -23,12 +24,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests how a member receives the entries that it missed while it was stopped. */
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class MemberCatchUpTest {
   @TempDir Path root;
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.format.DurableFiles;
+import dev.drover.levels.TestLevel;
 import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendException.UncertainAppendException;
 import dev.drover.raft.log.LogFolder;
@@ -32,6 +33,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -46,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(name = "{0}")
 @MethodSource("engines")
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class RaftContractTest {
   private static final int MODEL_SEEDS = 3;
   private static final int RARE_SNAPSHOTS = 10_000;

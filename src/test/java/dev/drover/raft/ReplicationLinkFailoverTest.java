@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * test can drop all traffic of this link. The member itself listens only at the second one.
  */
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class ReplicationLinkFailoverTest {
   private static final String SECOND = "127.0.1.1";
   private static final String THIRD = "127.0.2.1";

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.raft.AppendException.NotLeaderAppendException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,12 +15,14 @@ import java.util.concurrent.ExecutionException;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests an append that stalls inside Ratis, after the replica has checked its term. */
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class StalledAppendTest {
   private static final String BEFORE_APPEND = "RaftServerImpl.appendTransaction";
   private static final String STALLED_ENTRY = "stalled entry";

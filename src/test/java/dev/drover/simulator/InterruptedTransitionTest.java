@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.TestCibFiles;
+import dev.drover.levels.TestLevel;
 import dev.drover.policy.Sweeps;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.TestScenarioFiles;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.TestFactory;
  * Pacemaker's scheduler tests. {@code -Ddrover.seed=N} draws other events, and {@code
  * -Ddrover.interruptions=N} more of them.
  */
+@Tag(TestLevel.SWEEPS)
 class InterruptedTransitionTest {
   private static final long SEED = Long.getLong("drover.seed", 1);
 

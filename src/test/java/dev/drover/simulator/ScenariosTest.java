@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
+import dev.drover.levels.TestLevel;
 import dev.drover.policy.ScenarioRun;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.FeatureReader;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Tests that all expectations of all scenario files and features hold. */
@@ -36,6 +38,7 @@ class ScenariosTest {
   }
 
   @TestFactory
+  @Tag(TestLevel.SWEEPS)
   Stream<DynamicNode> everyFeatureHolds() throws IOException, InputException {
     List<DynamicNode> features = new ArrayList<>();
     try (Stream<Path> files = Files.list(FEATURE_FOLDER)) {

@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.NodeFlags;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,11 +28,16 @@ import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which package may know which: what docs/architecture.md draws. */
+@Tag(TestLevel.LINT)
 class ArchitectureTest {
-  private static final String HERE = "dev.drover.";
+  private static final JavaClasses CLASSES =
+      new ClassFileImporter()
+          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .importPackages("dev.drover");
 
   /** From the bottom up: a package knows only those before it, and itself. */
   private static final List<String> LAYERS =
@@ -58,25 +64,25 @@ class ArchitectureTest {
 
   /** Whatever decides: the same state, rules and clock value give the same decision. */
   private static final String[] PURE = {
-    HERE + "model..",
-    HERE + "scheduler..",
-    HERE + "controller",
-    HERE + "controller.gate..",
-    HERE + "state..",
-    HERE + "controller.transition..",
-    HERE + "simulator",
-    HERE + "simulator.cluster..",
-    HERE + "simulator.preview..",
-    HERE + "simulator.scenario..",
+    ownPackage("model.."),
+    ownPackage("scheduler.."),
+    ownPackage("controller"),
+    ownPackage("controller.gate.."),
+    ownPackage("state.."),
+    ownPackage("controller.transition.."),
+    ownPackage("simulator"),
+    ownPackage("simulator.cluster.."),
+    ownPackage("simulator.preview.."),
+    ownPackage("simulator.scenario.."),
   };
 
   /** Whatever reads or writes a format. */
   private static final String[] PARSERS = {
-    HERE + "format..",
-    HERE + "protocol",
-    HERE + "simulator.reader..",
-    HERE + "simulator.report..",
-    HERE + "transport.peer..",
+    ownPackage("format.."),
+    ownPackage("protocol"),
+    ownPackage("simulator.reader.."),
+    ownPackage("simulator.report.."),
+    ownPackage("transport.peer.."),
   };
 
   /** The edges that the simulated cluster replaces, and what runs in processes of its own. */
@@ -90,22 +96,27 @@ class ArchitectureTest {
           + "|util\\.Random\\.<init>|security\\.SecureRandom\\.<init>"
           + "|util\\.concurrent\\.(Executors\\.new\\w+|ThreadLocalRandom\\.current))\\(.*";
 
-  private static final JavaClasses CLASSES =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("dev.drover");
+  /** The package {@code policy} has the classes that are generated from the rules. */
+  @Test
+  void everyPackageHasALayer() {
+    String[] known =
+        Stream.concat(LAYERS.stream(), Stream.of("policy"))
+            .map(name -> ownPackage(name + ".."))
+            .toArray(String[]::new);
+    check(classes().should().resideInAnyPackage(known));
+  }
 
   @Test
   void dependenciesPointOneWay() {
     for (int i = 0; i < LAYERS.size() - 1; i++) {
       String[] above =
           LAYERS.subList(i + 1, LAYERS.size()).stream()
-              .map(name -> HERE + name + "..")
+              .map(name -> ownPackage(name + ".."))
               .toArray(String[]::new);
       check(
           noClasses()
               .that()
-              .resideInAPackage(HERE + LAYERS.get(i) + "..")
+              .resideInAPackage(ownPackage(LAYERS.get(i) + ".."))
               .should()
               .dependOnClassesThat()
               .resideInAnyPackage(above));
@@ -118,10 +129,14 @@ class ArchitectureTest {
         noClasses()
             .that()
             .resideInAnyPackage(
-                HERE + "transport..", HERE + "raft..", HERE + "executor..", HERE + "fencing..")
+                ownPackage("transport.."),
+                ownPackage("raft.."),
+                ownPackage("executor.."),
+                ownPackage("fencing.."))
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(HERE + "rules..", HERE + "scheduler..", HERE + "verification..")
+            .resideInAnyPackage(
+                ownPackage("rules.."), ownPackage("scheduler.."), ownPackage("verification.."))
             .because(
                 "deciding and executing are independent; the layers forbid the other direction"));
   }
@@ -155,7 +170,7 @@ class ArchitectureTest {
   void onlyRulesKnowsDrools() {
     check(
         noClasses()
-            .that(not(resideInAnyPackage(HERE + "rules..", HERE + "policy..")))
+            .that(not(resideInAnyPackage(ownPackage("rules.."), ownPackage("policy.."))))
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.drools..", "org.kie..")
@@ -183,7 +198,7 @@ class ArchitectureTest {
             .haveNameNotMatching(".*\\.DecisionReasons")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage(HERE + "format..")
+            .resideInAPackage(ownPackage("format.."))
             .because("it is the same cluster whether it was written as YAML or as a CIB"));
   }
 
@@ -191,7 +206,7 @@ class ArchitectureTest {
   void onlyTheCommandLineKnowsPicocli() {
     check(
         noClasses()
-            .that(not(resideInAPackage(HERE + "cli..")))
+            .that(not(resideInAPackage(ownPackage("cli.."))))
             .should()
             .dependOnClassesThat()
             .resideInAPackage("picocli.."));
@@ -215,13 +230,13 @@ class ArchitectureTest {
         (name, library) ->
             check(
                 noClasses()
-                    .that(not(resideInAPackage(HERE + name + "..")))
+                    .that(not(resideInAPackage(ownPackage(name + ".."))))
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(library)));
     check(
         noClasses()
-            .that(not(resideInAPackage(HERE + "executor..")))
+            .that(not(resideInAPackage(ownPackage("executor.."))))
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(ProcessBuilder.class, Process.class));
@@ -232,18 +247,18 @@ class ArchitectureTest {
     check(
         noClasses()
             .that()
-            .resideInAPackage(HERE + "cli.demo..")
+            .resideInAPackage(ownPackage("cli.demo.."))
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                HERE + "daemon..",
-                HERE + "client..",
-                HERE + "recording..",
-                HERE + "controller..",
-                HERE + "protocol..",
-                HERE + "state..",
-                HERE + "transport",
-                HERE + "raft..")
+                ownPackage("daemon.."),
+                ownPackage("client.."),
+                ownPackage("recording.."),
+                ownPackage("controller.."),
+                ownPackage("protocol.."),
+                ownPackage("state.."),
+                ownPackage("transport"),
+                ownPackage("raft.."))
             .because("it shows what every user can do with the program"));
   }
 
@@ -291,11 +306,11 @@ class ArchitectureTest {
         noClasses()
             .that()
             .resideInAnyPackage(
-                HERE + "daemon..",
-                HERE + "recording..",
-                HERE + "devices..",
-                HERE + "fencing..",
-                HERE + "raft.replica..")
+                ownPackage("daemon.."),
+                ownPackage("recording.."),
+                ownPackage("devices.."),
+                ownPackage("fencing.."),
+                ownPackage("raft.replica.."))
             .and()
             .haveNameNotMatching(REAL_MACHINE)
             .should()
@@ -310,7 +325,8 @@ class ArchitectureTest {
     check(
         noClasses()
             .that()
-            .resideOutsideOfPackages(HERE + "model..", HERE + "state", HERE + "format.cib")
+            .resideOutsideOfPackages(
+                ownPackage("model.."), ownPackage("state"), ownPackage("format.cib"))
             .should()
             .accessTargetWhere(
                 describe(
@@ -326,7 +342,7 @@ class ArchitectureTest {
     check(
         classes()
             .that()
-            .resideInAPackage(HERE + "model.fact..")
+            .resideInAPackage(ownPackage("model.fact.."))
             .and()
             .areTopLevelClasses()
             .and()
@@ -342,7 +358,16 @@ class ArchitectureTest {
             .because("a fact that can change makes a decision depend on the order of rules"));
   }
 
+  /** Fails for a package without classes, because a rename would otherwise disable its rules. */
+  private static String ownPackage(String pattern) {
+    String name = "dev.drover." + pattern;
+    assertThat(CLASSES.stream().anyMatch(resideInAPackage(name)))
+        .as("the package `%s` has classes", name)
+        .isTrue();
+    return name;
+  }
+
   private static void check(ArchRule rule) {
-    rule.allowEmptyShould(true).check(CLASSES);
+    rule.check(CLASSES);
   }
 }

@@ -11,6 +11,7 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,10 +23,12 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rejects a {@code ?:} inside another one, and a loop over a {@code ?:}. */
+@Tag(TestLevel.LINT)
 class ConditionalExpressionTest {
   private static final String NESTED = "nested `?:`: use `if`, or name the inner value";
   private static final String LOOP = "loop over a `?:`: use `if`, or name the collection";

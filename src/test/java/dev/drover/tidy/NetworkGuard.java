@@ -1,12 +1,14 @@
 package dev.drover.tidy;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Permission;
+import java.util.Map;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import org.junit.platform.commons.util.ExceptionUtils;
@@ -36,7 +38,21 @@ public final class NetworkGuard extends SecurityManager implements LauncherSessi
       System.setProperty(
           "java.util.concurrent.ForkJoinPool.common.threadFactory",
           OrdinaryThreads.class.getName());
+      suppressDeprecationWarning();
       System.setSecurityManager(this);
+    }
+  }
+
+  /** Java 17 has no option for this, but it warns only once for each calling class. */
+  @SuppressWarnings("unchecked")
+  private static void suppressDeprecationWarning() {
+    try {
+      Field callers = Class.forName("java.lang.System$CallersHolder").getDeclaredField("callers");
+      if (callers.trySetAccessible()) {
+        ((Map<Class<?>, Boolean>) callers.get(null)).put(NetworkGuard.class, true);
+      }
+    } catch (ReflectiveOperationException otherImplementation) {
+      // The warning is harmless.
     }
   }
 

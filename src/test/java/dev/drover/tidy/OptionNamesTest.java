@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.format.OptionCatalogue;
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,9 +14,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an option means is for the rules to say: Java knows it by name only where it is read. */
+@Tag(TestLevel.LINT)
 class OptionNamesTest {
   private static final Path MAIN = Path.of("src/main/java/dev/drover");
 

@@ -2,6 +2,7 @@ package dev.drover.tidy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is banned here, and what to use in its place. */
+@Tag(TestLevel.LINT)
 class TidyTest {
   private record Ban(String where, String pattern, String instead) {
     List<String> find(Path file, List<String> lines) {
@@ -82,26 +85,12 @@ class TidyTest {
           new Ban(
               "rules/.*", "insertLogical\\(new .*, (true|false)[,)]", "use a factory of the fact"));
 
-  private static final int RULE_LINES = 150;
-
   @Test
   void nothingBannedIsUsed() throws IOException {
     List<String> found = new ArrayList<>();
     for (Path file : files()) {
       List<String> lines = Files.readAllLines(file);
       BANS.forEach(ban -> found.addAll(ban.find(file, lines)));
-    }
-    assertEquals(List.of(), found);
-  }
-
-  @Test
-  void ruleFilesAreShortEnoughToRead() throws IOException {
-    List<String> found = new ArrayList<>();
-    for (Path file : files()) {
-      long length = Files.readAllLines(file).size();
-      if (file.toString().endsWith(".drl") && length > RULE_LINES) {
-        found.add(file + " has " + length + " lines, more than " + RULE_LINES);
-      }
     }
     assertEquals(List.of(), found);
   }

@@ -13,6 +13,7 @@ import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.daemon.rules.RulesTrial;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.format.yaml.ClusterFiles;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.rules.AddedRules;
@@ -29,8 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(TestLevel.REAL)
 class RulesTrialProcessTest {
   private static final int HARMFUL = 3;
   private static final int MAX_NICENESS = 19;

@@ -17,6 +17,7 @@ import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
@@ -33,6 +34,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * -Ddrover.outputs}, the results are kept there, for example for {@code xmllint}.
  */
 @EnabledIfSystemProperty(named = "drover.inputs", matches = ".+")
+@Tag(TestLevel.SLOW)
 class CibEditCasesTest extends FileCommandTestBase {
   private static final Pattern EPOCH = Pattern.compile("(?<=\\sepoch=\")\\d+");
   private static final String PAIR = "\\s*<nvpair [^>]*name=\"batch-limit\"[^>]*/>";

@@ -7,6 +7,7 @@ import dev.drover.cli.Drover;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileWriter;
 import java.io.PrintWriter;
@@ -14,12 +15,14 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Waits for the readiness of real daemons, and is warned before a service goes down. */
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class LiveReadinessTest {
   private static final String AGENT =
       """

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.cli.Drover;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileWriter;
 import java.io.PrintWriter;
@@ -14,12 +15,14 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Moves the promoted role of a clone in a running cluster. */
 @ResourceLock(TestCluster.SECOND_LOCK)
+@Tag(TestLevel.REAL)
 class LiveSwitchoverTest {
   /** Keeps the exit code of the monitor in a file. */
   private static final String AGENT =

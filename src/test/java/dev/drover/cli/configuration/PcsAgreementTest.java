@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.format.yaml.OperationReader;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
@@ -16,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the resources that {@code create} adds with those of the installed {@code pcs}. */
+@Tag(TestLevel.REAL)
 class PcsAgreementTest extends FileCommandTestBase {
   private static final String PCS = "/usr/sbin/pcs";
   private static final String CIBADMIN = "/usr/sbin/cibadmin";

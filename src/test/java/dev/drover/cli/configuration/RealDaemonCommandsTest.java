@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.cli.Drover;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileWriter;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Tests what a simulated daemon cannot show: TLS, and commands in a process of their own. */
 @ResourceLock(TestCluster.SECOND_LOCK)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(TestLevel.REAL)
 class RealDaemonCommandsTest {
   /** Only ends a test that hangs. On a busy machine, a new process can need minutes. */
   private static final Duration LIMIT = Duration.ofMinutes(10);

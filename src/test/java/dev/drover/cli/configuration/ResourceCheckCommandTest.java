@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
 import dev.drover.daemon.TestCluster;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileWriter;
@@ -14,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tries health checks in a running cluster, by a command and before a change. */
 @ResourceLock(TestCluster.LOCK)
+@Tag(TestLevel.REAL)
 class ResourceCheckCommandTest {
   private static final String CONFIGURATION =
       """

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.cli.Drover;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.daemon.TestCluster;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.http.HttpServer.Request;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerRole;
@@ -24,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Sends requests to consoles with each role, whose cluster does not run. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(TestLevel.REAL)
 class ConsoleTest {
   /** Every route, with the lowest role that may use it. */
   private static final String ROUTES =

@@ -4,17 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
 import dev.drover.cli.console.ConsolePage;
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Uses the console of the demo in Chromium. Each daemon is a process of its own. */
 @Isolated
+@Tag(TestLevel.REAL)
 class ConsoleIT {
   private static final String MARKUP = "<img src=x onerror=alert(1)>";
 

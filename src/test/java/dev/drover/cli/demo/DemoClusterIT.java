@@ -3,11 +3,13 @@ package dev.drover.cli.demo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * test runs meanwhile.
  */
 @Isolated
+@Tag(TestLevel.REAL)
 class DemoClusterIT {
   private static final String PROMPT = "demo> ";
 

@@ -8,6 +8,7 @@ import dev.drover.client.ClusterAccess;
 import dev.drover.client.CommandClient;
 import dev.drover.client.RecordingClient;
 import dev.drover.daemon.TestCluster;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
@@ -17,6 +18,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what {@code drover cluster node} tells the operator. */
 @ResourceLock(TestCluster.SECOND_LOCK)
+@Tag(TestLevel.REAL)
 class ClusterNodeCommandTest extends ClusterCommandTestBase {
   private static final String CONFIGURATION =
       """

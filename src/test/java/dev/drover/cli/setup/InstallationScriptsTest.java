@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.drover.daemon.TestScripts;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.executor.process.TimeLimitedProgram.Result;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,12 +16,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands of {@code --install} with a temporary directory in place of {@code /etc}. */
+@Tag(TestLevel.REAL)
 class InstallationScriptsTest {
   private static final String SITE = "cluster: shop\nnode: bob\n";
   private static final String FORMER_SITE = "cluster: shop\nnode: old\n";

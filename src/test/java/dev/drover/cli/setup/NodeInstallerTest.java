@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.drover.executor.process.TimeLimitedProgram.Result;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
@@ -13,9 +14,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code drover cluster init --install} without other machines. */
+@Tag(TestLevel.REAL)
 class NodeInstallerTest {
   private static final String COPY_HERE = "cp -rp shop/alice /etc/drover.new";
   private static final String COPY_THERE = "scp -rpq shop/bob root@[fd00::2]:/etc/drover.new";

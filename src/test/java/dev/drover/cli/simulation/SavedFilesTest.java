@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,6 +53,7 @@ class SavedFilesTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag(TestLevel.SWEEPS)
   void filesMeanTheSameHoweverTheyAreSaved(SavingWay way) throws IOException, InputException {
     List<Path> files = shippedFiles();
     for (Path file : files) {

@@ -3,13 +3,16 @@ package dev.drover.cli.training;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.levels.TestLevel;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An installation ignores a failed training, so only these tests notice one. */
+@Tag(TestLevel.REAL)
 class TrainingTest {
 
   @TempDir private Path folder;

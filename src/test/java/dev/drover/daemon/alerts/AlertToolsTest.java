@@ -9,6 +9,7 @@ import dev.drover.daemon.core.StartTimeCheck;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.ClusterState;
 import dev.drover.state.StatusDraft;
 import dev.drover.waiting.Waiting;
@@ -20,10 +21,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs alert agents that call the cluster's tools. As the superuser, it runs them unprivileged. */
+@Tag(TestLevel.REAL)
 class AlertToolsTest {
   private static final Path SMTP_AGENT =
       Path.of("/usr/share/pacemaker/alerts/alert_smtp.sh.sample");

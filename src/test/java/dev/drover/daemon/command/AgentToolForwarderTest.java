@@ -11,6 +11,7 @@ import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.TestContexts;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.format.DaemonThreads;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -26,10 +27,12 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Forwards tool requests while no member leads, and after a response was lost. */
+@Tag(TestLevel.REAL)
 class AgentToolForwarderTest {
   @TempDir Path folder;
   private final List<Map<String, String>> sentRequests = new CopyOnWriteArrayList<>();

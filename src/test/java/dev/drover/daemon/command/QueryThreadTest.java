@@ -9,6 +9,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.TestContexts;
 import dev.drover.format.DaemonThreads;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.transport.peer.PeerRole;
 import java.io.PrintWriter;
@@ -16,10 +17,12 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what a client receives if its command fails after a query. */
+@Tag(TestLevel.REAL)
 class QueryThreadTest {
   @Test
   void answersIfTheRestOfACommandFails(@TempDir Path folder) throws Exception {

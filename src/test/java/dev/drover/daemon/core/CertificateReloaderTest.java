@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.TestCluster;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.tls.TlsCredentials;
@@ -19,10 +20,12 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Renews the certificate of one of two running members. */
+@Tag(TestLevel.REAL)
 class CertificateReloaderTest {
   @TempDir Path folder;
 

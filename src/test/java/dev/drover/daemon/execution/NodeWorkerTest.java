@@ -22,6 +22,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.UnitWatch;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
@@ -50,10 +51,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests when a node may shut down, and how it answers outdated operations. */
+@Tag(TestLevel.REAL)
 class NodeWorkerTest {
   private static final LeaderToken LEADER = new LeaderToken(1, 5, 3);
 

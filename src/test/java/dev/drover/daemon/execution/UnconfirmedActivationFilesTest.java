@@ -6,6 +6,7 @@ import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.transport.peer.PeerRole;
@@ -20,9 +21,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(TestLevel.REAL)
 class UnconfirmedActivationFilesTest {
   private static final OperationAssignment PROMOTION = NodeWorkerTest.operation(Task.PROMOTE);
 

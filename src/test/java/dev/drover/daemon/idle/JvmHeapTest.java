@@ -5,13 +5,16 @@ import static org.awaitility.Awaitility.await;
 
 import dev.drover.cli.common.JavaProgram;
 import dev.drover.executor.process.TimeLimitedProgram;
+import dev.drover.levels.TestLevel;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(TestLevel.REAL)
 class JvmHeapTest {
 
   /** Lets the heap grow, waits until it has shrunk, and prints the number of full collections. */

@@ -7,6 +7,7 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.PauseDetector;
 import dev.drover.format.DaemonThreads;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.config.Configuration;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
@@ -20,10 +21,12 @@ import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how long an ended daemon may take to return. */
+@Tag(TestLevel.REAL)
 class FailureDetectorTest {
   private static final Duration RESTART = Duration.ofSeconds(2);
   private static final PeerIdentity PEER = new PeerIdentity("ring", PeerRole.MEMBER, "b");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.cli.demo.FreePorts;
 import dev.drover.executor.process.TimeLimitedProgram;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.http.HttpServer;
 import dev.drover.transport.http.HttpServer.Response;
 import dev.drover.waiting.Waiting;
@@ -31,12 +32,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the alerts and the dashboard in {@code packaging/} with Prometheus' own programs. */
+@Tag(TestLevel.REAL)
 class MonitoringFilesTest {
   private static final Pattern METRIC = Pattern.compile("\\b(?:drover|ha_cluster)_[a-z_]+");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -23,6 +23,7 @@ import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.executor.UnitWatch;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.protocol.FencingAssignment;
@@ -44,10 +45,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stops resources on node b while node a is being fenced. */
+@Tag(TestLevel.REAL)
 class SurvivorControllerTest {
   private static final TransitionPlanner PLANNER =
       SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls;

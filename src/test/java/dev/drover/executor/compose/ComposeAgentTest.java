@@ -11,6 +11,7 @@ import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.compose.FakeDocker.Compose;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.TaskName;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the agent with a script instead of docker. */
+@Tag(TestLevel.REAL)
 class ComposeAgentTest {
   private static final String HEALTHY_WEB = describeContainer("web", "running", "healthy");
   private static final String RUNNING_DB = describeContainer("db", "running", "");

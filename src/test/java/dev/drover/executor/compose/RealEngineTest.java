@@ -10,6 +10,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.TimeLimitedProgram;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.TaskName;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * starts an engine of its own, and names the folder with its programs in {@link #PROGRAMS}.
  */
 @EnabledIfEnvironmentVariable(named = RealEngineTest.PROGRAMS, matches = ".+")
+@Tag(TestLevel.CONTAINERS)
 class RealEngineTest {
   static final String PROGRAMS = "DROVER_TEST_ENGINE";
 

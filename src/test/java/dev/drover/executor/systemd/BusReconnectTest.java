@@ -5,15 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.process.TestPrograms;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.OperationResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a bus that is missing, restarts, or has no systemd. */
+@Tag(TestLevel.REAL)
 class BusReconnectTest {
   private static final Duration NO_TIMEOUT = Duration.ZERO;
 

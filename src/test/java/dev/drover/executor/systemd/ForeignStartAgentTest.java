@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.process.TestPrograms;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.AgentId;
 import dev.drover.model.task.Task;
 import java.nio.file.Files;
@@ -17,12 +18,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the watch for stopped units and the permits of starts, over a real bus. */
+@Tag(TestLevel.REAL)
 class ForeignStartAgentTest {
   @TempDir Path folder;
 

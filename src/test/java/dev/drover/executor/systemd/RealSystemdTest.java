@@ -5,35 +5,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.process.TestPrograms;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.OperationResult;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Tests this machine's systemd, or another one with {@code -Ddrover.systemd.bus=unix:path=…}.
- * Starts and stops a unit only with {@code -Ddrover.systemd.unit=NAME}.
- */
+/** Tests the basic operations with a real systemd. */
+@Tag(TestLevel.SYSTEMD)
 class RealSystemdTest {
+  @RegisterExtension static final LoneSystemd SYSTEMD = new LoneSystemd();
+
   private SystemdAgent agent;
 
   @BeforeEach
-  void connect() throws IOException {
-    String bus = System.getProperty("drover.systemd.bus", "");
-    if (bus.isEmpty()) {
-      String initProgram = Files.readString(Path.of("/proc/1/comm")).strip();
-      Assumptions.assumeTrue(
-          initProgram.equals("systemd"),
-          "skipped: process 1 is `" + initProgram + "`, not systemd");
-      bus = SystemdAgent.SYSTEM_BUS;
-    }
-    agent = new SystemdAgent(bus, SystemdAgent.DEFAULT_RECONNECT_TIMEOUT, null);
+  void connect() {
+    agent = new SystemdAgent(SYSTEMD.busAddress(), SystemdAgent.DEFAULT_RECONNECT_TIMEOUT, null);
   }
 
   @AfterEach
@@ -55,10 +48,16 @@ class RealSystemdTest {
   }
 
   @Test
-  void startsAndStopsUnit() {
-    String unit = System.getProperty("drover.systemd.unit", "");
-    Assumptions.assumeTrue(
-        !unit.isEmpty(), "skipped: no unit was given with `-Ddrover.systemd.unit=NAME`");
+  void startsAndStopsUnit() throws IOException {
+    String unit = "sleeper";
+    Files.writeString(
+        SYSTEMD.runDirectory().resolve("systemd/system/" + unit + ".service"),
+        """
+        [Unit]
+        DefaultDependencies=no
+        [Service]
+        ExecStart=sleep 999
+        """);
     for (int i = 0; i < 5; i++) {
       for (String task : new String[] {"stop", "start"}) {
         AgentResult result = runTask(unit, task);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.executor.systemd.SystemdService.UnitProcess;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.status.OperationResult;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.freedesktop.dbus.types.Variant;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests which evidence and waivers let a stop succeed. {@link UnitStopLabTest} shows that a real
  * systemd and real engines report these states.
  */
+@Tag(TestLevel.REAL)
 class StopEvidenceTest {
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
   private static final long STARTED_AT_SECONDS = 1000;

@@ -8,6 +8,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.executor.systemd.SystemdService.UnitProcess;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.status.OperationResult;
@@ -23,6 +24,7 @@ import org.freedesktop.dbus.types.UInt32;
 import org.freedesktop.dbus.types.Variant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the requests to systemd and the handling of its responses, over a real bus. */
+@Tag(TestLevel.REAL)
 class SystemdAgentTest {
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(300);
 

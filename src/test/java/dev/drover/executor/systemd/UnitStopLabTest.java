@@ -1,11 +1,9 @@
 package dev.drover.executor.systemd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.executor.AgentResult;
@@ -13,6 +11,7 @@ import dev.drover.executor.LsbAgent;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.status.OperationResult;
 import java.io.IOException;
@@ -27,27 +26,27 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Stops many kinds of unit under a real systemd in namespaces of its own. Needs root and {@code
- * -Ddrover.lab}.
+ * Stops many kinds of unit under a real systemd in namespaces of its own. Needs root.
  *
  * <p>A file stands for a service outside the unit, which {@code UP} creates and {@code DOWN}
  * removes. {@code NEEDED} is a directory that exists only after the step {@code need}.
  */
-@EnabledIfSystemProperty(named = "drover.lab", matches = ".*")
+@Tag(TestLevel.SYSTEMD)
 class UnitStopLabTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
   private static final Duration PATIENT_TIMEOUT = Duration.ofSeconds(20);
 
-  private static Process systemd;
-  private static String pid;
+  @RegisterExtension static final LoneSystemd SYSTEMD = new LoneSystemd();
+
   private static Path run;
   private static SystemdAgent agent;
   private static int units;
@@ -58,16 +57,13 @@ class UnitStopLabTest {
   private List<StopWaiver> waivers = List.of();
 
   @BeforeAll
-  static void startSystemd() throws IOException {
-    systemd = new ProcessBuilder("src/test/lab/bin/lone-systemd").start();
-    pid = systemd.inputReader(UTF_8).readLine();
-    assumeFalse(pid.startsWith("skipped"), pid);
-    run = Path.of("/proc", pid, "root/run");
+  static void connect() throws IOException {
+    run = SYSTEMD.runDirectory();
     Files.createDirectory(run.resolve("fake"));
     Files.createSymbolicLink(run.resolve("fake/docker"), Path.of("/usr/bin/env"));
     agent =
         new SystemdAgent(
-            "unix:path=" + run.resolve("dbus/system_bus_socket"),
+            SYSTEMD.busAddress(),
             SystemdAgent.DEFAULT_RECONNECT_TIMEOUT,
             run.resolve("systemd/system"));
     // The first call loads classes and connects, which must not use up the timeout of a test.
@@ -77,12 +73,10 @@ class UnitStopLabTest {
   }
 
   @AfterAll
-  static void stopSystemd() throws Exception {
+  static void disconnect() {
     if (agent != null) {
       agent.close();
     }
-    systemd.getOutputStream().close();
-    assertTrue(systemd.waitFor(30, TimeUnit.SECONDS));
   }
 
   @BeforeEach
@@ -317,7 +311,7 @@ class UnitStopLabTest {
     systemctl("daemon-reload");
     TestPrograms.writeExecutable(
         folder.resolve(unit),
-        "#!/bin/sh\nexec nsenter -t %s -m -p /etc/init.d/%s $1\n".formatted(pid, unit));
+        "#!/bin/sh\nexec nsenter -t %s -m -p /etc/init.d/%s $1\n".formatted(SYSTEMD.pid(), unit));
     try (LocalProgramRunner programs = new LocalProgramRunner(TestPrograms.LIMITS)) {
       testedAgent = new LsbAgent(folder, programs, agent);
       assertEquals(7, runTask("monitor").exitCode());
@@ -710,7 +704,7 @@ class UnitStopLabTest {
   }
 
   private static void runInside(String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of("nsenter", "-t", pid, "--all"));
+    List<String> command = new ArrayList<>(List.of("nsenter", "-t", SYSTEMD.pid(), "--all"));
     command.addAll(List.of(arguments));
     assertEquals(0, new ProcessBuilder(command).inheritIO().start().waitFor());
   }

@@ -8,14 +8,17 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
+import dev.drover.levels.TestLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the installed {@code fence_ipmilan} with a script instead of {@code ipmitool}. */
+@Tag(TestLevel.REAL)
 class IpmiFenceAgentTest {
   /** The machine is off from the fourth query on. The agent sends one query per second. */
   private static final String SLOW_DEVICE =

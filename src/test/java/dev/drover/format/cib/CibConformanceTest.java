@@ -4,13 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.format.InputException;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.ClusterState;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Reads and writes each of Pacemaker's scheduler cases. */
+@Tag(TestLevel.SWEEPS)
 class CibConformanceTest {
 
   @TestFactory

@@ -7,6 +7,7 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.cib.TestCibFiles;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import javax.xml.xpath.XPathFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -154,6 +156,7 @@ class MonitoringStatusXmlTest {
 
   /** Writes the status of CIBs to {@code -Ddrover.outputs}, for a comparison with crm_mon. */
   @Test
+  @Tag(TestLevel.SLOW)
   void writesTheStatusOfOtherCibs() throws Exception {
     String inputs = System.getProperty("drover.inputs");
     String outputs = System.getProperty("drover.outputs");

@@ -12,6 +12,7 @@ import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.status.MinimalStatusClient;
 import dev.drover.client.CommandClient;
 import dev.drover.daemon.TestCluster;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
 import dev.drover.protocol.socket.CommandSocket.EncodedResponse;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +50,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Sends commands to a running member through its socket. */
 @ResourceLock(TestCluster.SECOND_LOCK)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(TestLevel.REAL)
 class CommandSocketTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -2,6 +2,7 @@ package dev.drover.rules.compiler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.rules.RuleFolderWriter;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder;
@@ -10,6 +11,7 @@ import dev.drover.rules.upgrade.FirstReleaseCopy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +21,7 @@ class SuspiciousRuleFinderTest {
   private static final SuspiciousRuleFinder FINDER = SuspiciousRuleFinder.of(SHIPPED);
 
   @Test
+  @Tag(TestLevel.LINT)
   void shippedRulesAreNotSuspicious() {
     // Unchanged files would not be checked.
     List<RuleFile> changedFiles =

@@ -3,6 +3,7 @@ package dev.drover.rules.differential;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.model.sample.Item;
 import dev.drover.model.sample.Matched;
 import dev.drover.rules.RuleEngine;
@@ -26,6 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares the matches of generated rules with those that plain Java finds. {@code
  * -Ddrover.seeds=N} runs more seeds, beginning with {@code -Ddrover.seed}.
  */
+@Tag(TestLevel.SWEEPS)
 class ConditionDifferentialTest {
   private static final int RULES = 100;
   private static final int MAX_REJECTED = 5;

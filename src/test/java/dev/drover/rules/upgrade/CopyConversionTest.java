@@ -3,6 +3,7 @@ package dev.drover.rules.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.rules.compiler.CurrentFactNames;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
@@ -18,9 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A whole copy becomes a policy with exactly the user's edits. */
+@Tag(TestLevel.SWEEPS)
 class CopyConversionTest {
   private static final RuleFolder BUILT_IN = BuiltInRules.read();
   private static final String STICKY = "An instance of a clone is a little sticky";

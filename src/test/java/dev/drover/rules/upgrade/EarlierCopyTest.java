@@ -3,6 +3,7 @@ package dev.drover.rules.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
+import dev.drover.levels.TestLevel;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.EarlierCopy;
 import dev.drover.rules.source.PolicyManifest.Entry;
@@ -21,12 +22,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A whole copy of an earlier release gets the rules that today's scheduler needs. */
+@Tag(TestLevel.SWEEPS)
 class EarlierCopyTest {
   private static final RuleFolder BUILT_IN = BuiltInRules.read();
   private static final String RETIRED = "In maintenance, recurring operations are cancelled";

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.format.cib.ConformanceCases;
 import dev.drover.format.cib.TestCibFiles;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.ClusterState;
@@ -17,9 +18,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Expands all constraints of Pacemaker's scheduler cases. */
+@Tag(TestLevel.SWEEPS)
 class ConstraintConformanceTest {
   @TestFactory
   Stream<DynamicTest> expandsEveryCase() throws IOException {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
@@ -25,12 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests in the scenarios that explanations are true: without a part of the cluster state that an
  * explanation cites, the decision is another one.
  */
+@Tag(TestLevel.SWEEPS)
 class CitedFactsTest {
   private final Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
 

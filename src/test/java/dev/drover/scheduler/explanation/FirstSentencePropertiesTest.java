@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.NodeAssessment;
@@ -25,12 +26,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests that the first sentence about any resource or node is short, and argues in no circle. */
 class FirstSentencePropertiesTest {
   @Test
+  @Tag(TestLevel.SWEEPS)
   void holdAfterEachStepOfTheShippedScenarios() {
     List<String> violations =
         ScenarioRun.all().parallelStream()
@@ -45,6 +48,7 @@ class FirstSentencePropertiesTest {
 
   @Test
   @EnabledIfSystemProperty(named = "drover.inputs", matches = ".+")
+  @Tag(TestLevel.SLOW)
   void holdForOtherCibs() throws IOException, InputException {
     Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
     List<String> violations = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.drover.scheduler.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.levels.TestLevel;
 import dev.drover.scheduler.judge.Finding.Kind;
 import dev.drover.scheduler.judge.Trial.Variant;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -39,6 +41,7 @@ class GeneratedClustersTest {
           33736);
 
   @TestFactory
+  @Tag(TestLevel.SWEEPS)
   Stream<DynamicTest> theJudgeFindsNothing() {
     Function<Cluster, SimulatedCluster> drover = DroverCluster.withRules(Path.of("rules"));
     Tally tally = new Tally();
@@ -46,7 +49,18 @@ class GeneratedClustersTest {
       boolean isRepeated = seed % REPEAT_INTERVAL == 0;
       tally.run(seed, drover, isRepeated ? EnumSet.allOf(Variant.class) : Set.of(Variant.PLAIN));
     }
+    return expectNoFindings(tally);
+  }
+
+  @TestFactory
+  Stream<DynamicTest> seedsThatOnceFailedPass() {
+    Function<Cluster, SimulatedCluster> drover = DroverCluster.withRules(Path.of("rules"));
+    Tally tally = new Tally();
     SEEDS_THAT_ONCE_FAILED.forEach(seed -> tally.run(seed, drover, Set.of(Variant.PLAIN)));
+    return expectNoFindings(tally);
+  }
+
+  private static Stream<DynamicTest> expectNoFindings(Tally tally) {
     return Stream.of(Kind.values())
         .map(
             kind ->

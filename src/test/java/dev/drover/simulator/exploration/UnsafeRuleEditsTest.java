@@ -6,6 +6,7 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFiles;
+import dev.drover.levels.TestLevel;
 import dev.drover.rules.ShippedRules;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the test runs only with {@code -Ddrover.edits=REGEX}, which selects edits.
  */
 @EnabledIfSystemProperty(named = "drover.edits", matches = ".+")
+@Tag(TestLevel.SLOW)
 class UnsafeRuleEditsTest {
   private static final String PAIR = "scenarios/validator-pair/cluster.yaml";
   private static final String REDIS = "scenarios/redis/cluster.yaml";

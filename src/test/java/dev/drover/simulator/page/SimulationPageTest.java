@@ -10,6 +10,7 @@ import dev.drover.cli.Drover;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.policy.Sweeps;
@@ -30,10 +31,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the page of {@code drover simulate --output-as=html}, also in a browser. */
+@Tag(TestLevel.REAL)
 class SimulationPageTest {
   private static final String FAILOVER = "scenarios/validator-pair/active-node-loses-power.yaml";
 

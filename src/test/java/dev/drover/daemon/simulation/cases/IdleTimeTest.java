@@ -6,17 +6,20 @@ import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.ClusterState;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what daemons do while the cluster is quiet: they warm up, and return memory. */
+@Tag(TestLevel.SWEEPS)
 class IdleTimeTest {
 
   private static final String OWN_FILE = "3-score/own.drl";

@@ -10,6 +10,7 @@ import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Story;
 import dev.drover.daemon.simulation.StoryGenerator;
 import dev.drover.executor.process.TimeLimitedProgram;
+import dev.drover.levels.TestLevel;
 import dev.drover.policy.Sweeps;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -49,7 +51,7 @@ class SimulationTest {
     return LongStream.rangeClosed(1, Sweeps.seedCount(SEED_COUNT));
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(name = "{0}")
   @MethodSource("stories")
   void storyKeepsAllGuarantees(Path file) throws IOException {
     Story story = Story.parse(Files.readString(file));
@@ -132,6 +134,7 @@ class SimulationTest {
 
   /** The order of hashed enums and of {@code Set.copyOf} differs between processes. */
   @Test
+  @Tag(TestLevel.REAL)
   void anotherProcessHasTheSameTrace() throws Exception {
     int seeds = Sweeps.seedCount(3);
     List<String> arguments = List.of("--from=1", "--seeds=" + seeds, "--threads=1", "--digest");

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.daemon.simulation.Story;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +43,7 @@ class SwitchOutageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {WITHOUT_REACH, WITH_REACH})
+  @Tag(TestLevel.SWEEPS)
   void nobodyIsFencedAfterAnOutageOfAnyLength(String features) {
     for (int seconds : List.of(3, 5, 10, 14, 15, 16, 17, 19, 21, 23, 30, 37, 45, 47, 60, 200)) {
       assertThat(play(seconds, features, outage(60, seconds))).as("%d s", seconds).isEmpty();
@@ -50,6 +53,7 @@ class SwitchOutageTest {
   /** The devices may answer in a gap that is too short for the members to connect. */
   @ParameterizedTest
   @ValueSource(strings = {WITHOUT_REACH, WITH_REACH})
+  @Tag(TestLevel.SWEEPS)
   void activeMachineSurvivesASecondOutage(String features) {
     int seed = 0;
     for (double gap : List.of(0.5, 1.0, 2.0)) {
@@ -88,6 +92,7 @@ class SwitchOutageTest {
 
   /** Its disk works again at 50 s. It then restarts its daemon, and regains its vote. */
   @Test
+  @Tag(TestLevel.SWEEPS)
   void activeMachineWithoutAVoteSurvivesAShortSplit() {
     int seed = 0;
     for (int at : List.of(45, 51, 55, 58, 60, 62)) {

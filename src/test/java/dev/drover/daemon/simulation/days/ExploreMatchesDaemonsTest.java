@@ -9,6 +9,7 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
 import dev.drover.policy.Sweeps;
@@ -32,6 +33,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -46,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Ddrover.trace} prints the logs of the daemons.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag(TestLevel.SWEEPS)
 class ExploreMatchesDaemonsTest {
   private static final Consumer<String> TRACE =
       Boolean.getBoolean("drover.trace") ? System.out::println : line -> {};

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Story;
 import dev.drover.daemon.simulation.Violation.Guarantee;
+import dev.drover.levels.TestLevel;
 import dev.drover.policy.Sweeps;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -36,6 +38,7 @@ class OrdinaryDaysTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag(TestLevel.SWEEPS)
   void serviceNeverRunsTwiceIsLeftAloneAndRecovers(ShippedCluster cluster) {
     StringWriter output = new StringWriter();
 
