@@ -170,4 +170,35 @@ class AgentCallParametersTest {
     assertNotEquals(monitor.number(), fixture.lastAssignment("monitor web a").number());
     assertFalse(fixture.controller.isBusy());
   }
+
+  @Test
+  void notificationListsInstancesByRoleAndTask() throws Exception {
+    ControllerFixture fixture = startedCluster();
+    ClusterState disabled =
+        cluster(CLUSTER.replace("notify: true", "notify: true, target-role: Stopped"));
+    fixture.controller.configurationChanged(disabled.configuration(), ControllerFixture.NOW);
+    Map<String, String> meta = fixture.lastAssignment("notify replica b").call().meta();
+    Map.of(
+            "active_resource",
+            "replica:0 replica:1",
+            "inactive_resource",
+            " ",
+            "promoted_uname",
+            "a",
+            "master_uname",
+            "a",
+            "unpromoted_uname",
+            "b",
+            "slave_uname",
+            "b",
+            "demote_uname",
+            "a",
+            "stop_uname",
+            "a b",
+            "start_uname",
+            " ",
+            "all_uname",
+            "a b")
+        .forEach((name, value) -> assertEquals(value, meta.get("notify_" + name), name));
+  }
 }

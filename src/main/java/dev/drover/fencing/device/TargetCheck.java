@@ -7,23 +7,23 @@ import dev.drover.executor.process.TaskTimer;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Checks which fencing device can fence which node. */
 public final class TargetCheck {
-  private static final Pattern SEPARATOR = Pattern.compile("[\\s,;]+");
+  /** A field in an answer to {@code list}. The name of a virtual machine may contain spaces. */
+  private static final Pattern FIELD = Pattern.compile("[^,;\\n]+");
 
-  /** Some agents also print the power status. */
-  private static final Set<String> POWER_STATES = Set.of("on", "off", "ON", "OFF", "On", "Off");
+  private static final Pattern WORD = Pattern.compile("[^,;\\s]+");
 
   /** More names than a cluster has nodes. Further names are ignored. */
   private static final int MAX_NAMES = 10_000;
@@ -175,17 +175,19 @@ public final class TargetCheck {
     return CompletableFuture.completedFuture(new CheckResult(canFence, reason));
   }
 
-  /** Returns the names, which are compared without regard to case. */
-  static Set<String> parseNodeNames(String output) {
+  /**
+   * Returns the names in an answer to {@code list}. Most agents print {@code PLUG,ALIAS}, with a
+   * configurable separator, and {@code fence_virt} prints columns. The position of the node's name
+   * differs between agents, so every word and every field counts.
+   */
+  private static Set<String> parseNodeNames(String answer) {
     Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    // Some agents print complaints about unknown parameters to standard output.
-    output
-        .lines()
-        .filter(line -> !line.contains("invalid") && !line.contains("variable"))
-        .flatMap(line -> Arrays.stream(SEPARATOR.split(line)))
-        .filter(name -> !name.isEmpty() && !POWER_STATES.contains(name))
-        .limit(MAX_NAMES)
-        .forEach(names::add);
-    return Collections.unmodifiableSet(names);
+    for (Pattern form : List.of(WORD, FIELD)) {
+      Matcher found = form.matcher(answer);
+      while (names.size() < MAX_NAMES && found.find()) {
+        names.add(found.group().strip());
+      }
+    }
+    return names;
   }
 }

@@ -35,7 +35,7 @@ final class NodeSection {
     Map<String, StringBuilder> namesByTitle = new LinkedHashMap<>();
     GROUP_TITLES.forEach(title -> namesByTitle.put(title, new StringBuilder()));
     for (NodeAssessment node : nodes) {
-      if (needsOwnLine(node)) {
+      if (needsOwnLine(queries, node)) {
         out.addItem(
             kindPrefix(node)
                 + "Node "
@@ -60,13 +60,9 @@ final class NodeSection {
     out.closeList();
   }
 
-  /** Returns whether a node gets its own line. */
-  private static boolean needsOwnLine(NodeAssessment node) {
-    return node.uncleanReason() != null
-        || node.pending()
-        || (node.standbyOnFail() && node.online())
-        || node.standby()
-        || node.maintenance()
+  /** Returns whether there is more to say about a node than that it is online or offline. */
+  private static boolean needsOwnLine(AssessmentQueries queries, NodeAssessment node) {
+    return NodeDisplayState.of(queries, node) != NodeDisplayState.ORDINARY
         || !healthText(node).isEmpty();
   }
 
@@ -77,30 +73,9 @@ final class NodeSection {
     return node.kind() == NodeKind.REMOTE ? "Remote" : "Guest";
   }
 
-  /** Describes the state of a node. */
+  /** Returns the state of a node, without its health. */
   static String stateText(AssessmentQueries queries, NodeAssessment node) {
-    if (node.uncleanReason() != null) {
-      if (node.online()) {
-        return "UNCLEAN (online)";
-      }
-      return node.pending() ? "UNCLEAN (pending)" : "UNCLEAN (offline)";
-    }
-    if (node.pending()) {
-      return "pending";
-    }
-    if (node.standbyOnFail() && node.online()) {
-      return "standby (on-fail)";
-    }
-    if (node.standby()) {
-      if (!node.online()) {
-        return "OFFLINE (standby)";
-      }
-      return queries.hasActiveResources(node) ? "standby (with active resources)" : "standby";
-    }
-    if (node.maintenance()) {
-      return node.online() ? "maintenance" : "OFFLINE (maintenance)";
-    }
-    return node.online() ? "online" : AssessmentReport.OFFLINE_STATE;
+    return NodeDisplayState.of(queries, node).textFor(node);
   }
 
   private static String healthText(NodeAssessment node) {

@@ -6,12 +6,10 @@ import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.ResourceAssessment.BundleAssessment;
-import dev.drover.model.status.OcfExitCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the list of resources with their members. */
 final class ResourceSection {
@@ -54,7 +52,7 @@ final class ResourceSection {
   /** Writes a resource and its members. */
   void write(ResourceAssessment resource, BulletList out) {
     switch (resource.kind()) {
-      case PRIMITIVE -> out.addItem(new PrimitiveLine(queries, inherited).format(resource));
+      case PRIMITIVE -> out.addItem(PrimitiveStatus.lineOf(queries, inherited, resource));
       case GROUP -> {
         out.openList(
             "Resource Group: " + resource.id() + attributeText(resource, new ArrayList<>()));
@@ -73,7 +71,10 @@ final class ResourceSection {
         String cloned =
             resource.members().isEmpty() ? "" : " [" + resource.members().get(0).baseName() + "]";
         out.openList("Clone Set: " + resource.id() + cloned + attributeText(resource, attributes));
-        new CloneSection(queries, resource).write(out, forMembersOf(resource));
+        CloneSummary summary = new CloneSummary(queries, resource);
+        ResourceSection instances = forMembersOf(resource);
+        summary.detailedInstances().forEach(instance -> instances.write(instance, out));
+        summary.nodeLists().forEach(out::addItem);
         out.closeList();
       }
       case BUNDLE -> writeBundle(resource, out);
@@ -119,7 +120,7 @@ final class ResourceSection {
             .formatted(set, resource.id(), bundle.image(), unique, management));
     Map<String, ResourceAssessment> parts = new HashMap<>();
     resource.primitives().forEach(part -> parts.put(part.id(), part));
-    PrimitiveLine line = new PrimitiveLine(queries, inherited.forMembersOf(resource));
+    InheritedProperties ofReplicas = inherited.forMembersOf(resource);
     for (BundleAssessment.Replica replica : bundle.replicas()) {
       ResourceAssessment container = parts.get(replica.container());
       ResourceAssessment service =
@@ -130,114 +131,9 @@ final class ResourceSection {
       }
       String name = replica.connection() == null ? replica.container() : replica.connection();
       String shownResources = replica.ip() == null ? name : name + " (" + replica.ip() + ")";
-      out.addItem(line.format(service, shownResources, container.currentNode()));
+      out.addItem(
+          PrimitiveStatus.lineOfReplica(queries, ofReplicas, shownResources, service, container));
     }
     out.closeList();
-  }
-
-  /** Writes the line of one primitive with its agent, state, node and flags. */
-  private static final class PrimitiveLine {
-    private static final String MONITORING = "Monitoring";
-
-    private final AssessmentQueries queries;
-    private final InheritedProperties inherited;
-
-    PrimitiveLine(AssessmentQueries queries, InheritedProperties inherited) {
-      this.queries = queries;
-      this.inherited = inherited;
-    }
-
-    /** Writes a primitive with its own name and node. */
-    String format(ResourceAssessment resource) {
-      String node =
-          resource.currentNode() != null ? resource.currentNode() : resource.pendingNode();
-      return format(
-          resource,
-          inherited.unique() || resource.unique() ? resource.displayName() : resource.baseName(),
-          node);
-    }
-
-    /**
-     * Writes a primitive with another name or node.
-     *
-     * @param shownNode null if there is none
-     */
-    String format(ResourceAssessment resource, String name, @Nullable String shownNode) {
-      String node = shownNode != null ? shownNode : resource.lockedTo();
-      if (resource.activeOn().size() > 1) {
-        node = null;
-      }
-      StringBuilder line =
-          new StringBuilder(name).append("\t(").append(resource.agent()).append("):\t");
-      line.append(resource.removed() ? " ORPHANED" : "").append(' ').append(stateText(resource));
-      if (node != null) {
-        line.append(' ').append(node);
-      }
-      line.append(failedProbeText(resource, node));
-      List<String> flags = flags(resource, node);
-      if (!flags.isEmpty()) {
-        line.append(" (").append(String.join(", ", flags)).append(')');
-      }
-      if (resource.activeOn().size() > 1) {
-        line.append(" [ ").append(String.join(" ", resource.roles().keySet())).append(" ]");
-      }
-      return line.toString();
-    }
-
-    private String stateText(ResourceAssessment resource) {
-      Role role = shownRole(resource);
-      if (resource.failed()) {
-        return role == Role.PROMOTED ? "FAILED Promoted" : "FAILED";
-      }
-      String pending = queries.showsPending() ? resource.pendingOperation() : null;
-      return pending == null || pending.equals(MONITORING) ? role.label() : pending;
-    }
-
-    /** Returns the role to show. In a promotable clone, a started resource is unpromoted. */
-    private Role shownRole(ResourceAssessment resource) {
-      return resource.role() == Role.STARTED && inherited.promotable()
-          ? Role.UNPROMOTED
-          : resource.role();
-    }
-
-    private String failedProbeText(ResourceAssessment resource, @Nullable String node) {
-      if (shownRole(resource) != Role.STOPPED || resource.failures().probes().isEmpty()) {
-        return "";
-      }
-      Integer code =
-          node == null
-              ? resource.failures().probes().values().iterator().next()
-              : resource.failures().probes().get(node);
-      return code == null ? "" : " (" + OcfExitCode.describe(code) + ") ";
-    }
-
-    private List<String> flags(ResourceAssessment resource, @Nullable String node) {
-      List<String> flags = new ArrayList<>();
-      if (queries.isOfflineAndUnclean(node)) {
-        flags.add("UNCLEAN");
-      }
-      if (node != null && node.equals(resource.lockedTo())) {
-        flags.add("LOCKED");
-      }
-      if (queries.showsPending() && MONITORING.equals(resource.pendingOperation())) {
-        flags.add(MONITORING);
-      }
-      if (resource.targetRole() == Role.STOPPED) {
-        flags.add("disabled");
-      } else if (resource.targetRole() == Role.UNPROMOTED && inherited.promotable()) {
-        flags.add("target-role:" + Role.UNPROMOTED.label());
-      }
-      if (resource.blocked()) {
-        flags.add("blocked");
-      } else if (resource.maintenance()) {
-        flags.add("maintenance");
-      } else if (!resource.managed()) {
-        flags.add("unmanaged");
-      }
-      if (resource.failures().ignored()) {
-        flags.add("failure ignored");
-      }
-      return flags;
-    }
   }
 }

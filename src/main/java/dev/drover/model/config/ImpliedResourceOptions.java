@@ -68,7 +68,6 @@ public final class ImpliedResourceOptions {
   public static Map<String, String> forConnection(
       String container, @Nullable String migratable, @Nullable String managed) {
     Map<String, String> options = new LinkedHashMap<>();
-    options.put("internal_rsc", "true");
     options.put("container", container);
     if (migratable != null) {
       options.put("allow-migrate", migratable);

@@ -5,7 +5,6 @@ import dev.drover.model.DateRange;
 import dev.drover.model.DurationParser;
 import dev.drover.model.IsoDateParser;
 import dev.drover.model.TimeZones;
-import dev.drover.model.VersionNumbers;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.config.ConditionExpression.AttributeTest;
 import dev.drover.model.config.ConditionExpression.DateTest;
@@ -14,14 +13,13 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
-import java.time.temporal.TemporalField;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -67,20 +65,9 @@ public final class ConditionEvaluator {
 
   /** Evaluates conditions on the date. */
   private static final class DateConditions {
-    private static final Map<String, TemporalField> DATE_FIELDS = new LinkedHashMap<>();
     private static final Map<String, ChronoUnit> DURATION_UNITS = new LinkedHashMap<>();
 
     static {
-      DATE_FIELDS.put("years", ChronoField.YEAR);
-      DATE_FIELDS.put("months", ChronoField.MONTH_OF_YEAR);
-      DATE_FIELDS.put("monthdays", ChronoField.DAY_OF_MONTH);
-      DATE_FIELDS.put("hours", ChronoField.HOUR_OF_DAY);
-      DATE_FIELDS.put("minutes", ChronoField.MINUTE_OF_HOUR);
-      DATE_FIELDS.put("seconds", ChronoField.SECOND_OF_MINUTE);
-      DATE_FIELDS.put("yeardays", ChronoField.DAY_OF_YEAR);
-      DATE_FIELDS.put("weekyears", IsoFields.WEEK_BASED_YEAR);
-      DATE_FIELDS.put("weeks", IsoFields.WEEK_OF_WEEK_BASED_YEAR);
-      DATE_FIELDS.put("weekdays", ChronoField.DAY_OF_WEEK);
       // Long units are added first, so that a month after January 31 is the end of February.
       DURATION_UNITS.put("years", ChronoUnit.YEARS);
       DURATION_UNITS.put("months", ChronoUnit.MONTHS);
@@ -148,24 +135,32 @@ public final class ConditionEvaluator {
         return false;
       }
       ZonedDateTime now = TimeZones.at(utc.toInstant(), zone);
-      for (Map.Entry<String, TemporalField> field : DATE_FIELDS.entrySet()) {
-        String range = spec.get(field.getKey());
-        if (range != null
-            && !DateRange.parse(range)
-                .map(parsed -> parsed.contains(now.get(field.getValue())))
-                .orElse(false)) {
-          return false;
-        }
-      }
-      return true;
+      return spec.entrySet().stream()
+          .allMatch(part -> matchesPart(now, part.getKey(), part.getValue()));
+    }
+
+    /** Tests one part of a date. Other keys, such as the time zone, exclude no date. */
+    private static boolean matchesPart(ZonedDateTime now, String key, String range) {
+      IntPredicate isInRange =
+          value -> DateRange.parse(range).filter(parsed -> parsed.contains(value)).isPresent();
+      return switch (key) {
+        case "seconds" -> isInRange.test(now.getSecond());
+        case "minutes" -> isInRange.test(now.getMinute());
+        case "hours" -> isInRange.test(now.getHour());
+        case "weekdays" -> isInRange.test(now.getDayOfWeek().getValue());
+        case "monthdays" -> isInRange.test(now.getDayOfMonth());
+        case "yeardays" -> isInRange.test(now.getDayOfYear());
+        case "weeks" -> isInRange.test(now.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR));
+        case "months" -> isInRange.test(now.getMonthValue());
+        case "years" -> isInRange.test(now.getYear());
+        case "weekyears" -> isInRange.test(now.get(IsoFields.WEEK_BASED_YEAR));
+        default -> true;
+      };
     }
   }
 
   /** Evaluates conditions on node attributes. */
   public static final class AttributeConditions {
-    private static final Pattern INTEGER = Pattern.compile("\\s*([+-]?\\d{1,18})");
-    private static final Pattern NUMBER =
-        Pattern.compile("\\s*[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
     private static final Pattern GROUP_REFERENCE = Pattern.compile("%(\\d)");
 
     private AttributeConditions() {}
@@ -175,85 +170,17 @@ public final class ConditionEvaluator {
           context
               .nodeAttributes()
               .get(insertPatternGroups(test.attribute(), context.patternGroups()));
-      boolean testsExistence =
-          test.operation().equals("defined") || test.operation().equals("not_defined");
-      if (testsExistence) {
-        return test.value() == null && (actual != null) == test.operation().equals("defined");
+      String value = test.value();
+      if (value == null) {
+        return test.operation().equals(actual == null ? "not_defined" : "defined");
       }
-      if (test.value() == null) {
-        return false;
-      }
-      String expected = expectedValue(test.value(), test.source(), context);
-      int comparison = compare(actual, expected, comparisonType(test, actual, expected));
-      return switch (test.operation()) {
-        case "eq" -> comparison == 0;
-        case "ne" -> comparison != 0;
-        default ->
-            actual != null && expected != null && matchesInequality(test.operation(), comparison);
-      };
-    }
-
-    private static boolean matchesInequality(String operation, int comparison) {
-      return switch (operation) {
-        case "lt" -> comparison < 0;
-        case "lte" -> comparison <= 0;
-        case "gt" -> comparison > 0;
-        case "gte" -> comparison >= 0;
-        default -> false;
-      };
-    }
-
-    private static @Nullable String expectedValue(
-        String value, String source, ConditionContext context) {
-      return switch (source) {
-        case "param" -> context.parameters().get(value);
-        case "meta" -> context.meta().get(value);
-        default -> value;
-      };
-    }
-
-    /**
-     * Returns the type of a comparison. By default, equality compares text, and other comparisons
-     * numbers: integers, unless a value has a decimal point.
-     */
-    private static String comparisonType(
-        AttributeTest test, @Nullable String actual, @Nullable String expected) {
-      if (test.type() != null) {
-        return test.type();
-      }
-      if (test.operation().equals("eq") || test.operation().equals("ne")) {
-        return "string";
-      }
-      boolean isDecimal =
-          (actual != null && actual.contains(".")) || (expected != null && expected.contains("."));
-      return isDecimal ? "number" : "integer";
-    }
-
-    /**
-     * Compares two values. A missing value is the lowest. Values that are not numbers are compared
-     * as text, and an integer ends at its decimal point.
-     */
-    private static int compare(@Nullable String actual, @Nullable String expected, String type) {
-      if (actual == null || expected == null) {
-        return Boolean.compare(actual != null, expected != null);
-      }
-      if (type.equals("integer")) {
-        Matcher one = INTEGER.matcher(actual);
-        Matcher other = INTEGER.matcher(expected);
-        if (one.lookingAt() && other.lookingAt()) {
-          return Long.compare(Long.parseLong(one.group(1)), Long.parseLong(other.group(1)));
-        }
-      }
-      if (type.equals("number") && matchBoth(NUMBER, actual, expected)) {
-        return Double.compare(Double.parseDouble(actual), Double.parseDouble(expected));
-      }
-      return type.equals("version")
-          ? VersionNumbers.compare(actual, expected)
-          : actual.compareToIgnoreCase(expected);
-    }
-
-    private static boolean matchBoth(Pattern pattern, String one, String other) {
-      return pattern.matcher(one).matches() && pattern.matcher(other).matches();
+      String expected =
+          switch (test.source()) {
+            case "param" -> context.parameters().get(value);
+            case "meta" -> context.meta().get(value);
+            default -> value;
+          };
+      return ValueRelation.of(test, actual, expected).satisfies(test.operation());
     }
 
     /**

@@ -106,25 +106,32 @@ public final class ColocationFacts {
   }
 
   private void addPairsWithinSet(
-      ColocationConstraint colocation, ResourceSet set, List<String> resources) {
+      ColocationConstraint colocation, ResourceSet set, List<String> members) {
     if (!set.sequential()) {
       return;
     }
     CommonValues common = new CommonValues(set.id(), colocation);
-    Score score = set.score() == null ? colocation.score() : set.score();
-    boolean withPrevious = set.ordering() == null || set.ordering().equalsIgnoreCase("group");
-    for (int i = 1; i < resources.size(); i++) {
-      if (score.isPositive()) {
-        String dependent = resources.get(withPrevious ? i : i - 1);
-        String primary = resources.get(withPrevious ? i - 1 : i);
-        add(common, score, dependent, set.role(), primary, set.role());
-      } else {
-        // Each member must be separated from all earlier ones, not only from the previous one.
-        for (String earlier : resources.subList(0, resources.indexOf(resources.get(i)))) {
-          add(common, score, resources.get(i), set.role(), earlier, set.role());
-        }
-      }
+    Score score = Objects.requireNonNullElse(set.score(), colocation.score());
+    for (int i = 0; i < members.size(); i++) {
+      String member = members.get(i);
+      List<String> primaries =
+          score.isNegative() ? membersToAvoid(members, member) : neighbourToFollow(set, members, i);
+      primaries.forEach(primary -> add(common, score, member, set.role(), primary, set.role()));
     }
+  }
+
+  /** Returns all earlier members. A resource that is listed twice does not avoid itself. */
+  private static List<String> membersToAvoid(List<String> members, String member) {
+    return members.subList(0, members.indexOf(member));
+  }
+
+  /** Returns the neighbour with which a member is placed; none at the end of the chain. */
+  private static List<String> neighbourToFollow(ResourceSet set, List<String> members, int index) {
+    boolean followsPrevious = set.ordering() == null || "group".equalsIgnoreCase(set.ordering());
+    int neighbour = followsPrevious ? index - 1 : index + 1;
+    return neighbour >= 0 && neighbour < members.size()
+        ? List.of(members.get(neighbour))
+        : List.of();
   }
 
   /** Holds the values that all pairs of one constraint or set share. */

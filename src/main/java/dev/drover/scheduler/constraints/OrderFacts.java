@@ -7,43 +7,14 @@ import dev.drover.model.fact.OrderPair;
 import dev.drover.model.fact.OrderPair.Kind;
 import dev.drover.model.fact.OrderPair.Symmetry;
 import dev.drover.model.task.Task;
+import dev.drover.scheduler.constraints.OrderLink.Side;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Expands order constraints into pairs of actions, including inverse orders. */
 public final class OrderFacts {
-  /**
-   * Names one of the two actions of an order constraint: the action of a resource, or of any member
-   * of a set.
-   */
-  private record OrderedAction(
-      @Nullable String resource, @Nullable String action, @Nullable String anyOfSet) {
-    OrderedAction withAction(String otherAction) {
-      return new OrderedAction(resource, otherAction, anyOfSet);
-    }
-
-    OrderPair pairWith(
-        OrderedAction then,
-        String id,
-        OrderPair.Kind kind,
-        OrderPair.Symmetry symmetry,
-        boolean requireAll) {
-      return new OrderPair(
-          id,
-          resource,
-          action,
-          anyOfSet,
-          then.resource,
-          then.action,
-          then.anyOfSet,
-          kind,
-          symmetry,
-          requireAll);
-    }
-  }
-
   private static final String START = Task.START.text();
 
   private final ConstraintNameResolver nameResolver;
@@ -62,154 +33,88 @@ public final class OrderFacts {
   }
 
   private void add(OrderConstraint order) {
-    Kind kind = kind(order.kind());
-    Symmetry symmetry = symmetry(kind, order.symmetrical());
-    if (!order.sets().isEmpty()) {
-      addSets(order, order.sets(), kind, symmetry);
-    } else if (order.first() != null && order.then() != null) {
-      if (nameResolver.resolveMembers(order.first()).isPresent()
-          || nameResolver.resolveMembers(order.then()).isPresent()) {
-        // A template or tag is treated as a set whose members are not ordered.
-        ResourceSet first = toUnorderedSet(order.first(), order.firstAction());
-        ResourceSet then = toUnorderedSet(order.then(), order.thenAction());
-        addSets(order, List.of(first, then), kind, symmetry);
-      } else {
-        addPair(order, order.first(), order.then(), kind, symmetry);
-      }
+    String first = order.first();
+    String then = order.then();
+    if (!order.sets().isEmpty() || first == null || then == null) {
+      addSets(order, order.sets());
+    } else if (isTagOrTemplate(first) || isTagOrTemplate(then)) {
+      addSets(order, List.of(setOf(first, order.firstAction()), setOf(then, order.thenAction())));
+    } else {
+      nameResolver
+          .resolveAll(List.of(first, then))
+          .ifPresent(both -> addResources(order, both.get(0), both.get(1)));
     }
   }
 
-  private static ResourceSet toUnorderedSet(String name, @Nullable String action) {
+  private boolean isTagOrTemplate(String name) {
+    return nameResolver.resolveMembers(name).isPresent();
+  }
+
+  /** Returns a set that is not sequential, and has all resources to which a name refers. */
+  private static ResourceSet setOf(String name, @Nullable String action) {
     return new ResourceSet(name, List.of(name), false, true, action, null, null, null, null, false);
   }
 
-  private void addPair(
-      OrderConstraint order, String firstName, String thenName, Kind kind, Symmetry symmetry) {
-    Optional<String> first = nameResolver.resolve(firstName);
-    Optional<String> then = nameResolver.resolve(thenName);
-    if (first.isEmpty() || then.isEmpty()) {
-      return;
-    }
-    String firstAction = order.firstAction() == null ? START : order.firstAction();
-    String thenAction = order.thenAction() == null ? firstAction : order.thenAction();
-    OrderedAction before = new OrderedAction(first.get(), firstAction, null);
-    OrderedAction after = new OrderedAction(then.get(), thenAction, null);
-    pairs.add(before.pairWith(after, order.id(), kind, symmetry, order.requireAll()));
-    String inverseFirst = inverseOf(firstAction);
-    String inverseThen = inverseOf(thenAction);
-    if (symmetry == Symmetry.FORWARD && inverseFirst != null && inverseThen != null) {
-      pairs.add(
-          after
-              .withAction(inverseThen)
-              .pairWith(before.withAction(inverseFirst), order.id(), kind, Symmetry.INVERSE, true));
-    }
+  private void addResources(OrderConstraint order, String first, String then) {
+    String firstAction = Objects.requireNonNullElse(order.firstAction(), START);
+    String thenAction = Objects.requireNonNullElse(order.thenAction(), firstAction);
+    OrderLink link =
+        new OrderLink(Side.of(first, firstAction), Side.of(then, thenAction), order.requireAll());
+    addLinks(order.id(), kind(order.kind()), order.symmetrical(), List.of(link));
   }
 
-  private void addSets(
-      OrderConstraint order, List<ResourceSet> sets, Kind kind, Symmetry symmetry) {
-    OrderedSet previous = null;
+  /** Orders the sets up to the first one that has an unknown name. */
+  private void addSets(OrderConstraint order, List<ResourceSet> sets) {
+    Side previous = null;
     for (ResourceSet set : sets) {
-      Optional<List<String>> resources = nameResolver.resolveAll(set.resources());
-      if (resources.isEmpty()) {
+      List<String> members = nameResolver.resolveAll(set.resources()).orElse(null);
+      if (members == null) {
         return;
       }
-      OrderedSet current = new OrderedSet(set, resources.get());
-      addPairsWithinSet(order, current, kind);
+      String action = Objects.requireNonNullElse(set.action(), START);
+      Kind ownKind = kind(set.kind() == null ? order.kind() : set.kind());
+      addLinks(
+          set.id(),
+          ownKind,
+          order.symmetrical(),
+          linkMembers(members, action, followerLimit(set, ownKind)));
       if (previous != null) {
-        addPairsBetweenSets(order.id(), previous, current, kind, symmetry);
-        if (symmetry == Symmetry.FORWARD) {
-          addPairsBetweenSets(order.id(), current, previous, kind, Symmetry.INVERSE);
-        }
+        OrderLink link = new OrderLink(previous, Side.beginOf(set, members, action));
+        addLinks(order.id(), kind(order.kind()), order.symmetrical(), List.of(link));
       }
-      previous = current;
+      previous = Side.endOf(set, members, action);
     }
   }
 
-  /** A resource set with resolved names. */
-  private record OrderedSet(ResourceSet definition, List<String> resources) {
-    String action() {
-      return definition.action() == null ? START : definition.action();
+  /** Returns how many of the following members of a set wait directly for each member. */
+  private static int followerLimit(ResourceSet set, Kind kind) {
+    if (kind == Kind.SERIALIZE) {
+      return Integer.MAX_VALUE;
     }
-
-    /** Returns the members that are ordered relative to the neighbouring set. */
-    List<String> endMembers(boolean first) {
-      if (!definition.orderedAtEndsOnly() || resources.isEmpty()) {
-        return resources;
-      }
-      return List.of(resources.get(first ? 0 : resources.size() - 1));
-    }
+    return set.sequential() ? 1 : 0;
   }
 
-  private void addPairsWithinSet(OrderConstraint order, OrderedSet set, Kind parentKind) {
-    ResourceSet definition = set.definition();
-    Kind kind = definition.kind() == null ? parentKind : kind(definition.kind());
-    Symmetry symmetry = symmetry(kind, order.symmetrical());
-    List<String> resources = set.resources();
-    String id = definition.id();
-    String action = set.action();
-    boolean isSerialized = kind == Kind.SERIALIZE;
-    if (!isSerialized && !definition.sequential()) {
-      return;
+  private static List<OrderLink> linkMembers(
+      List<String> members, String action, int followerLimit) {
+    List<OrderLink> links = new ArrayList<>();
+    for (int i = 0; i < members.size(); i++) {
+      Side member = Side.of(members.get(i), action);
+      members.subList(i + 1, members.size()).stream()
+          .limit(followerLimit)
+          .forEach(follower -> links.add(new OrderLink(member, Side.of(follower, action))));
     }
-    for (int i = 1; i < resources.size(); i++) {
-      List<String> later = resources.subList(i, isSerialized ? resources.size() : i + 1);
-      addPairs(id, action, resources.subList(i - 1, i), action, later, kind, symmetry);
-    }
-    String inverse = inverseOf(action);
-    if (symmetry == Symmetry.FORWARD && inverse != null) {
-      for (int i = 1; i < resources.size(); i++) {
-        List<String> earlier = resources.subList(i - 1, i);
-        addPairs(
-            id, inverse, resources.subList(i, i + 1), inverse, earlier, kind, Symmetry.INVERSE);
-      }
-    }
+    return links;
   }
 
-  private void addPairsBetweenSets(
-      String id, OrderedSet first, OrderedSet then, Kind kind, Symmetry symmetry) {
-    boolean inverse = symmetry == Symmetry.INVERSE;
-    String firstAction = inverse ? inverseOf(first.action()) : first.action();
-    String thenAction = inverse ? inverseOf(then.action()) : then.action();
-    if (firstAction == null || thenAction == null) {
-      return;
-    }
-    // "Any member is enough" applies to starts and promotions only. All members must be stopped or
-    // demoted.
-    boolean isStopOrDemote = Task.find(firstAction).isStopOrDemote();
-    if (first.definition().requireAll() || isStopOrDemote) {
-      List<String> earlier = first.endMembers(inverse);
-      List<String> later = then.endMembers(!inverse);
-      addPairs(id, firstAction, earlier, thenAction, later, kind, symmetry);
-      return;
-    }
-    OrderedAction anyOfSet =
-        new OrderedAction(null, null, "one-or-more:" + first.definition().id());
-    for (String resource : first.resources()) {
-      pairs.add(
-          new OrderedAction(resource, firstAction, null)
-              .pairWith(anyOfSet, id, kind, symmetry, true));
-    }
-    for (String resource : then.resources()) {
-      pairs.add(
-          anyOfSet.pairWith(
-              new OrderedAction(resource, thenAction, null), id, kind, symmetry, true));
-    }
-  }
-
-  private void addPairs(
-      String id,
-      String firstAction,
-      List<String> firstResources,
-      String thenAction,
-      List<String> thenResources,
-      Kind kind,
-      Symmetry symmetry) {
-    for (String first : firstResources) {
-      for (String then : thenResources) {
-        OrderedAction before = new OrderedAction(first, firstAction, null);
-        pairs.add(
-            before.pairWith(new OrderedAction(then, thenAction, null), id, kind, symmetry, true));
-      }
+  /** Adds the facts for some links, followed by those for their inverses if these apply. */
+  private void addLinks(
+      String id, Kind kind, @Nullable Boolean symmetrical, List<OrderLink> links) {
+    Symmetry symmetry = symmetry(kind, symmetrical);
+    links.forEach(link -> pairs.addAll(link.pairs(id, kind, symmetry)));
+    if (symmetry == Symmetry.FORWARD) {
+      links.stream()
+          .flatMap(link -> link.inverse().stream())
+          .forEach(link -> pairs.addAll(link.pairs(id, kind, Symmetry.INVERSE)));
     }
   }
 
@@ -228,15 +133,5 @@ public final class OrderFacts {
   private static Symmetry symmetry(Kind kind, @Nullable Boolean symmetrical) {
     boolean isAsymmetrical = kind == Kind.SERIALIZE || Boolean.FALSE.equals(symmetrical);
     return isAsymmetrical ? Symmetry.ASYMMETRICAL : Symmetry.FORWARD;
-  }
-
-  private static @Nullable String inverseOf(@Nullable String action) {
-    return switch (Task.find(action)) {
-      case START -> Task.STOP.text();
-      case STOP -> Task.START.text();
-      case PROMOTE -> Task.DEMOTE.text();
-      case DEMOTE -> Task.PROMOTE.text();
-      default -> null;
-    };
   }
 }

@@ -1,6 +1,8 @@
 package dev.drover.fencing.device;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.devices.FencingDevice;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
@@ -9,9 +11,12 @@ import dev.drover.fencing.FencingTestSetup;
 import dev.drover.fencing.device.TargetCheck.CheckResult;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which nodes a device can fence. */
 class TargetCheckTest {
@@ -96,11 +101,34 @@ class TargetCheckTest {
         checkTarget(FencingTestSetup.createDevice("a", "pcmk_host_list", ""), "n1"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"n0,\nn1,\n", "4f2a,N1\n", "4f2a;n1\n", "n1      4f2a-77c1 on\n"})
+  void findsNodeAsPlugAliasOrColumn(String answer) {
+    FencingDevice device = createListingDevice(answer);
+    assertTrue(checkTarget(device, "n1").canFence());
+    assertFalse(checkTarget(device, "n").canFence());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"on", "off", "error-log", "invalid-mail", "db.example.org", "my vm"})
+  void findsNodeWhateverWordsItsNameContains(String name) {
+    assertTrue(checkTarget(createListingDevice("4f2a," + name + "\r\n"), name).canFence());
+  }
+
   @Test
-  void parsesListsOfAllForms() {
-    assertEquals(
-        Set.of("n1", "1", "n2", "vm.example", "n-3"),
-        TargetCheck.parseNodeNames("n1,1\n n2 \tvm.example; ;OFF\n\nn-3,on\ninvalid option foo\n"));
+  void ignoresNamesBeyondTheLimit() {
+    FencingDevice device =
+        createListingDevice(
+            IntStream.rangeClosed(1, 10_001)
+                .mapToObj(i -> "n" + i + ",\n")
+                .collect(Collectors.joining()));
+    assertTrue(checkTarget(device, "n10000").canFence());
+    assertFalse(checkTarget(device, "n10001").canFence());
+  }
+
+  private FencingDevice createListingDevice(String answer) {
+    setup.fenceAgents.setAnswers("fence_a list", FakeFenceAgents.outputOf(answer));
+    return createDevice("list", "off");
   }
 
   private FencingDevice createDevice(String... actions) {

@@ -336,6 +336,52 @@ class AssessmentReportTest {
         AssessmentReport.executionDate(1_000_000_000L));
   }
 
+  @Test
+  void writesTheMostImportantOfSeveralStates() {
+    assertNode("pending", node("a").pending().standby());
+    assertNode("standby", node("a").standby().maintenance());
+    assertNode("OFFLINE (standby)", node("a").standby().standbyOnFail().offline());
+    assertLine(
+        "FAILED Promoted a",
+        primitive("p").activeOn("a", Role.PROMOTED).failed().pending(Task.DEMOTE, "a"));
+    assertLine(
+        "Started a (LOCKED, blocked)",
+        primitive("p").activeOn("a").lockedTo("a").maintenance().blocked());
+    assertLine("Stopped a (LOCKED)", primitive("p").lockedTo("a").failedProbe("b", 5));
+  }
+
+  @Test
+  void writesUnusualInstancesOnTheirOwnLines() {
+    cluster.nodes(node("a"), node("b"), node("gone").offline().unclean());
+    cluster.resource(
+        cloneOf(
+            "web",
+            primitive("p:0").activeOn("gone"),
+            primitive("p:1").activeOn("a").activeOn("b"),
+            primitive("p:2").pending(Task.START, "a"),
+            primitive("p:3").activeOn("b").removed()));
+    cluster.resource(
+        cloneOf("shops", group("shop:0", primitive("ip:0").activeOn("a"), primitive("till:0"))));
+    assertThat(currentStatus())
+        .contains(
+            "Started gone (UNCLEAN)",
+            "Started [ a b ]",
+            "Starting a",
+            "ORPHANED Started b",
+            "Resource Group: shop:0")
+        .doesNotContain("Started:");
+  }
+
+  @Test
+  void listsNoStoppedNodesIfAllInstancesRun() {
+    cluster.nodes(node("a"), node("b"));
+    cluster.resource(
+        cloneOf("db", primitive("p:0").activeOn("a").targetRole(Role.UNPROMOTED))
+            .promotable()
+            .nodesWithoutInstance("a", "b"));
+    assertThat(currentStatus()).endsWith("* Unpromoted (target-role): [ a ]\n");
+  }
+
   private String currentStatus() {
     return AssessmentReport.currentStatus(cluster.assessment());
   }

@@ -47,6 +47,14 @@ class ConditionEvaluatorTest {
     "2, gte, , 2, true",
     "2, lte, , 1, false",
     "two, gt, , three, true",
+    "01, eq, , 1, false",
+    "1.5, gt, , 1.2, true",
+    "10GB, gt, integer, 9GB, true",
+    "10GB, gt, number, 9GB, false",
+    "1e2, eq, number, 100, true",
+    "1.2-rc1, eq, version, 1.2, true",
+    "new, eq, version, 0, true",
+    "1, ne, , , false",
     ", eq, , x, false",
     ", ne, , x, true",
     ", lt, , x, false"
@@ -187,5 +195,33 @@ class ConditionEvaluatorTest {
     ConditionExpression never = new Any(List.of());
     assertTrue(ConditionEvaluator.holds(new Any(List.of(never, always)), NOON));
     assertFalse(ConditionEvaluator.holds(new All(List.of(always, never)), NOON));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"eq, true", "ne, false", "lte, false", "gte, false"})
+  void missingAttributeEqualsMissingParameter(String operation, boolean holds) {
+    assertEquals(
+        holds,
+        ConditionEvaluator.holds(
+            new AttributeTest("site", operation, null, "where", "param"), NOON));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "seconds, 36",
+    "minutes, 25",
+    "weekdays, 7",
+    "months, 1",
+    "weeks, 53",
+    "years, 2027",
+    "weekyears, 2026"
+  })
+  void readsPartsOfADateAtTheTurnOfTheYear(String part, int value) {
+    ConditionContext sunday = ConditionContext.atTime(Instant.parse("2027-01-03T14:25:36Z"));
+    for (int tried : List.of(value - 1, value)) {
+      DateTest test =
+          new DateTest("date_spec", null, null, Map.of(), Map.of(part, Integer.toString(tried)));
+      assertEquals(tried == value, ConditionEvaluator.holds(test, sunday));
+    }
   }
 }

@@ -116,4 +116,11 @@ class ColocationFactsTest {
         pairs("<rsc_colocation id='x' rsc='d' with-rsc='T' score='5'/>"));
     assertEquals(List.of(), pairs("<rsc_colocation id='x' rsc='G' with-rsc='T' score='5'/>"));
   }
+
+  @Test
+  void doesNotSeparateARepeatedMemberFromItself() {
+    assertEquals(
+        List.of("s: b with a -5"),
+        pairs("<rsc_colocation id='x' score='-5'>" + set("s", "", "G", "a") + "</rsc_colocation>"));
+  }
 }

@@ -135,4 +135,35 @@ class OrderFactsTest {
             "promote b then start d mandatory asymmetrical"),
         pairs("<rsc_order id='o' first='G' first-action='promote' then='d' symmetrical='false'/>"));
   }
+
+  @Test
+  void requiresAnyStartedMemberInTheInverseOfStops() {
+    assertEquals(
+        List.of(
+            "stop d then stop a mandatory forward",
+            "stop d then stop b mandatory forward",
+            "start a then one-or-more:s2 mandatory inverse",
+            "start b then one-or-more:s2 mandatory inverse",
+            "one-or-more:s2 then start d mandatory inverse"),
+        pairs(
+            "<rsc_order id='o'>"
+                + set("s1", "action='stop' require-all='false'", "d")
+                + set("s2", "action='stop' sequential='false' require-all='false'", "a", "b")
+                + "</rsc_order>"));
+  }
+
+  @Test
+  void appliesTheKindOfASetOnlyAmongItsMembers() {
+    assertEquals(
+        List.of(
+            "start a then start b optional forward",
+            "stop b then stop a optional inverse",
+            "start a then start d serialize asymmetrical",
+            "start b then start d serialize asymmetrical"),
+        pairs(
+            "<rsc_order id='o' kind='Serialize'>"
+                + set("s1", "kind='Optional'", "a", "b")
+                + set("s2", "", "d")
+                + "</rsc_order>"));
+  }
 }
