@@ -59,7 +59,7 @@ final class PrimitiveStatus {
 
   /** Returns the columns behind the name. */
   private String columns() {
-    List<String> nodes = primitive.activeOn();
+    String nodesAsFound = String.join(" ", primitive.roles().keySet());
     String status =
         join(
             " ",
@@ -69,7 +69,7 @@ final class PrimitiveStatus {
                 Optional.ofNullable(node),
                 failedProbe().map(code -> "(" + OcfExitCode.describe(code) + ") "),
                 remarks(),
-                textIf(nodes.size() > 1, "[ " + String.join(" ", nodes) + " ]")));
+                textIf(primitive.activeOn().size() > 1, "[ " + nodesAsFound + " ]")));
     return "\t(" + primitive.agent() + "):\t " + status;
   }
 
