@@ -115,8 +115,8 @@ class ToolRequestFolderTest {
   }
 
   @Test
-  void ignoresOtherFiles() throws Exception {
-    Path secret = Files.writeString(folder.resolveSibling("secret"), "do=get\nname=x\n");
+  void ignoresOtherFiles(@TempDir Path otherFolder) throws Exception {
+    Path secret = Files.writeString(otherFolder.resolve("secret"), "do=get\nname=x\n");
     openRequestFolder();
     Files.createSymbolicLink(folder.resolve("bbbbbbbbbb.ask"), secret);
     Files.createDirectory(folder.resolve("cccccccccc.ask"));
