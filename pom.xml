@@ -37,6 +37,7 @@
     <!-- `-Dgroups=NAME` runs one of these levels instead; see `TestLevel`. -->
     <groups>!(lint | real | sweeps | slow | systemd | containers | lab)</groups>
     <test.threads>3</test.threads>
+    <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
     <test.results>${project.build.directory}/test-results/${maven.build.timestamp}.jsonl</test.results>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <surefire.printSummary>false</surefire.printSummary>

@@ -11,7 +11,7 @@ public final class TestLevel {
   /** Uses real replication, real daemons or other programs. Runs for each commit. */
   public static final String REAL = "real";
 
-  /** Repeats a check for many generated or recorded inputs. Runs for each commit. */
+  /** Simulates many clusters, or checks many generated or recorded inputs. Runs for each commit. */
   public static final String SWEEPS = "sweeps";
 
   /** Takes too long for each commit. Runs each night. */

@@ -9,17 +9,20 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedNetwork;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls the tools of agents while links and leaders fail. */
+@Tag(TestLevel.SWEEPS)
 class AgentToolRequestsTest {
   /** A quarter of the usual timeout of a monitor, after which a tool gives up. */
   private static final Duration TOOL_TIMEOUT = Duration.ofSeconds(5);

@@ -10,6 +10,7 @@ import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.SimulatedServices;
 import dev.drover.daemon.simulation.Violation;
 import dev.drover.executor.AgentCall;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.AgentId;
 import dev.drover.model.task.TaskName;
 import java.nio.charset.StandardCharsets;
@@ -18,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Breaks each guarantee behind the back of a healthy cluster, so that its check must fail. */
+@Tag(TestLevel.SWEEPS)
 class ChecksTest {
   @AutoClose
   private final SimulatedCluster cluster =

@@ -11,6 +11,7 @@ import dev.drover.change.NodeMode;
 import dev.drover.change.NodeModeChange;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.Score;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.LocationRequest;
@@ -21,11 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shows that a command is one log entry, and has the same result with older members. */
+@Tag(TestLevel.SWEEPS)
 class CombinedChangesTest {
   private enum Older {
     NONE,

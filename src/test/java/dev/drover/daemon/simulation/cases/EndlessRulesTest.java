@@ -4,14 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.rules.AddedRules;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Gives a running cluster rules that never stop firing. The cluster must continue to decide. */
+@Tag(TestLevel.SWEEPS)
 class EndlessRulesTest {
   private static final String ENDLESS_RULE = "One more failure follows each failure";
   private static final Map<String, String> RACK =

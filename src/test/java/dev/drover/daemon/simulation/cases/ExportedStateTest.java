@@ -7,15 +7,18 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.ClusterState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the state that {@code cibadmin --query} saves for a simulation before an upgrade. */
+@Tag(TestLevel.SWEEPS)
 class ExportedStateTest {
   @Test
   void maskedPasswordCausesNoRestart() throws IOException, InputException {

@@ -8,6 +8,7 @@ import dev.drover.daemon.simulation.DaemonProcess;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,11 +17,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests members that send heartbeats but cannot write, or whose daemons keep restarting. */
+@Tag(TestLevel.SWEEPS)
 class FailingDiskTest {
   @Test
   void statusNamesTheDiskAndTheMemberRegainsItsVote() {

@@ -6,6 +6,7 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.levels.TestLevel;
 import dev.drover.policy.RecipePolicies;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,9 +16,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a policy that cannot be loaded for a while, and one whose checks exhaust the memory. */
+@Tag(TestLevel.SWEEPS)
 class FailingPolicyTest {
   private static final String FILE = "8-verify/own.drl";
   private static final Map<String, String> POLICY = Map.of(FILE, "// stands for the recipes");

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.levels.TestLevel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which member fences, and with which device. */
+@Tag(TestLevel.SWEEPS)
 class FencingDeviceChoiceTest {
   private static final String CONFIGURATION =
       """

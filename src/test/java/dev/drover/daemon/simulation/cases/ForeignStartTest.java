@@ -8,14 +8,17 @@ import dev.drover.daemon.simulation.ClusterFile;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedServices;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a running cluster does and says when something else starts one of its units. */
+@Tag(TestLevel.SWEEPS)
 class ForeignStartTest {
   private static final Duration TWO_SECONDS = Duration.ofSeconds(2);
 

@@ -7,11 +7,14 @@ import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what operators see of the safety gate, and that the commands in its problems work. */
+@Tag(TestLevel.SWEEPS)
 class GateRefusalTest {
   private static final String CONFIRMATION = "drover stonith confirm --it-is-off n1";
 

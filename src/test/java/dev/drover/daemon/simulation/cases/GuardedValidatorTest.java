@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedCluster;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.GuardedResources;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the validator pair while a failed policy guards its signer. */
+@Tag(TestLevel.SWEEPS)
 class GuardedValidatorTest {
   private static final GuardedResources SIGNER = new GuardedResources(List.of("web"), List.of());
 

@@ -7,6 +7,7 @@ import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedRequests;
 import dev.drover.executor.check.CheckTrial;
+import dev.drover.levels.TestLevel;
 import dev.drover.policy.RecipePolicies;
 import dev.drover.protocol.JsonResponse;
 import java.io.IOException;
@@ -17,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs health checks and role commands on real daemons in virtual time. */
+@Tag(TestLevel.SWEEPS)
 class HealthChecksTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 

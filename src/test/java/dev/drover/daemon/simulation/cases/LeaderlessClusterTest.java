@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Brings clusters into a state without a leader, and does what {@code status} says about it. */
+@Tag(TestLevel.SWEEPS)
 class LeaderlessClusterTest {
   /** Waits until the status names a cause and a command. */
   private static void awaitProblem(ScriptedCluster cluster, String cause, String command) {

@@ -6,16 +6,19 @@ import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.format.report.FailedOperation;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Interrupts live migrations: of {@code web}, or of the guest's machine in which it runs. */
+@Tag(TestLevel.SWEEPS)
 class LiveMigrationTest {
   private static final Duration MIGRATION_TIME = Duration.ofSeconds(10);
 

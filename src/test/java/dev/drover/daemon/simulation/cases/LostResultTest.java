@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kills a daemon before a leader has recorded the result of its start. */
+@Tag(TestLevel.SWEEPS)
 class LostResultTest {
   private static final Duration SHORT_START = Duration.ofMillis(500);
 

@@ -6,15 +6,18 @@ import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.levels.TestLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ends a maintenance while one instance of a service with role commands is in a slow start. */
+@Tag(TestLevel.SWEEPS)
 class MaintenanceDuringStartTest {
   private static final String FILE = "scenarios/role-commands/cluster.yaml";
   private static final Duration PAUSE = Duration.ofSeconds(10);

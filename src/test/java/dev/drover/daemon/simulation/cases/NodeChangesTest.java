@@ -7,6 +7,7 @@ import dev.drover.daemon.simulation.ChangingNodes;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.raft.replica.RaftReplica;
@@ -19,9 +20,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Changes the nodes of simulated clusters. */
+@Tag(TestLevel.SWEEPS)
 class NodeChangesTest {
   private static NodeList change(ScriptedCluster cluster, String verb, String node) {
     ChangingNodes nodes = cluster.simulation.nodes;

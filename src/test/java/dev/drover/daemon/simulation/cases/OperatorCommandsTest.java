@@ -9,6 +9,7 @@ import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.Score;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.LocationRequest;
@@ -19,9 +20,11 @@ import dev.drover.state.OperatorRevocation;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends the commands of operators to a running cluster. */
+@Tag(TestLevel.SWEEPS)
 class OperatorCommandsTest {
   private static final Map<String, String> MOVE_TO_N2 =
       Map.of("kind", "PLACE", "subject", "web", "name", "n2", "value", "INFINITY");

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.daemon.simulation.RecordingCheck;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.levels.TestLevel;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that previews, events and the status give the true reasons. */
+@Tag(TestLevel.SWEEPS)
 class OperatorTextsTest {
   @ParameterizedTest
   @ValueSource(strings = {"primitive: app,", "group: stack,"})

@@ -9,6 +9,7 @@ import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.daemon.simulation.SimulatedServices;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
@@ -18,12 +19,14 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that a cluster neither manages nor fences while Pacemaker may. It has started {@code web}
  * on n1.
  */
+@Tag(TestLevel.SWEEPS)
 class PacemakerMigrationTest {
   private static final Map<String, String> FORCE = Map.of("force", "");
 

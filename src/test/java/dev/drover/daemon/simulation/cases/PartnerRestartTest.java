@@ -6,17 +6,20 @@ import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the role checks of a pair while one member restarts its daemon. {@code n1} is active. */
+@Tag(TestLevel.SWEEPS)
 class PartnerRestartTest {
   /** The longest start that the grace period for a daemon that has exited allows. */
   private static final Duration SLOW_START = Duration.ofSeconds(3);

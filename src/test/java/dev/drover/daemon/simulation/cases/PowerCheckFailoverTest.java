@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.daemon.simulation.Story;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests {@code priority-fencing-power-check} with two members. The service runs on {@code n2}, so
  * {@code n1} delays its fencing for 15 s. With a witness, a leader assigns the fencing.
  */
+@Tag(TestLevel.SWEEPS)
 class PowerCheckFailoverTest {
   private static final long FAULT_MILLIS = 60_000;
   private static final long DELAY_MILLIS = 15_000;

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.raft.log.LogFolder;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lets one of two members continue from the log that it had before it left or was fenced. */
+@Tag(TestLevel.SWEEPS)
 class PreviousLogTest {
   private static final int UNAVAILABLE = 69;
   private static final String REMEDY = "drover stonith confirm --it-is-off --accept-data-loss n1";

@@ -8,15 +8,18 @@ import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.SimulatedNetwork;
+import dev.drover.levels.TestLevel;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs three voters: the majority continues, and a member without quorum follows the no-quorum
  * policy.
  */
+@Tag(TestLevel.SWEEPS)
 class QuorumTest {
   private static final String ELECTED = " leads, epoch";
 

@@ -7,6 +7,7 @@ import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
@@ -22,9 +23,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads what a leader says about failovers while the cluster changes. */
+@Tag(TestLevel.SWEEPS)
 class ReadinessTest {
   private static final String READY = "Every service can fail over";
   private static final String LAGGING_BACKUP = "docs/policies/no-lagging-backup/cluster.yaml";

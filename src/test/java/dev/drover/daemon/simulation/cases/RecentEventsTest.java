@@ -7,14 +7,17 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.scheduler.Scheduler;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs one policy about joins, starts and checks in the simulator and on real daemons. */
+@Tag(TestLevel.SWEEPS)
 class RecentEventsTest {
   private static final String POLICY = "src/test/resources/policies/recent-events";
   private static final Scheduler SCHEDULER = SchedulerLoader.create(Path.of(POLICY));

@@ -7,6 +7,7 @@ import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.levels.TestLevel;
 import dev.drover.policy.RecipePolicies;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.rules.source.Policy;
@@ -16,11 +17,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the policies in docs/policies on real daemons in virtual time. */
+@Tag(TestLevel.SWEEPS)
 class RecipePoliciesInClusterTest {
   private static @Nullable Scheduler misspelt;
 

@@ -8,6 +8,7 @@ import dev.drover.daemon.simulation.RecordingCheck;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedCluster;
+import dev.drover.levels.TestLevel;
 import dev.drover.recording.Decider;
 import dev.drover.recording.RecordedRules;
 import dev.drover.recording.Recording;
@@ -20,9 +21,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that each member records what it decides, and that its disk never delays it. */
+@Tag(TestLevel.SWEEPS)
 class RecordedDecisionsTest {
   private static List<String> actions(ScriptedCluster cluster, String node, Decider decider) {
     return new RecordingCheck(cluster.simulation)

@@ -8,6 +8,7 @@ import dev.drover.daemon.simulation.RecordingCheck;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedMachine;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.config.Secrets;
 import dev.drover.recording.RecordedRules;
 import dev.drover.recording.Recording;
@@ -32,10 +33,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands that read recordings on those of a simulated failover. */
+@Tag(TestLevel.SWEEPS)
 class RecordingCommandsTest {
   private static final String NEW_PASSWORD = "swordfish";
 

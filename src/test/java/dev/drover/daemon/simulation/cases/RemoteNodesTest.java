@@ -7,15 +7,18 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.SimulatedServices;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the worker node {@code w1}, which {@code web} prefers, as a remote or guest node. */
+@Tag(TestLevel.SWEEPS)
 class RemoteNodesTest {
   private static ScriptedCluster started(int members, Feature... features) {
     ScriptedCluster cluster = new ScriptedCluster(Setup.of(members, 1, features));

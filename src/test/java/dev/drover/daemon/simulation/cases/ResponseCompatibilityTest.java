@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.client.LegacyResponseAdapter;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.format.report.ClusterStatusReport.Part;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.Score;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.LocationRequest;
@@ -29,12 +30,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Pins the texts that clients of release 0.2.0 parse, so they must not be reworded. Also shows that
  * the data of a response agree with what is recovered from its text.
  */
+@Tag(TestLevel.SWEEPS)
 class ResponseCompatibilityTest {
   private final ScriptedCluster cluster = ScriptedCluster.started(2);
 

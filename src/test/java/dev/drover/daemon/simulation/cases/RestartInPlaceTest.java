@@ -10,15 +10,18 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.NodeState;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lets services die on one member of a pair while it cannot fence the other one. */
+@Tag(TestLevel.SWEEPS)
 class RestartInPlaceTest {
   private static final Duration SEVERAL_MONITORS = Duration.ofSeconds(45);
 

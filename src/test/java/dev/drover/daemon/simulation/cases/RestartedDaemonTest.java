@@ -7,14 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restarts daemons as an upgrade does: their services keep running, and no node is fenced. */
+@Tag(TestLevel.SWEEPS)
 class RestartedDaemonTest {
   @Test
   void eitherOfTwoMembersRestarts() {

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the time in which the backup of a pair is online again, but has no vote yet. */
+@Tag(TestLevel.SWEEPS)
 class ReturningBackupTest {
   private static ScriptedCluster withBackupOff() {
     ScriptedCluster cluster = ScriptedCluster.started(2);

@@ -7,14 +7,17 @@ import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedServices;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares what nodes tell a load balancer with the true state of their services. */
+@Tag(TestLevel.SWEEPS)
 class ServingRolesTest {
   private static List<String> primaries(ScriptedCluster cluster) {
     return Stream.of("n1", "n2", "n3")

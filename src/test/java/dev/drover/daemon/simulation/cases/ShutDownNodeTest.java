@@ -8,14 +8,17 @@ import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedMachine;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shuts members down: their resources move elsewhere, and no node is fenced. */
+@Tag(TestLevel.SWEEPS)
 class ShutDownNodeTest {
   private static final String TRANSFER = " transfers leadership before it shuts down";
   private static final String STOPS_ALONE = "the cluster has no leader: n1 stops its own resources";

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the status while a daemon sends heartbeats, but no report. */
+@Tag(TestLevel.SWEEPS)
 class SilentDaemonTest {
   @Test
   void nodeIsAProblemUntilItReports() {

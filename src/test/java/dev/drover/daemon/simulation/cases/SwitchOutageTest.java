@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests short losses of contact in a pair with the settings of the quick start, whose fence agents
  * retry. The service runs on {@code n2}.
  */
+@Tag(TestLevel.SWEEPS)
 class SwitchOutageTest {
   private static final String WITHOUT_REACH = "";
   private static final String WITH_REACH = ", network-check";
@@ -43,7 +44,6 @@ class SwitchOutageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {WITHOUT_REACH, WITH_REACH})
-  @Tag(TestLevel.SWEEPS)
   void nobodyIsFencedAfterAnOutageOfAnyLength(String features) {
     for (int seconds : List.of(3, 5, 10, 14, 15, 16, 17, 19, 21, 23, 30, 37, 45, 47, 60, 200)) {
       assertThat(play(seconds, features, outage(60, seconds))).as("%d s", seconds).isEmpty();
@@ -53,7 +53,6 @@ class SwitchOutageTest {
   /** The devices may answer in a gap that is too short for the members to connect. */
   @ParameterizedTest
   @ValueSource(strings = {WITHOUT_REACH, WITH_REACH})
-  @Tag(TestLevel.SWEEPS)
   void activeMachineSurvivesASecondOutage(String features) {
     int seed = 0;
     for (double gap : List.of(0.5, 1.0, 2.0)) {
@@ -92,7 +91,6 @@ class SwitchOutageTest {
 
   /** Its disk works again at 50 s. It then restarts its daemon, and regains its vote. */
   @Test
-  @Tag(TestLevel.SWEEPS)
   void activeMachineWithoutAVoteSurvivesAShortSplit() {
     int seed = 0;
     for (int at : List.of(45, 51, 55, 58, 60, 62)) {

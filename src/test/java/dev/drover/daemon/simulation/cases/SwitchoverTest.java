@@ -10,6 +10,7 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
@@ -35,12 +36,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Switches services over in simulated clusters. No client takes part after the first request. */
+@Tag(TestLevel.SWEEPS)
 class SwitchoverTest {
   private static final String VALIDATOR_PAIR = "scenarios/validator-pair/cluster.yaml";
   private static final String LAGGING_BACKUP = "docs/policies/no-lagging-backup/cluster.yaml";

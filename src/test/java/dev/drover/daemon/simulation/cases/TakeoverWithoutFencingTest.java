@@ -12,6 +12,7 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
@@ -20,11 +21,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a pair whose services are safe to run twice, with real daemons in virtual time. */
+@Tag(TestLevel.SWEEPS)
 class TakeoverWithoutFencingTest {
   private static ScriptedCluster markedPair(Feature... more) {
     return pair("base", more);

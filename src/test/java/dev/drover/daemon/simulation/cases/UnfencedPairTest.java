@@ -7,12 +7,15 @@ import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a pair without fencing does not take over from a member that has no vote. */
+@Tag(TestLevel.SWEEPS)
 class UnfencedPairTest {
   private static final GivenFile SHIPPED = GivenFile.at("scenarios/validator-pair/cluster.yaml");
   private static final String UNFENCED =

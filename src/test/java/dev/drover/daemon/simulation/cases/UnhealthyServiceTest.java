@@ -7,14 +7,17 @@ import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedRequests;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a service whose checks have failed is a problem until they pass. */
+@Tag(TestLevel.SWEEPS)
 class UnhealthyServiceTest {
   private static final String CHECK =
       "checks: {up: {http: \"http://192.0.2.1/\", interval: 2s, startup: 20s, failures: 2%s}}";

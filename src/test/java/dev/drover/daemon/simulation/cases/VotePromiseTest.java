@@ -8,12 +8,15 @@ import dev.drover.daemon.simulation.DaemonProcess;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that n2 never has its vote in a log that n1 has left with that vote. */
+@Tag(TestLevel.SWEEPS)
 class VotePromiseTest {
   private static final String GRANT = "n2: this member gives up its vote";
 

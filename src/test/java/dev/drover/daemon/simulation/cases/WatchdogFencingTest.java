@@ -8,11 +8,14 @@ import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs members that have watchdogs instead of a fencing device. */
+@Tag(TestLevel.SWEEPS)
 class WatchdogFencingTest {
   /** How long the leader waits for a watchdog that resets its node within 50 s. */
   private static final Duration LEADER_WAIT = Duration.ofSeconds(53);

@@ -6,13 +6,16 @@ import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs members whose watchdog is the fencing level after a dead device. */
+@Tag(TestLevel.SWEEPS)
 class WatchdogLevelTest {
   private static final String WAIT = "its lease is not renewed for 53000 ms";
 

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs worker nodes, which have no vote and no copy of the cluster's state. */
+@Tag(TestLevel.SWEEPS)
 class WorkerDaemonTest {
   private static final Duration REBOOT_AFTER = Duration.ofSeconds(30);
 
