@@ -40,8 +40,6 @@
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
     <test.results>${project.build.directory}/test-results/${maven.build.timestamp}.jsonl</test.results>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <surefire.printSummary>false</surefire.printSummary>
-    <failsafe.printSummary>false</failsafe.printSummary>
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
     <!-- The profile `lint` shows them. -->
@@ -442,6 +440,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${surefire.version}</version>
         <configuration>
+          <!-- no lines for each class; failures are listed at the end -->
+          <statelessTestsetInfoReporter>
+            <disable>true</disable>
+          </statelessTestsetInfoReporter>
           <properties>
             <!-- A spare thread would take the place of one that waits for a lock, which then holds the lock without running. -->
             <configurationParameters>
