@@ -54,9 +54,10 @@ public final class MessageCodec {
    * power status during a fencing delay, and the list of nodes can be replicated. Since version 3,
    * members report their health. Since version 4, they know watchdog levels and requests for
    * fencing. Since version 5, nodes know more settings of health checks, and answer questions about
-   * them. They also read witnesses, and durations with a fraction or several units.
+   * them. They also read witnesses, and durations with a fraction or several units. Since version
+   * 6, checks read block times.
    */
-  public static final int VERSION = 5;
+  public static final int VERSION = 6;
 
   /** The type with number 1 comes first; new types are added at the end. */
   private static final List<Class<? extends ClusterMessage>> MESSAGE_TYPES =

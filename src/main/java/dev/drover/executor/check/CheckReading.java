@@ -6,6 +6,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.format.JsonRpc;
 import dev.drover.format.JsonValues;
 import dev.drover.format.PrintableText;
+import dev.drover.model.config.BlockTimeFormat;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.task.Task;
 import java.math.BigDecimal;
@@ -64,10 +65,12 @@ public record CheckReading(@Nullable String problem, @Nullable BigDecimal value,
   }
 
   private static CheckReading ofResponse(CheckConfig check, String response) {
-    String pointer = check.settings().get("value");
+    String pointer = check.valuePointer();
     if (pointer == null) {
       Optional<String> error =
-          JsonRpc.isRequest(check.requestBody()) ? JsonRpc.findError(response) : Optional.empty();
+          JsonRpc.isRequest(check.requestBody().orElse(""))
+              ? JsonRpc.findError(response)
+              : Optional.empty();
       return error.map(CheckReading::failed).orElseGet(() -> ofValue(check, response.strip()));
     }
     Optional<String> value = JsonValues.find(response, pointer);
@@ -94,6 +97,10 @@ public record CheckReading(@Nullable String problem, @Nullable BigDecimal value,
     String expected = check.settings().getOrDefault("expect", text);
     if (!expected.equals(text)) {
       return failed("the value is not `" + expected + "`");
+    }
+    Optional<BlockTimeFormat> format = check.blockTimeFormat();
+    if (format.isPresent()) {
+      return BlockTimeReader.read(check, format.get(), text);
     }
     if (!check.needsNumber()) {
       return PASSED;

@@ -103,7 +103,7 @@ public record CheckTrial(
         .map(BigDecimal::toPlainString)
         .or(
             () ->
-                Optional.ofNullable(check.settings().get("value"))
+                Optional.ofNullable(check.valuePointer())
                     .flatMap(pointer -> JsonValues.find(response, pointer)));
   }
 

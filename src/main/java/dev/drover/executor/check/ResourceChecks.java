@@ -147,7 +147,7 @@ public final class ResourceChecks {
     private ResourceAgent.RunningCall running = () -> {};
     private @Nullable BigDecimal lastValue;
     private Duration advancedAt = startTime;
-    private Stall stall = new Stall();
+    private Stall stall;
     private int failures;
     private int failuresInStartup;
     private int successes;
@@ -162,6 +162,7 @@ public final class ResourceChecks {
 
     RepeatedCheck(CheckConfig check) {
       this.check = check;
+      this.stall = new Stall(check);
       this.journal = new CheckJournal(host, resource, check.name());
     }
 
@@ -186,7 +187,7 @@ public final class ResourceChecks {
           check.advancesWithin().isZero() || (lastValue != null && value.compareTo(lastValue) > 0);
       if (passes || lastValue == null) {
         advancedAt = host.timer().now();
-        stall = new Stall();
+        stall = new Stall(check);
       }
       lastValue = value;
       if (passes || !hasElapsed(advancedAt, check.advancesWithin())) {

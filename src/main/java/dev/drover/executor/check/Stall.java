@@ -1,6 +1,8 @@
 package dev.drover.executor.check;
 
+import dev.drover.model.config.CheckConfig;
 import java.math.BigDecimal;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +17,18 @@ final class Stall {
   /** A lead that is too large to be left by a halt. */
   private static final BigDecimal FAR_AHEAD = BigDecimal.valueOf(100);
 
+  /** The same for block times, in which a single block is a lead of thousands. */
+  private static final Duration FAR_AHEAD_IN_TIME = Duration.ofMinutes(10);
+
+  private final BigDecimal farAhead;
+
   /** The first value of another node that was seen to be ahead. */
   private @Nullable BigDecimal firstAhead;
+
+  Stall(CheckConfig check) {
+    farAhead =
+        check.readsBlockTime() ? BigDecimal.valueOf(FAR_AHEAD_IN_TIME.toMillis()) : FAR_AHEAD;
+  }
 
   boolean isOwn(BigDecimal value, OtherNodes others) {
     if (!others.isShared()) {
@@ -35,7 +47,7 @@ final class Stall {
     return highest.compareTo(firstAhead) > 0 || isFarAhead(highest, value);
   }
 
-  private static boolean isFarAhead(BigDecimal other, BigDecimal value) {
-    return other.subtract(value).compareTo(FAR_AHEAD) > 0;
+  private boolean isFarAhead(BigDecimal other, BigDecimal value) {
+    return other.subtract(value).compareTo(farAhead) > 0;
   }
 }

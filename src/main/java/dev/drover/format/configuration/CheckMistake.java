@@ -1,6 +1,7 @@
 package dev.drover.format.configuration;
 
 import dev.drover.model.DurationParser;
+import dev.drover.model.config.BlockTimeFormat;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Secrets;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ public record CheckMistake(String key, String found, String expected) {
   private static final String SERVER_NAME = "[A-Za-z0-9][A-Za-z0-9.-]{0,252}";
   private static final List<String> TLS_KEYS = List.of("ca-file", "server-name");
   private static final List<String> LOGIN_KEYS = List.of("token", "user");
+  private static final List<String> SLOT_KEYS = List.of("genesis-time", "slot-length");
 
   /** Returns what is invalid. Only a check without mistakes can run. */
   public static List<CheckMistake> findAll(CheckConfig check) {
@@ -48,13 +50,15 @@ public record CheckMistake(String key, String found, String expected) {
       return "`secret-file:` before an absolute path, in `password`, `token` or a secret header";
     } else if (CheckConfig.HTTP_KEYS.contains(key) || key.startsWith(CheckConfig.HEADER_PREFIX)) {
       return findUnmetExpectationOfRequest(check, key, value);
+    } else if (SLOT_KEYS.contains(key) && !readsSlot(check)) {
+      return "that key only with `block-time: ethereum`";
     }
     boolean isDuration = value.matches("\\d{1,6}(ms|s|sec|m|min|h|hr)?");
     return switch (key) {
       case "http" -> findUnmetExpectationOfUrl(value);
       case "tcp" -> CheckEndpoint.parseAddress(value).isPresent() ? null : "HOST:PORT";
       case "startup" -> isDuration ? null : "a duration such as 2min";
-      case "interval", "timeout", "advances-within", "publish-interval" ->
+      case "interval", "timeout", "advances-within", "publish-interval", "slot-length" ->
           isDuration && DurationParser.parseMillisOrZero(value) >= 100
               ? null
               : "a duration of at least 100ms, such as 500ms or 2s";
@@ -63,8 +67,25 @@ public record CheckMistake(String key, String found, String expected) {
       case "role" -> value.matches("Promoted|Unpromoted") ? null : "Promoted or Unpromoted";
       case "value" -> value.startsWith("/") ? null : "a JSON pointer such as /result/height";
       case "attribute" -> value.matches(ATTRIBUTE) ? null : "a name of your own, such as height";
+      case "expect" -> check.readsBlockTime() ? "that key only without `block-time`" : null;
+      case CheckConfig.BLOCK_TIME -> findUnmetExpectationOfBlockTime(check);
+      case "genesis-time" ->
+          value.matches("\\d{1,10}") ? null : "seconds since 1970, such as 1606824023";
       default -> CheckConfig.KEYS.contains(key) ? null : "a setting of a check";
     };
+  }
+
+  private static @Nullable String findUnmetExpectationOfBlockTime(CheckConfig check) {
+    if (check.blockTimeFormat().isEmpty()) {
+      return "icon, cometbft or ethereum";
+    }
+    return readsSlot(check) && !check.settings().containsKey("genesis-time")
+        ? "also `genesis-time`, which a beacon node reports at /eth/v1/beacon/genesis"
+        : null;
+  }
+
+  private static boolean readsSlot(CheckConfig check) {
+    return check.blockTimeFormat().orElse(null) == BlockTimeFormat.ETHEREUM;
   }
 
   private static @Nullable String findUnmetExpectationOfRequest(

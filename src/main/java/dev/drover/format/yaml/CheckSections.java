@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /** Converts the sections {@code checks} and {@code roles} to resource options, and back. */
 public final class CheckSections {
   private static final List<String> DURATION_KEYS =
-      List.of("interval", "timeout", "startup", "advances-within", "publish-interval");
+      List.of(
+          "interval", "timeout", "startup", "advances-within", "publish-interval", "slot-length");
 
   private CheckSections() {}
 

@@ -6,10 +6,13 @@ import dev.drover.model.ResourceKind;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.fact.Resource;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,12 +55,20 @@ public record CheckConfig(String name, Map<String, String> settings) {
   public static final List<String> HTTP_KEYS =
       List.of("post", HEADERS, "token", "user", "password", "status", "ca-file", "server-name");
 
+  /** The key that names a {@link BlockTimeFormat}, and the default attribute of such a check. */
+  public static final String BLOCK_TIME = "block-time";
+
+  public static final List<String> BLOCK_TIME_KEYS =
+      List.of(BLOCK_TIME, "genesis-time", "slot-length");
+
   private static final List<String> RUN_KEYS =
       List.of("interval", "timeout", "startup", "failures", "passes", "role");
   private static final List<String> VALUE_KEYS =
       List.of("value", "expect", "attribute", "advances-within", "publish-interval");
   public static final List<String> KEYS =
-      Stream.of(KINDS, HTTP_KEYS, RUN_KEYS, VALUE_KEYS).flatMap(List::stream).toList();
+      Stream.of(KINDS, HTTP_KEYS, RUN_KEYS, VALUE_KEYS, BLOCK_TIME_KEYS)
+          .flatMap(List::stream)
+          .toList();
 
   /** Returns the checks among the options of a resource, sorted by name. */
   public static List<CheckConfig> in(Map<String, String> options) {
@@ -165,8 +176,9 @@ public record CheckConfig(String name, Map<String, String> settings) {
     return duration("startup", 60);
   }
 
+  /** Returns the minimum time between two changes. A signer may be waiting for a block time. */
   public Duration publishInterval() {
-    return duration("publish-interval", 10);
+    return duration("publish-interval", readsBlockTime() ? 0 : 10);
   }
 
   /** Returns the time in which the value must rise; zero if it need not. */
@@ -184,12 +196,42 @@ public record CheckConfig(String name, Map<String, String> settings) {
   }
 
   public @Nullable String attribute() {
-    return settings.get("attribute");
+    return settings.getOrDefault("attribute", readsBlockTime() ? BLOCK_TIME : null);
+  }
+
+  /** Whether the value is the time of the node's newest block, in milliseconds since 1970. */
+  public boolean readsBlockTime() {
+    return settings.containsKey(BLOCK_TIME);
+  }
+
+  public Optional<BlockTimeFormat> blockTimeFormat() {
+    return BlockTimeFormat.find(settings.get(BLOCK_TIME));
+  }
+
+  /** Returns the time of an Ethereum chain's slot 0. */
+  public Instant genesisTime() {
+    return Instant.ofEpochSecond(Long.parseLong(settings.getOrDefault("genesis-time", "0")));
+  }
+
+  public Duration slotLength() {
+    return duration("slot-length", 12);
+  }
+
+  /** Returns the JSON pointer of the value; null if the whole response is the value. */
+  public @Nullable String valuePointer() {
+    return findOrImply("value", BlockTimeFormat::pointer).orElse(null);
   }
 
   /** Returns the JSON that an HTTP check sends; empty if it sends none. */
-  public String requestBody() {
-    return settings.getOrDefault("post", "");
+  public Optional<String> requestBody() {
+    return findOrImply("post", BlockTimeFormat::request);
+  }
+
+  /** Returns a setting, or else the default that {@code block-time} gives an HTTP check. */
+  private Optional<String> findOrImply(
+      String key, Function<BlockTimeFormat, @Nullable String> implied) {
+    return Optional.ofNullable(settings.get(key))
+        .or(() -> blockTimeFormat().filter(format -> settings.containsKey("http")).map(implied));
   }
 
   public boolean needsNumber() {
@@ -197,7 +239,7 @@ public record CheckConfig(String name, Map<String, String> settings) {
   }
 
   public boolean readsResponse() {
-    return VALUE_KEYS.stream().anyMatch(settings::containsKey);
+    return readsBlockTime() || VALUE_KEYS.stream().anyMatch(settings::containsKey);
   }
 
   public boolean appliesTo(boolean isPromoted) {

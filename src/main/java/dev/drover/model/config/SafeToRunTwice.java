@@ -176,7 +176,8 @@ public final class SafeToRunTwice {
   }
 
   private static boolean readsBlockHeight(CheckConfig check) {
-    return check.settings().containsKey("advances-within")
+    return check.readsBlockTime()
+        || check.settings().containsKey("advances-within")
         || check.settings().getOrDefault("attribute", "").contains("height");
   }
 }

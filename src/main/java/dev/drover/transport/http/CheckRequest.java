@@ -21,7 +21,7 @@ final class CheckRequest {
         new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, endpoint.target());
     HttpHeaders headers = request.headers();
     headers.set("Host", hostOf(check, endpoint)).set("Connection", "close");
-    String json = check.settings().get("post");
+    String json = check.requestBody().orElse(null);
     if (json != null) {
       int length = request.content().writeCharSequence(json, StandardCharsets.UTF_8);
       request.setMethod(HttpMethod.POST);

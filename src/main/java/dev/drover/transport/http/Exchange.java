@@ -50,7 +50,7 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
 
   Exchange(CheckConfig check) {
     this.check = check;
-    needsBody = check.readsResponse() || JsonRpc.isRequest(check.requestBody());
+    needsBody = check.readsResponse() || JsonRpc.isRequest(check.requestBody().orElse(""));
   }
 
   void connecting() {

@@ -103,6 +103,13 @@ class CheckReadingTest {
   }
 
   @Test
+  void asksAnIconClientForItsLastBlock() throws IOException {
+    String block = "{\"result\": {\"height\": 7, \"time_stamp\": 1798804800123999}}";
+    assertThat(answer(OK + block, "block-time", "icon")).isEqualTo("1798804800123");
+    assertThat(request).contains("POST /rpc", "\"method\":\"icx_getLastBlock\"");
+  }
+
+  @Test
   void numbersKeepTheirDigits() throws IOException {
     for (String number : List.of("1.10", "12345678.5", "0.00001", "1234567890123456789.25")) {
       String response = OK + "{\"a\": " + number + "}";

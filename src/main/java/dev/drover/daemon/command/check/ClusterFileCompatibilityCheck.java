@@ -110,26 +110,30 @@ public final class ClusterFileCompatibilityCheck {
    * @throws IllegalArgumentException if a member may not be able to read them
    */
   public void checkAddedKeysOfChecks(String name, String text, ClusterStateSnapshot present) {
-    List<String> older = membersBefore(NodeProtocolVersions.CHECK_DETAILS_VERSION);
-    Optional<String> key =
-        older.isEmpty() ? Optional.empty() : NewCheckSettings.findKeyIn(name, text);
-    if (key.isPresent()
-        && NewCheckSettings.findKeyIn(present.configurationName(), present.configurationText())
-            .isEmpty()) {
-      rejectOlder(older, "%s: found `%s` in a check".formatted(name, key.get()), UPGRADE);
+    for (NewCheckSettings settings : NewCheckSettings.values()) {
+      List<String> older = membersBefore(settings.version());
+      Optional<String> key = older.isEmpty() ? Optional.empty() : settings.findKeyIn(name, text);
+      if (key.isPresent()
+          && settings
+              .findKeyIn(present.configurationName(), present.configurationText())
+              .isEmpty()) {
+        rejectOlder(older, "%s: found `%s` in a check".formatted(name, key.get()), UPGRADE);
+      }
     }
   }
 
   /** An older node would report such a check as invalid, and so restart its service. */
   private void checkNewCheckSettings(
       String name, Configuration configuration, Configuration present) {
-    Optional<String> found = NewCheckSettings.findIn(configuration);
-    if (found.isPresent()) {
-      boolean isInUse = NewCheckSettings.findIn(present).isPresent();
-      rejectOlder(
-          olderNodes(NodeProtocolVersions.CHECK_DETAILS_VERSION, configuration, isInUse),
-          name + ": found " + found.get(),
-          "start or upgrade every node first");
+    for (NewCheckSettings settings : NewCheckSettings.values()) {
+      Optional<String> found = settings.findIn(configuration);
+      if (found.isPresent()) {
+        boolean isInUse = settings.findIn(present).isPresent();
+        rejectOlder(
+            olderNodes(settings.version(), configuration, isInUse),
+            name + ": found " + found.get(),
+            "start or upgrade every node first");
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.drover.daemon.command.check;
 
 import dev.drover.change.ConfigurationTextReader;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.configuration.CheckEndpoint;
 import dev.drover.format.configuration.CheckMistake;
@@ -14,15 +15,37 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the settings of health checks that release 0.4.0 cannot read or run. */
-final class NewCheckSettings {
-  private static final Set<String> KEYS =
-      Set.of("user", "password", "status", "ca-file", "server-name", "passes");
+/** Finds the settings of health checks that an earlier release cannot read or run. */
+enum NewCheckSettings {
+  /** The settings that release 0.4.0 lacks. */
+  DETAILS(NodeProtocolVersions.CHECK_DETAILS_VERSION),
 
-  private NewCheckSettings() {}
+  /** The settings that release 0.5.0 lacks. */
+  BLOCK_TIMES(NodeProtocolVersions.BLOCK_TIME_VERSION);
+
+  private static final Set<String> DETAIL_KEYS =
+      Set.of(CheckConfig.HEADERS, "user", "password", "status", "ca-file", "server-name", "passes");
+
+  private final int version;
+
+  NewCheckSettings(int version) {
+    this.version = version;
+  }
+
+  /** Returns the version of messages since which nodes know these settings. */
+  int version() {
+    return version;
+  }
+
+  private boolean hasKey(String key) {
+    return switch (this) {
+      case DETAILS -> DETAIL_KEYS.contains(key);
+      case BLOCK_TIMES -> CheckConfig.BLOCK_TIME_KEYS.contains(key);
+    };
+  }
 
   /** Describes the first such setting in a configuration. */
-  static Optional<String> findIn(Configuration configuration) {
+  Optional<String> findIn(Configuration configuration) {
     return CheckConfig.in(configuration)
         .filter(check -> CheckMistake.findAll(check).isEmpty())
         .flatMap(
@@ -33,7 +56,13 @@ final class NewCheckSettings {
         .findFirst();
   }
 
-  private static Optional<String> findIn(CheckConfig check) {
+  private Optional<String> findIn(CheckConfig check) {
+    Optional<String> key =
+        check.settings().keySet().stream().filter(this::hasKey).map("`%s`"::formatted).findFirst();
+    return this == DETAILS ? findDetailInValues(check).or(() -> key) : key;
+  }
+
+  private static Optional<String> findDetailInValues(CheckConfig check) {
     Map<String, String> settings = check.settings();
     if (!check.headers().isEmpty()) {
       return Optional.of("`headers`");
@@ -42,10 +71,7 @@ final class NewCheckSettings {
     } else if (!settings.containsKey("command") && CheckEndpoint.of(check).host().contains("_")) {
       return Optional.of("a host name with an underscore");
     }
-    return settings.keySet().stream()
-        .filter(KEYS::contains)
-        .map(key -> "`" + key + "`")
-        .findFirst();
+    return Optional.empty();
   }
 
   /** Whether a cluster file has a check whose {@code post} is a map or a list. */
@@ -61,14 +87,14 @@ final class NewCheckSettings {
   }
 
   /** Returns the first new key of a check in a cluster file, even if it has no effect. */
-  static Optional<String> findKeyIn(String name, String text) {
+  Optional<String> findKeyIn(String name, String text) {
     if (ConfigurationTextReader.isCibName(name) || !text.contains("checks")) {
       return Optional.empty();
     }
     try {
       return CheckSections.findKeys(
               YamlTreeReader.parse(text, ProblemCollector.forStoredText(name)))
-          .filter(key -> KEYS.contains(key) || key.equals(CheckConfig.HEADERS))
+          .filter(this::hasKey)
           .findFirst();
     } catch (InputException invalid) {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);

@@ -149,6 +149,14 @@ class ClusterFileCompatibilityCheckTest {
     }
   }
 
+  @Test
+  void rejectsBlockTimesUntilAllMembersReadThem() throws Exception {
+    String settings = "http: 'http://192.0.2.1', block-time: icon";
+    checkHealthCheck(6, settings);
+    assertThatThrownBy(() -> checkHealthCheck(5, settings))
+        .hasMessageContaining("found `block-time` in the check `up`, but b runs an older release");
+  }
+
   private static void checkHealthCheck(int version, String settings) throws Exception {
     String text = "{nodes: [a, b], checks: {up: {%s}}}".formatted(settings);
     NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
