@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
@@ -131,7 +132,7 @@ final class EventApplier {
       membership.setConfiguration(configuration);
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
       world.checks().setResult(result);
-    } else if (event instanceof ScenarioEvent.LeaderChanges) {
+    } else if (event instanceof ChainEvent change) { world.changeChains(change); } else if (event instanceof ScenarioEvent.LeaderChanges) {
       membership.partitions().forEach(Partition::changeLeader);
     } else if (event instanceof ScenarioEvent.ClusterRechecks) {
       decideAgain();

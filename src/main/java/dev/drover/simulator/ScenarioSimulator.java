@@ -46,7 +46,7 @@ public final class ScenarioSimulator {
   private final SimulatedMachines machines;
   private final SimulatedWorld world;
   private final EventApplier eventApplier;
-  private final List<PerformedAction> earlierActions = new ArrayList<>();
+  private final List<PerformedAction> earlierActions = new ArrayList<>(); private ChainHistory chainHistory;
 
   /**
    * Creates a simulated cluster in which all services run that the cluster state reports as
@@ -64,7 +64,7 @@ public final class ScenarioSimulator {
     machines = new SimulatedMachines(scenario.startTime(), hasWorkers);
     startServices(start.assessment());
     world = new SimulatedWorld(planner, machines, cluster, scenario.quorumRule());
-    eventApplier = new EventApplier(world, cluster.configuration());
+    eventApplier = new EventApplier(world, cluster.configuration()); chainHistory = ChainHistory.startingWith(world.chains(), machines);
   }
 
   private void startServices(ClusterAssessment assessment) {
@@ -131,7 +131,7 @@ public final class ScenarioSimulator {
         expectationResults,
         SafetyChecks.findViolations(unchecked),
         unchecked.errors(),
-        unchecked.notes());
+        unchecked.notes(), unchecked.chainHistory());
   }
 
   /** Applies the events of a step, and waits until the cluster is idle. Nothing is checked. */
@@ -215,14 +215,14 @@ public final class ScenarioSimulator {
       Map<String, Map<String, Role>> servicesBefore) {
     List<PartitionView> views =
         world.membership().partitions().stream().map(this::createView).toList();
-    List<StateChange> stateChanges = machines.takeStateChanges();
+    List<StateChange> stateChanges = machines.takeStateChanges(); List<DecisionRound> rounds = world.log().takeDecisions().stream().map(ScenarioSimulator::createRound).toList(); chainHistory = chainHistory.plus(world.chains(), stateChanges, rounds);
     return new StepReport(
         step,
         startTime,
         machines.clock(),
         appliedEvents,
         eventApplier.configuration(),
-        world.log().takeDecisions().stream().map(ScenarioSimulator::createRound).toList(),
+        rounds,
         views,
         stateChanges,
         servicesBefore,
@@ -230,7 +230,7 @@ public final class ScenarioSimulator {
         List.of(),
         List.of(),
         world.log().takeErrors(),
-        world.log().takeNotes());
+        world.log().takeNotes(), chainHistory);
   }
 
   private static DecisionRound createRound(LoggedDecision logged) {

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param violations the safety rules that the cluster violated
  * @param errors errors in the plans, for example that they never end
  * @param notes other remarks about the step
+ * @param chainHistory covers this step and all earlier ones
  */
 public record StepReport(
     Step step,
@@ -48,7 +49,7 @@ public record StepReport(
     List<ExpectationResult> expectationResults,
     List<String> violations,
     List<String> errors,
-    List<String> notes) {
+    List<String> notes, ChainHistory chainHistory) {
 
   /** Records when an event happened. */
   public record AppliedEvent(Instant time, ScenarioEvent event) {}

@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.simulator.chain.Chain;
 import dev.drover.executor.check.CheckReading;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
@@ -164,11 +165,10 @@ public final class SimulatedCheckRunner {
   /** Returns what a run of a check finds now. */
   CheckReading read(CheckConfig check, String service, String node) {
     Answer answer = findAnswer(check, service, node).orElse(null);
-    if (answer == null) {
-      return CheckReading.PASSED;
+    if (answer == null) { return readHealthy(check, node);
     }
     if (answer.event.value() == null) {
-      return answer.event.fails() ? CheckReading.failed("no response") : CheckReading.PASSED;
+      return answer.event.fails() ? CheckReading.failed("no response") : readHealthy(check, node);
     }
     CheckReading first = CheckReading.ofValue(check, answer.event.value());
     long seconds = Duration.between(answer.since, world.machines().clock()).toSeconds();
@@ -176,7 +176,15 @@ public final class SimulatedCheckRunner {
     return first.value() == null ? first : new CheckReading(null, first.value().add(rise));
   }
 
-  private Optional<Answer> findAnswer(CheckConfig check, String service, String node) {
+  private CheckReading readHealthy(CheckConfig check, String node) {
+if (!check.readsBlockTime()) { return CheckReading.PASSED; }
+Instant block = chainOf(check).newestBlockOf(node, world.machines().clock());
+return new CheckReading(null, BigDecimal.valueOf(block.toEpochMilli()));
+}
+
+private Chain chainOf(CheckConfig check) { return world.chains().get(Objects.requireNonNull(check.attribute())); }
+
+private Optional<Answer> findAnswer(CheckConfig check, String service, String node) {
     return answers.stream()
         .filter(answer -> answer.event.appliesTo(check.name(), service, node))
         .reduce((earlier, later) -> later);

@@ -1,5 +1,7 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.simulator.scenario.ChainEvent;
+import dev.drover.simulator.chain.SimulatedChains;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
@@ -38,7 +40,7 @@ public final class SimulatedWorld {
   private final SimulatedCheckRunner checks = new SimulatedCheckRunner(this);
   private final SimulatedPair pair;
   private Duration minimumRecheckInterval = Duration.ZERO;
-  private long lastTerm;
+  private SimulatedChains chains; private long lastTerm;
 
   /**
    * Creates a cluster that has not decided yet.
@@ -52,7 +54,7 @@ public final class SimulatedWorld {
       QuorumRule quorumRule) {
     this.planner = planner;
     this.machines = machines;
-    timer = new SimulatedTimer(machines);
+    chains = SimulatedChains.of(state, machines.clock()); timer = new SimulatedTimer(machines);
     nodes = new SimulatedNodes(this);
     int members = (int) machines.machines().stream().filter(each -> each.isMember()).count();
     // A witness that is also listed as a node has its vote as that node.
@@ -184,7 +186,11 @@ public final class SimulatedWorld {
     return membership;
   }
 
-  public SimulatedPair pair() {
+  public SimulatedChains chains() { return chains; }
+
+public void changeChains(ChainEvent event) { chains = chains.after(event, machines.clock()); }
+
+public SimulatedPair pair() {
     return pair;
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.simulator.page;
 
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.plan.Action;
@@ -28,7 +29,7 @@ final class OccurrenceFactory {
     String resource = null;
     if (event instanceof NodeEvent nodeEvent) {
       node = nodeEvent.node();
-    } else if (event instanceof AgentEvent agentEvent) {
+    } else if (event instanceof ChainEvent.NodeLags lags) { node = lags.node(); } else if (event instanceof AgentEvent agentEvent) {
       node = agentEvent.node();
       resource = agentEvent.resource();
     }

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ScenarioEvent
     permits ScenarioEvent.NodeEvent,
         ScenarioEvent.AgentEvent,
-        ConfigurationChange,
-        ScenarioEvent.TimePasses,
+        ConfigurationChange, ChainEvent, ScenarioEvent.TimePasses,
         ScenarioEvent.During,
         ScenarioEvent.CheckReturns,
         ScenarioEvent.LeaderChanges,

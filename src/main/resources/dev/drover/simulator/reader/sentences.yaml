@@ -234,6 +234,25 @@
   sentence: "{duration} pass(es)"
   example: 60 seconds pass
 
+- event: {chain: halts}
+  sentence: the chain halts
+  example: the chain halts
+- event: {chain: resumes}
+  sentence: the chain resumes
+  example: the chain resumes
+- event: {chain: {block-interval: $1}}
+  sentence: the chain makes a block every {duration}
+  example: the chain makes a block every 12 seconds
+- event: {lags: {node: $1, by: $2}}
+  sentence: node(s) {names} lag(s) {duration} behind the chain
+  example: node "node2" lags 30 seconds behind the chain
+- event: {lags: {node: $1}}
+  sentence: node(s) {names} receive(s) no more blocks
+  example: node "node2" receives no more blocks
+- event: {catches-up: $1}
+  sentence: node(s) {names} catch(es) up with the chain
+  example: node "node2" catches up with the chain
+
 - event: {cluster-options: {$1: $2}}
   sentence: cluster option {string} is set to {string}
   example: cluster option "no-quorum-policy" is set to "freeze"
@@ -382,6 +401,9 @@
 - expectation: {never-active-twice: $1}
   sentence: "{names} was/were never active twice"
   example: '"web" was never active twice'
+- expectation: {never-signed-twice: $1}
+  sentence: "{names} never signed twice"
+  example: '"web" never signed twice'
 - expectation: {never-together: [$1, $2]}
   sentence: "{string} and {string} were never on the same node"
   example: '"web" and "db" were never on the same node'
