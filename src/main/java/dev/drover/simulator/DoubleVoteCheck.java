@@ -1,23 +1,23 @@
 package dev.drover.simulator;
 
-import java.util.ArrayList;
+import dev.drover.model.Role;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.chain.Chain;
 import dev.drover.simulator.chain.ChainSource;
-import dev.drover.model.config.CheckConfig;
+import dev.drover.simulator.cluster.PerformedAction;
+import dev.drover.simulator.cluster.ServiceNames;
+import dev.drover.simulator.cluster.SimulatedMachines;
+import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.drover.simulator.cluster.PerformedAction;
-import java.util.function.Predicate;
-import dev.drover.model.Role;
-import dev.drover.simulator.cluster.ServiceNames;
-import dev.drover.simulator.cluster.SimulatedMachines;
-import dev.drover.model.task.Task;
 import java.util.TreeMap;
-import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
+import java.util.function.Predicate;
 
 /**
  * Models the votes of a signer, and finds a height at which two nodes have voted. It reads only the
@@ -44,13 +44,17 @@ final class DoubleVoteCheck {
     history = step.chainHistory();
     end = step.endTime();
     this.signer = signer;
-    Optional<ChainSource> source = ChainSource.allOf(step.configuration()).stream()
-        .max(Comparator.comparing(each -> each.followers().contains(signer)));
+    Optional<ChainSource> source =
+        ChainSource.allOf(step.configuration()).stream()
+            .max(Comparator.comparing(each -> each.followers().contains(signer)));
     chain = history.chains().get(source.map(ChainSource::attribute).orElse(CheckConfig.BLOCK_TIME));
     followers = source.stream().flatMap(each -> each.followers().stream()).toList();
   }
 
-  /** Describes the first conflict of a resource's votes until the end of a step; empty if there is none. */
+  /**
+   * Describes the first conflict of a resource's votes until the end of a step; empty if there is
+   * none.
+   */
   static Optional<String> findConflict(StepReport step, String resource) {
     List<String> primitives = ServiceNames.primitivesOf(step.configuration(), resource).toList();
     return new DoubleVoteCheck(step, primitives.get(primitives.size() - 1)).findConflict();
@@ -62,11 +66,19 @@ final class DoubleVoteCheck {
     followers.forEach(follower -> following.addAll(findPeriods(follower, Role::isActive)));
     List<Votes> all = new ArrayList<>();
     for (Period period : signing) {
-      Votes votes = new Votes(period.node, findBlockOnDisk(period, following), chain.newestBlockOf(period.node, period.to));
+      Votes votes =
+          new Votes(
+              period.node,
+              findBlockOnDisk(period, following),
+              chain.newestBlockOf(period.node, period.to));
       for (Votes earlier : all) {
         Instant block = Collections.max(List.of(earlier.firstBlock, votes.firstBlock));
-        if (!earlier.node.equals(votes.node) && !block.isAfter(earlier.lastBlock) && !block.isAfter(votes.lastBlock)) {
-          return Optional.of("%s voted on both %s and %s at the height after the block of %s".formatted(signer, earlier.node, votes.node, block));
+        if (!earlier.node.equals(votes.node)
+            && !block.isAfter(earlier.lastBlock)
+            && !block.isAfter(votes.lastBlock)) {
+          return Optional.of(
+              "%s voted on both %s and %s at the height after the block of %s"
+                  .formatted(signer, earlier.node, votes.node, block));
         }
       }
       all.add(votes);
@@ -74,26 +86,37 @@ final class DoubleVoteCheck {
     return Optional.empty();
   }
 
-  /** A node receives blocks only while it runs a follower. If no check names one, it always does. */
+  /**
+   * A node receives blocks only while it runs a follower. If no check names one, it always does.
+   */
   private Instant findBlockOnDisk(Period signing, List<Period> following) {
-    Instant followedUntil = following.stream()
-        .filter(each -> each.node.equals(signing.node) && each.from.isBefore(signing.from))
-        .map(each -> Collections.min(List.of(each.to, signing.from)))
-        .max(Comparator.naturalOrder())
-        .orElse(history.states().get(0).time());
+    Instant followedUntil =
+        following.stream()
+            .filter(each -> each.node.equals(signing.node) && each.from.isBefore(signing.from))
+            .map(each -> Collections.min(List.of(each.to, signing.from)))
+            .max(Comparator.naturalOrder())
+            .orElse(history.states().get(0).time());
     return chain.newestBlockOf(signing.node, followers.isEmpty() ? signing.from : followedUntil);
   }
 
   /** A start or promotion may sign from its beginning, even if it then fails. */
   private List<Period> findSigningPeriods() {
-    List<Period> periods = findPeriods(signer, role -> role == Role.STARTED || role == Role.PROMOTED);
+    List<Period> periods =
+        findPeriods(signer, role -> role == Role.STARTED || role == Role.PROMOTED);
     for (PerformedAction attempt : history.activations()) {
       String service = attempt.service();
       String node = attempt.action().node();
       Task signingTask = attempt.meta().containsKey("promoted-max") ? Task.PROMOTE : Task.START;
-      if (service != null && node != null && ServiceNames.isInstanceOf(service, signer) && attempt.action().task() == signingTask) {
+      if (service != null
+          && node != null
+          && ServiceNames.isInstanceOf(service, signer)
+          && attempt.action().task() == signingTask) {
         // The end of an operation without a result may be long after its machine has lost power.
-        periods.add(new Period(node, attempt.startTime(), attempt.isResultLost() ? attempt.startTime() : attempt.endTime()));
+        periods.add(
+            new Period(
+                node,
+                attempt.startTime(),
+                attempt.isResultLost() ? attempt.startTime() : attempt.endTime()));
       }
     }
     periods.sort(Comparator.comparing(Period::from));
@@ -104,7 +127,8 @@ final class DoubleVoteCheck {
     List<Period> periods = new ArrayList<>();
     Map<String, Instant> open = new TreeMap<>();
     for (StateChange state : history.states()) {
-      Map<String, Role> roles = SimulatedMachines.rolesByMachine(state.runningServices(), primitive);
+      Map<String, Role> roles =
+          SimulatedMachines.rolesByMachine(state.runningServices(), primitive);
       for (String node : state.runningServices().keySet()) {
         if (counts.test(roles.getOrDefault(node, Role.STOPPED))) {
           open.putIfAbsent(node, state.time());

@@ -1,6 +1,5 @@
 package dev.drover.simulator;
 
-import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
@@ -26,6 +25,7 @@ import dev.drover.simulator.cluster.SimulatedMonitors;
 import dev.drover.simulator.cluster.SimulatedWorld;
 import dev.drover.simulator.cluster.StartedAction;
 import dev.drover.simulator.fencing.SimulatedDevices.Health;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
@@ -132,7 +132,9 @@ final class EventApplier {
       membership.setConfiguration(configuration);
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
       world.checks().setResult(result);
-    } else if (event instanceof ChainEvent change) { world.changeChains(change); } else if (event instanceof ScenarioEvent.LeaderChanges) {
+    } else if (event instanceof ChainEvent change) {
+      world.changeChains(change);
+    } else if (event instanceof ScenarioEvent.LeaderChanges) {
       membership.partitions().forEach(Partition::changeLeader);
     } else if (event instanceof ScenarioEvent.ClusterRechecks) {
       decideAgain();

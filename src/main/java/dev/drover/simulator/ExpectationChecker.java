@@ -115,7 +115,9 @@ final class ExpectationChecker {
                   .filter(service -> SimulatedMachines.rolesByMachine(running, service).size() > 1)
                   .map(service -> SimulatedMachines.describe(List.of(service), running))
                   .findFirst());
-    } else if (expectation instanceof Expectation.NeverSignedTwice twice) { return DoubleVoteCheck.findConflict(step, twice.resource()); } else if (expectation instanceof Expectation.NeverTogether together) {
+    } else if (expectation instanceof Expectation.NeverSignedTwice twice) {
+      return DoubleVoteCheck.findConflict(step, twice.resource());
+    } else if (expectation instanceof Expectation.NeverTogether together) {
       return checkEveryStateChange(running -> sharedNodeChecks.findTogether(running, together));
     } else if (expectation instanceof Expectation.AtMostOnNode limit) {
       return checkEveryStateChange(running -> sharedNodeChecks.findTooMany(running, limit));

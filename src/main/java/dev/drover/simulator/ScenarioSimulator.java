@@ -24,6 +24,7 @@ import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.cluster.SimulatedWorld;
 import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
 import dev.drover.simulator.cluster.StartedAction;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.Step;
@@ -46,7 +47,8 @@ public final class ScenarioSimulator {
   private final SimulatedMachines machines;
   private final SimulatedWorld world;
   private final EventApplier eventApplier;
-  private final List<PerformedAction> earlierActions = new ArrayList<>(); private ChainHistory chainHistory;
+  private final List<PerformedAction> earlierActions = new ArrayList<>();
+  private ChainHistory chainHistory;
 
   /**
    * Creates a simulated cluster in which all services run that the cluster state reports as
@@ -64,7 +66,8 @@ public final class ScenarioSimulator {
     machines = new SimulatedMachines(scenario.startTime(), hasWorkers);
     startServices(start.assessment());
     world = new SimulatedWorld(planner, machines, cluster, scenario.quorumRule());
-    eventApplier = new EventApplier(world, cluster.configuration()); chainHistory = ChainHistory.startingWith(world.chains(), machines);
+    eventApplier = new EventApplier(world, cluster.configuration());
+    chainHistory = ChainHistory.startingWith(world.chains(), machines);
   }
 
   private void startServices(ClusterAssessment assessment) {
@@ -131,7 +134,8 @@ public final class ScenarioSimulator {
         expectationResults,
         SafetyChecks.findViolations(unchecked),
         unchecked.errors(),
-        unchecked.notes(), unchecked.chainHistory());
+        unchecked.notes(),
+        unchecked.chainHistory());
   }
 
   /** Applies the events of a step, and waits until the cluster is idle. Nothing is checked. */
@@ -153,8 +157,11 @@ public final class ScenarioSimulator {
 
   /** Describes the failures that will affect later actions, in a fixed order. */
   public List<String> activeFaults() {
-    return Stream.concat(
-            world.faults().describe().stream(), world.checks().describeResults().stream())
+    return Stream.of(
+            world.faults().describe(),
+            world.checks().describeResults(),
+            world.chainEvents().stream().map(ChainEvent::description).toList())
+        .flatMap(List::stream)
         .toList();
   }
 
@@ -215,7 +222,10 @@ public final class ScenarioSimulator {
       Map<String, Map<String, Role>> servicesBefore) {
     List<PartitionView> views =
         world.membership().partitions().stream().map(this::createView).toList();
-    List<StateChange> stateChanges = machines.takeStateChanges(); List<DecisionRound> rounds = world.log().takeDecisions().stream().map(ScenarioSimulator::createRound).toList(); chainHistory = chainHistory.plus(world.chains(), stateChanges, rounds);
+    List<StateChange> stateChanges = machines.takeStateChanges();
+    List<DecisionRound> rounds =
+        world.log().takeDecisions().stream().map(ScenarioSimulator::createRound).toList();
+    chainHistory = chainHistory.plus(world.chains(), stateChanges, rounds);
     return new StepReport(
         step,
         startTime,
@@ -230,7 +240,8 @@ public final class ScenarioSimulator {
         List.of(),
         List.of(),
         world.log().takeErrors(),
-        world.log().takeNotes(), chainHistory);
+        world.log().takeNotes(),
+        chainHistory);
   }
 
   private static DecisionRound createRound(LoggedDecision logged) {

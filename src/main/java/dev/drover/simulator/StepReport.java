@@ -49,7 +49,8 @@ public record StepReport(
     List<ExpectationResult> expectationResults,
     List<String> violations,
     List<String> errors,
-    List<String> notes, ChainHistory chainHistory) {
+    List<String> notes,
+    ChainHistory chainHistory) {
 
   /** Records when an event happened. */
   public record AppliedEvent(Instant time, ScenarioEvent event) {}

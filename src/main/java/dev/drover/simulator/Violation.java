@@ -96,7 +96,9 @@ public record Violation(Kind kind, String subject, List<String> resources, Strin
   private static List<String> resourcesOf(Expectation invariant) {
     if (invariant instanceof Expectation.NeverActiveTwice twice) {
       return List.of(twice.resource());
-    } else if (invariant instanceof Expectation.NeverSignedTwice twice) { return List.of(twice.resource()); } else if (invariant instanceof Expectation.NeverTogether together) {
+    } else if (invariant instanceof Expectation.NeverSignedTwice twice) {
+      return List.of(twice.resource());
+    } else if (invariant instanceof Expectation.NeverTogether together) {
       return List.of(together.resource(), together.other());
     } else if (invariant instanceof Expectation.AtMostOnNode limit) {
       return limit.resources();

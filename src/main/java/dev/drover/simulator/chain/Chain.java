@@ -1,13 +1,14 @@
 package dev.drover.simulator.chain;
 
 import dev.drover.simulator.scenario.ChainEvent;
-import java.util.Collections;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A simulated blockchain: when it makes blocks, and when they reach each node. A block is
  * identified by its time. Instances are immutable, and answer for the past as well as the future.
@@ -66,7 +67,8 @@ public final class Chain {
   }
 
   private Chain withProduction(Instant now, Duration interval, boolean isHalted) {
-    return new Chain(append(productions, new Production(now, newestBlock(now), interval, isHalted)), receptions);
+    return new Chain(
+        append(productions, new Production(now, newestBlock(now), interval, isHalted)), receptions);
   }
 
   Chain withNode(String node, Instant now, Instant held, @Nullable Duration lag) {
@@ -78,10 +80,14 @@ public final class Chain {
   }
 
   /** Whether the chain is halted after its last event. */
-  public boolean isHalted() { return productionAt(Instant.MAX).isHalted; }
+  public boolean isHalted() {
+    return productionAt(Instant.MAX).isHalted;
+  }
 
   /** Returns the time between two blocks after the last event. */
-  public Duration interval() { return productionAt(Instant.MAX).interval; }
+  public Duration interval() {
+    return productionAt(Instant.MAX).interval;
+  }
 
   /** Returns how late blocks reach a node after the last event; empty if they never do. */
   public Optional<Duration> lagOf(String node) {
@@ -89,20 +95,29 @@ public final class Chain {
   }
 
   /** Returns the newest block that the chain has made at a time. */
-  public Instant newestBlock(Instant time) { return productionAt(time).newestAt(time); }
+  public Instant newestBlock(Instant time) {
+    return productionAt(time).newestAt(time);
+  }
 
   /** Returns the newest block that has reached a node at a time. */
   public Instant newestBlockOf(String node, Instant time) {
     Reception reception = receptionAt(node, time);
-    return reception.lag == null ? reception.held : Collections.max(List.of(reception.held, newestBlock(time.minus(reception.lag))));
+    return reception.lag == null
+        ? reception.held
+        : Collections.max(List.of(reception.held, newestBlock(time.minus(reception.lag))));
   }
 
   private Production productionAt(Instant time) {
-    return productions.stream().filter(each -> !each.since.isAfter(time)).reduce(productions.get(0), (earlier, later) -> later);
+    return productions.stream()
+        .filter(each -> !each.since.isAfter(time))
+        .reduce(productions.get(0), (earlier, later) -> later);
   }
 
   private Reception receptionAt(String node, Instant time) {
-    return receptions.stream().filter(each -> each.node.equals(node) && !each.since.isAfter(time))
-        .reduce(new Reception(node, Instant.EPOCH, Instant.EPOCH, Duration.ZERO), (earlier, later) -> later);
+    return receptions.stream()
+        .filter(each -> each.node.equals(node) && !each.since.isAfter(time))
+        .reduce(
+            new Reception(node, Instant.EPOCH, Instant.EPOCH, Duration.ZERO),
+            (earlier, later) -> later);
   }
 }

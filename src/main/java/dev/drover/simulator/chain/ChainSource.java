@@ -1,21 +1,23 @@
 package dev.drover.simulator.chain;
 
-import dev.drover.model.config.CheckConfig;
 import dev.drover.format.configuration.CheckMistake;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.Comparator;
+import dev.drover.model.config.BlockTimeFormat;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SettingSet;
 import java.time.Duration;
-import java.util.function.Function;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.drover.model.config.ResourceConfig;
 import java.util.Set;
-import dev.drover.model.config.SettingSet;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * The checks that publish the block time of one chain.
  *
@@ -36,7 +38,10 @@ public record ChainSource(String attribute, Set<String> followers, List<CheckCon
       for (CheckConfig check : CheckConfig.in(SettingSet.combine(resource.meta()))) {
         String attribute = check.attribute();
         if (check.readsBlockTime() && attribute != null && CheckMistake.findAll(check).isEmpty()) {
-          sources.merge(attribute, new ChainSource(attribute, Set.of(resource.id()), List.of(check)), ChainSource::plus);
+          sources.merge(
+              attribute,
+              new ChainSource(attribute, Set.of(resource.id()), List.of(check)),
+              ChainSource::plus);
         }
       }
     }
@@ -44,14 +49,19 @@ public record ChainSource(String attribute, Set<String> followers, List<CheckCon
   }
 
   private ChainSource plus(ChainSource other) {
-    return new ChainSource(attribute,
+    return new ChainSource(
+        attribute,
         Stream.concat(followers.stream(), other.followers.stream()).collect(Collectors.toSet()),
         Stream.concat(checks.stream(), other.checks.stream()).toList());
   }
 
   /** Returns the time between two blocks: the length of a slot, or else an assumed one. */
   public Duration blockInterval() {
-    return longest(check -> check.blockTimeFormat().equals(Optional.of(BlockTimeFormat.ETHEREUM)) ? check.slotLength() : Chain.DEFAULT_INTERVAL);
+    return longest(
+        check ->
+            check.blockTimeFormat().equals(Optional.of(BlockTimeFormat.ETHEREUM))
+                ? check.slotLength()
+                : Chain.DEFAULT_INTERVAL);
   }
 
   /** Returns the time within which a node reports a block that it has received. */
@@ -62,7 +72,8 @@ public record ChainSource(String attribute, Set<String> followers, List<CheckCon
   /** Returns how long a node's report may stay the same although the node follows the chain. */
   public Duration longestPause() {
     Duration configured = longest(CheckConfig::advancesWithin);
-    Duration assumed = Collections.max(List.of(MIN_PAUSE, blockInterval().multipliedBy(MISSED_BLOCKS)));
+    Duration assumed =
+        Collections.max(List.of(MIN_PAUSE, blockInterval().multipliedBy(MISSED_BLOCKS)));
     return reportDelay().plus(configured.isZero() ? assumed : configured);
   }
 

@@ -1,19 +1,22 @@
 package dev.drover.simulator.chain;
 
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClusterMemory;
-import java.util.Comparator;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ReportedClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
-import dev.drover.model.status.NodeState;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.drover.model.status.ReportedClusterStatus;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.drover.model.fact.ValueParser;
-/** Infers from the block times in a cluster's status whether a chain advances, and who follows it. */
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Infers from the block times in a cluster's status whether a chain advances, and who follows it.
+ */
 public final class ObservedChain {
 
   /** The newest block of a node, and when the node first reported it. */
@@ -31,7 +34,9 @@ public final class ObservedChain {
     this.now = now;
     for (NodeState node : status.nodes()) {
       if (node.belongsToCluster() && runsFollower(node)) {
-        readReport(node, status.memory()).ifPresentOrElse(report -> reports.put(node.name(), report), () -> silentNodes.add(node.name()));
+        readReport(node, status.memory())
+            .ifPresentOrElse(
+                report -> reports.put(node.name(), report), () -> silentNodes.add(node.name()));
       }
     }
     if (reports.isEmpty()) {
@@ -41,36 +46,50 @@ public final class ObservedChain {
   }
 
   private boolean runsFollower(NodeState node) {
-    return node.history().stream().anyMatch(history -> source.followers().contains(history.primitive()) && history.mayBeActive());
+    return node.history().stream()
+        .anyMatch(
+            history -> source.followers().contains(history.primitive()) && history.mayBeActive());
   }
 
   private Optional<Report> readReport(NodeState node, ClusterMemory memory) {
     String text = node.attributes().getOrDefault(source.attribute(), "");
     long block = ValueParser.parseLong(text, -1);
-    if (block < 0) { return Optional.empty(); }
-    long since = Optional.ofNullable(memory.attributes().get(node.name()))
-        .map(remembered -> remembered.values().get(source.attribute()))
-        .filter(value -> value.text().equals(text))
-        .map(value -> value.toPresentClock(memory.clockLag()).changedAt())
-        .orElse(block);
+    if (block < 0) {
+      return Optional.empty();
+    }
+    long since =
+        Optional.ofNullable(memory.attributes().get(node.name()))
+            .map(remembered -> remembered.values().get(source.attribute()))
+            .filter(value -> value.text().equals(text))
+            .map(value -> value.toPresentClock(memory.clockLag()).changedAt())
+            .orElse(block);
     return Optional.of(new Report(Instant.ofEpochMilli(block), Instant.ofEpochMilli(since)));
   }
 
-  /** Returns the chain's last block if it is halted. A node that still catches up proves no progress. */
+  /**
+   * Returns the chain's last block if it is halted. A node that still catches up proves no
+   * progress.
+   */
   public Optional<Instant> haltedAt() {
     return reports.values().stream()
-        .max(Comparator.comparing(Report::block).thenComparing(Report::since, Comparator.reverseOrder()))
-        .filter(this::hasStalled).map(Report::block);
+        .max(
+            Comparator.comparing(Report::block)
+                .thenComparing(Report::since, Comparator.reverseOrder()))
+        .filter(this::hasStalled)
+        .map(Report::block);
   }
 
   private boolean hasStalled(Report report) {
     return report.since.plus(source.longestPause()).isBefore(now);
   }
 
-  /** Returns a chain that continues as observed. A node without a follower is assumed to catch up. */
+  /**
+   * Returns a chain that continues as observed. A node without a follower is assumed to catch up.
+   */
   public Chain toChain() {
     Duration interval = source.blockInterval();
-    Chain chain = haltedAt().map(last -> Chain.halted(last, interval)).orElse(Chain.advancing(now, interval));
+    Chain chain =
+        haltedAt().map(last -> Chain.halted(last, interval)).orElse(Chain.advancing(now, interval));
     for (Map.Entry<String, Report> each : reports.entrySet()) {
       Report report = each.getValue();
       chain = chain.withNode(each.getKey(), now, report.block, lagOf(report));
@@ -83,8 +102,12 @@ public final class ObservedChain {
 
   /** Returns null for a node that has stalled, unless it holds the last block of a halted chain. */
   private @Nullable Duration lagOf(Report report) {
-    if (haltedAt().equals(Optional.of(report.block))) { return Duration.ZERO; }
-    if (hasStalled(report)) { return null; }
+    if (haltedAt().equals(Optional.of(report.block))) {
+      return Duration.ZERO;
+    }
+    if (hasStalled(report)) {
+      return null;
+    }
     // Even a current node's block is up to one interval old when its check reads it.
     Duration lag = Duration.between(report.block, report.since).minus(source.blockInterval());
     return lag.isNegative() ? Duration.ZERO : lag;

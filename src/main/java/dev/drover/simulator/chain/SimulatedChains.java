@@ -1,11 +1,12 @@
 package dev.drover.simulator.chain;
 
-import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.scenario.ChainEvent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+
 /** The chains of a simulation. Each continues from the initial status, and gets all events. */
 public final class SimulatedChains {
 
@@ -15,7 +16,8 @@ public final class SimulatedChains {
   /** The chain of signers that no initial check describes. */
   private final Chain assumed;
 
-  private SimulatedChains(List<ChainSource> sources, Map<String, Chain> byAttribute, Chain assumed) {
+  private SimulatedChains(
+      List<ChainSource> sources, Map<String, Chain> byAttribute, Chain assumed) {
     this.sources = sources;
     this.byAttribute = byAttribute;
     this.assumed = assumed;
@@ -25,7 +27,10 @@ public final class SimulatedChains {
   public static SimulatedChains of(ClusterState state, Instant now) {
     List<ChainSource> sources = ChainSource.allOf(state.configuration());
     Map<String, Chain> chains = new TreeMap<>();
-    sources.forEach(source -> chains.put(source.attribute(), new ObservedChain(source, state.status(), now).toChain()));
+    sources.forEach(
+        source ->
+            chains.put(
+                source.attribute(), new ObservedChain(source, state.status(), now).toChain()));
     return new SimulatedChains(sources, chains, Chain.advancing(now, Chain.DEFAULT_INTERVAL));
   }
 
@@ -37,7 +42,11 @@ public final class SimulatedChains {
   }
 
   /** Returns the chain whose block time a node attribute holds. */
-  public Chain get(String attribute) { return byAttribute.getOrDefault(attribute, assumed); }
+  public Chain get(String attribute) {
+    return byAttribute.getOrDefault(attribute, assumed);
+  }
 
-  public List<ChainSource> sources() { return sources; }
+  public List<ChainSource> sources() {
+    return sources;
+  }
 }

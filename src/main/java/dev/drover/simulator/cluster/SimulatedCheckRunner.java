@@ -1,6 +1,5 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.simulator.chain.Chain;
 import dev.drover.executor.check.CheckReading;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
@@ -9,6 +8,7 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.protocol.OperationAssignment;
+import dev.drover.simulator.chain.Chain;
 import dev.drover.simulator.cluster.SimulatedMonitors.DueMonitor;
 import dev.drover.simulator.scenario.ScenarioEvent.CheckReturns;
 import dev.drover.state.PlannedOperation;
@@ -32,6 +32,7 @@ public final class SimulatedCheckRunner {
    *
    * @param result what the scenario makes it return; null if it passes by default
    * @param value its present value, or else the one in its attribute; null if it has none
+   * @param chain the chain whose block time it returns; null if it returns something else
    */
   public record ActiveCheck(
       String service,
@@ -39,13 +40,21 @@ public final class SimulatedCheckRunner {
       CheckConfig check,
       boolean isAboutNode,
       @Nullable CheckReturns result,
-      @Nullable BigDecimal value) {
+      @Nullable BigDecimal value,
+      @Nullable Chain chain) {
+
     public boolean isRising() {
+      if (chain != null) {
+        return !chain.isHalted() && chain.lagOf(node).isPresent();
+      }
       return result != null && result.risePerMinute() > 0;
     }
 
     /** Whether its runs fail, or its value has stopped although it must rise. */
     public boolean isUnhealthy() {
+      if (chain != null) {
+        return !check.advancesWithin().isZero() && !isRising();
+      }
       if (result == null || result.value() == null) {
         return result != null && result.fails();
       }
@@ -165,7 +174,8 @@ public final class SimulatedCheckRunner {
   /** Returns what a run of a check finds now. */
   CheckReading read(CheckConfig check, String service, String node) {
     Answer answer = findAnswer(check, service, node).orElse(null);
-    if (answer == null) { return readHealthy(check, node);
+    if (answer == null) {
+      return readHealthy(check, node);
     }
     if (answer.event.value() == null) {
       return answer.event.fails() ? CheckReading.failed("no response") : readHealthy(check, node);
@@ -177,14 +187,18 @@ public final class SimulatedCheckRunner {
   }
 
   private CheckReading readHealthy(CheckConfig check, String node) {
-if (!check.readsBlockTime()) { return CheckReading.PASSED; }
-Instant block = chainOf(check).newestBlockOf(node, world.machines().clock());
-return new CheckReading(null, BigDecimal.valueOf(block.toEpochMilli()));
-}
+    if (!check.readsBlockTime()) {
+      return CheckReading.PASSED;
+    }
+    Instant block = chainOf(check).newestBlockOf(node, world.machines().clock());
+    return new CheckReading(null, BigDecimal.valueOf(block.toEpochMilli()));
+  }
 
-private Chain chainOf(CheckConfig check) { return world.chains().get(Objects.requireNonNull(check.attribute())); }
+  private Chain chainOf(CheckConfig check) {
+    return world.chains().get(Objects.requireNonNull(check.attribute()));
+  }
 
-private Optional<Answer> findAnswer(CheckConfig check, String service, String node) {
+  private Optional<Answer> findAnswer(CheckConfig check, String service, String node) {
     return answers.stream()
         .filter(answer -> answer.event.appliesTo(check.name(), service, node))
         .reduce((earlier, later) -> later);
@@ -213,13 +227,16 @@ private Optional<Answer> findAnswer(CheckConfig check, String service, String no
             .findNode(node)
             .flatMap(state -> Optional.ofNullable(check.attribute()).map(state.attributes()::get))
             .map(CheckReading::parseNumber);
+    CheckReturns result = findAnswer(check, service, node).map(Answer::event).orElse(null);
+    boolean isOverridden = result != null && (result.fails() || result.value() != null);
     return new ActiveCheck(
         InstanceName.primitiveOf(service),
         node,
         check,
         CheckConfig.NODE_AGENT.equals(monitor.history().agent()),
-        findAnswer(check, service, node).map(Answer::event).orElse(null),
-        Optional.ofNullable(read(check, service, node).value()).or(() -> published).orElse(null));
+        result,
+        Optional.ofNullable(read(check, service, node).value()).or(() -> published).orElse(null),
+        check.readsBlockTime() && !isOverridden ? chainOf(check) : null);
   }
 
   /** Describes the results that were set, in their order. */

@@ -1,13 +1,14 @@
 package dev.drover.simulator.cluster;
 
-import dev.drover.simulator.scenario.ChainEvent;
-import dev.drover.simulator.chain.SimulatedChains;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.chain.SimulatedChains;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -40,7 +41,9 @@ public final class SimulatedWorld {
   private final SimulatedCheckRunner checks = new SimulatedCheckRunner(this);
   private final SimulatedPair pair;
   private Duration minimumRecheckInterval = Duration.ZERO;
-  private SimulatedChains chains; private long lastTerm;
+  private final List<ChainEvent> chainEvents = new ArrayList<>();
+  private SimulatedChains chains;
+  private long lastTerm;
 
   /**
    * Creates a cluster that has not decided yet.
@@ -54,7 +57,8 @@ public final class SimulatedWorld {
       QuorumRule quorumRule) {
     this.planner = planner;
     this.machines = machines;
-    chains = SimulatedChains.of(state, machines.clock()); timer = new SimulatedTimer(machines);
+    chains = SimulatedChains.of(state, machines.clock());
+    timer = new SimulatedTimer(machines);
     nodes = new SimulatedNodes(this);
     int members = (int) machines.machines().stream().filter(each -> each.isMember()).count();
     // A witness that is also listed as a node has its vote as that node.
@@ -186,11 +190,21 @@ public final class SimulatedWorld {
     return membership;
   }
 
-  public SimulatedChains chains() { return chains; }
+  public SimulatedChains chains() {
+    return chains;
+  }
 
-public void changeChains(ChainEvent event) { chains = chains.after(event, machines.clock()); }
+  public void changeChains(ChainEvent event) {
+    chainEvents.add(event);
+    chains = chains.after(event, machines.clock());
+  }
 
-public SimulatedPair pair() {
+  /** Returns all that has happened to the chains, in order. */
+  public List<ChainEvent> chainEvents() {
+    return List.copyOf(chainEvents);
+  }
+
+  public SimulatedPair pair() {
     return pair;
   }
 

@@ -36,7 +36,7 @@ final class CheckFaults {
     List<ScenarioEvent> events = new ArrayList<>();
     for (ResourceConfig resource : configuration.allResources().toList()) {
       CheckConfig.in(SettingSet.combine(resource.meta())).stream()
-          .filter(CheckFaults::mustRise)
+          .filter(CheckFaults::needsRisingValue)
           .forEach(
               check ->
                   events.add(
@@ -57,7 +57,12 @@ final class CheckFaults {
     return events;
   }
 
-  static boolean mustRise(CheckConfig check) {
+  /** Whether events must supply a rising value. A block time comes from the simulated chain. */
+  static boolean needsRisingValue(CheckConfig check) {
+    return mustRise(check) && !check.readsBlockTime();
+  }
+
+  private static boolean mustRise(CheckConfig check) {
     return !check.advancesWithin().isZero();
   }
 
@@ -70,7 +75,7 @@ final class CheckFaults {
       }
       faults.add(failure(each, each.node()));
       faults.add(failure(each, null));
-      if (mustRise(each.check())) {
+      if (needsRisingValue(each.check())) {
         faults.add(stall(each, active));
         faults.add(halt(each, active));
       }

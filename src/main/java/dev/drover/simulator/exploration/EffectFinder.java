@@ -17,6 +17,7 @@ import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
 import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.exploration.Effect.Kind;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,6 +131,11 @@ final class EffectFinder {
 
   /** Whether a check of the service fails on all these nodes from the first step on. */
   private boolean failsCheckOn(List<String> nodes) {
+    if (nodes.stream()
+        .allMatch(
+            node -> steps.get(0).step().events().contains(new ChainEvent.NodeLags(node, null)))) {
+      return true;
+    }
     return steps.get(0).appliedEvents().stream()
         .anyMatch(
             applied ->

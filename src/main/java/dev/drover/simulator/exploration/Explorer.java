@@ -13,6 +13,7 @@ import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.Violation;
+import dev.drover.simulator.chain.ChainSource;
 import dev.drover.simulator.cluster.MachineSnapshot;
 import dev.drover.simulator.exploration.SequenceRunner.Trial;
 import dev.drover.simulator.scenario.Expectation;
@@ -179,6 +180,12 @@ public final class Explorer {
     if (CheckConfig.in(configuration).findAny().isPresent()) {
       assumptions.add("A check that fails or stalls does so for good, also after a restart.");
     }
+    ChainSource.allOf(configuration).stream()
+        .map(source -> DurationFormat.format(source.blockInterval()))
+        .distinct()
+        .forEach(
+            interval ->
+                assumptions.add("A chain makes a block every %s by default.".formatted(interval)));
     assumptions.addAll(start.assumptions());
     return List.copyOf(assumptions);
   }

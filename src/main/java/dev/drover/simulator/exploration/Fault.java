@@ -28,6 +28,8 @@ public record Fault(
     CHECK_FAILURE,
     /** The value of a health check stops on all nodes. */
     HALT,
+    /** A node receives the blocks of a chain late. */
+    LAG,
     LEADER_CHANGE,
     OPERATION_FAILURE,
     FENCING_FAILURE,

@@ -16,6 +16,7 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.chain.ChainSource;
 import dev.drover.simulator.cluster.InjectedFaults;
 import dev.drover.simulator.cluster.MachineSnapshot;
 import dev.drover.simulator.cluster.ServiceNames;
@@ -55,12 +56,14 @@ final class FaultCatalogue {
   private final Map<String, String> servicesByPrimitive = new HashMap<>();
 
   private final Set<String> nodeChecks;
+  private final boolean hasChain;
   private final Map<String, Set<String>> attributes;
 
   FaultCatalogue(Configuration configuration, Map<String, Set<String>> attributes) {
     this.attributes = attributes;
     this.configuration = configuration;
     remoteNodes = RemoteNodes.of(configuration);
+    hasChain = !ChainSource.allOf(configuration).isEmpty();
     witnesses = StatedWitnesses.of(configuration).orElse(List.of());
     devices = FencingTargetOptions.allOf(configuration);
     nodeChecks =
@@ -130,6 +133,7 @@ final class FaultCatalogue {
       }
     }
     faults.addAll(CheckFaults.of(simulator.activeChecks()));
+    faults.addAll(ChainFaults.whileIdle(simulator.activeChecks()));
     return faults;
   }
 
@@ -163,6 +167,9 @@ final class FaultCatalogue {
         possible.add(Fault.of(Kind.LEADER_CHANGE, new ScenarioEvent.LeaderChanges()));
         possible.forEach(fault -> faults.add(fault.at(moment.timing())));
       }
+    }
+    if (hasChain && last.timing() == null && last.kind().counts()) {
+      faults.addAll(ChainFaults.duringTakeover(step, this));
     }
     earlier.faults().forEach(faults::remove);
     return List.copyOf(faults);

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -230,7 +231,8 @@ public record FaultTable(List<String> services, List<Row> rows) {
 
   /**
    * Whether a sequence is a single fault. A failure of fencing is shown with the loss of power that
-   * reveals it, and that of a service's operation with a planned move.
+   * reveals it, and that of a service's operation with a planned move. A halt or a lag is also
+   * shown with each of these two.
    */
   static boolean shows(FaultSequence sequence, FaultCatalogue catalogue) {
     List<Fault.Kind> kinds = sequence.kinds();
@@ -238,10 +240,17 @@ public record FaultTable(List<String> services, List<Row> rows) {
       return false;
     }
     return kinds.size() == 1
+        || isTakeoverWithChainFault(kinds)
         || kinds.equals(List.of(Fault.Kind.POWER_LOSS, Fault.Kind.FENCING_FAILURE))
         || (kinds.equals(List.of(Fault.Kind.PLANNED_MOVE, Fault.Kind.OPERATION_FAILURE))
             && sequence.faults().get(1).events().stream()
                 .allMatch(event -> changesRole(event, catalogue)));
+  }
+
+  private static boolean isTakeoverWithChainFault(List<Fault.Kind> kinds) {
+    return kinds.size() == 2
+        && Set.of(Fault.Kind.POWER_LOSS, Fault.Kind.PLANNED_MOVE).contains(kinds.get(0))
+        && Set.of(Fault.Kind.HALT, Fault.Kind.LAG).contains(kinds.get(1));
   }
 
   private static boolean changesRole(ScenarioEvent event, FaultCatalogue catalogue) {

@@ -7,6 +7,7 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedMachines;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
@@ -91,6 +92,8 @@ final class HarmFinder {
       return ((NodeEvent) event).node().equals(node);
     } else if (event instanceof ConfigurationChange.NodeAttributes standby) {
       return standby.node().equals(node);
+    } else if (event instanceof ChainEvent.NodeLags lags) {
+      return lags.lag() == null && lags.node().equals(node);
     } else if (event instanceof AgentEvent failure) {
       return node.equals(failure.node())
           && primitives.contains(InstanceName.primitiveOf(failure.resource()));

@@ -63,7 +63,9 @@ public final class RehearsalResult {
             reachable,
             List.of(),
             List.of(),
-            List.of(), List.of(), last.chainHistory());
+            List.of(),
+            List.of(),
+            last.chainHistory());
   }
 
   /** Returns where a service runs afterwards, or why it does not. The effect has no downtime. */

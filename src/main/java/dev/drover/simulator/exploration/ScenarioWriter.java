@@ -4,12 +4,15 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
+import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,6 +162,17 @@ public record ScenarioWriter(
               YamlNodes.list(split.partitions().stream().map(YamlNodes::texts).toList())));
     } else if (event instanceof ScenarioEvent.NetworkHeals) {
       return map("network", "heals");
+    } else if (event instanceof ChainEvent.Halts) {
+      return map("chain", "halts");
+    } else if (event instanceof ChainEvent.Resumes) {
+      return map("chain", "resumes");
+    } else if (event instanceof ChainEvent.NodeLags lags) {
+      Duration lag = lags.lag();
+      return entry(
+          "lags",
+          lag == null
+              ? map("node", lags.node())
+              : map("node", lags.node(), "by", Expectation.describe(lag)));
     } else if (event instanceof ScenarioEvent.LeaderChanges) {
       return map("leader", "changes");
     } else if (event instanceof ScenarioEvent.TimePasses passes) {

@@ -82,7 +82,7 @@ public record StartingPoint(
     }
     if (state.status().nodes().stream().allMatch(node -> node.history().isEmpty())) {
       events.addAll(CheckFaults.warmUp(state.configuration()));
-      if (CheckConfig.in(state.configuration()).anyMatch(CheckFaults::mustRise)) {
+      if (CheckConfig.in(state.configuration()).anyMatch(CheckFaults::needsRisingValue)) {
         assumptions.add(
             "A value that must advance is the same on all nodes, and rises by %d each minute."
                 .formatted(CheckFaults.RISE_PER_MINUTE));

@@ -1,6 +1,5 @@
 package dev.drover.simulator.page;
 
-import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.plan.Action;
@@ -11,6 +10,7 @@ import dev.drover.model.task.TaskName;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.page.Timeline.Occurrence;
 import dev.drover.simulator.page.Timeline.OccurrenceKind;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
@@ -29,7 +29,9 @@ final class OccurrenceFactory {
     String resource = null;
     if (event instanceof NodeEvent nodeEvent) {
       node = nodeEvent.node();
-    } else if (event instanceof ChainEvent.NodeLags lags) { node = lags.node(); } else if (event instanceof AgentEvent agentEvent) {
+    } else if (event instanceof ChainEvent.NodeLags lags) {
+      node = lags.node();
+    } else if (event instanceof AgentEvent agentEvent) {
       node = agentEvent.node();
       resource = agentEvent.resource();
     }

@@ -38,7 +38,8 @@ final class ExpectationReader {
           Map.entry("happens", List.of("after", "at-least", "within")),
           Map.entry("in-order", List.of()),
           Map.entry("never", List.of("after", "within")),
-          Map.entry("never-active-twice", List.of()), Map.entry("never-signed-twice", List.of()),
+          Map.entry("never-active-twice", List.of()),
+          Map.entry("never-signed-twice", List.of()),
           Map.entry("never-together", List.of("by")),
           Map.entry("at-most", List.of("of", "on")),
           Map.entry("because", List.of("says")),
@@ -85,7 +86,9 @@ final class ExpectationReader {
       case "stopped" -> readForEachResource(mapReader, type, Expectation.Stopped::new);
       case "never-active-twice" ->
           readForEachResource(mapReader, type, Expectation.NeverActiveTwice::new);
-      case "never-signed-twice" -> readForEachResource(mapReader, type, Expectation.NeverSignedTwice::new); case "node" -> readNodeCondition(mapReader);
+      case "never-signed-twice" ->
+          readForEachResource(mapReader, type, Expectation.NeverSignedTwice::new);
+      case "node" -> readNodeCondition(mapReader);
       case "resource" -> readResourceCondition(mapReader);
       case "failures" -> readFailureCount(mapReader);
       case "happens" -> readActions(mapReader);

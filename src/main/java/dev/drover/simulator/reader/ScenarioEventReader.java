@@ -1,7 +1,5 @@
 package dev.drover.simulator.reader;
 
-import dev.drover.simulator.chain.Chain;
-import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.Prose;
 import dev.drover.format.yaml.ConstraintReader;
@@ -14,6 +12,8 @@ import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.StatedWitnesses;
+import dev.drover.simulator.chain.Chain;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.ScenarioEvent;
@@ -51,7 +51,11 @@ final class ScenarioEventReader {
           "dies",
           "started-manually",
           "agent-sets",
-          "check", "chain", "lags", "catches-up", "fence-device-fails",
+          "check",
+          "chain",
+          "lags",
+          "catches-up",
+          "fence-device-fails",
           "fence-device-hangs",
           "fence-device-repaired",
           "quorum",
@@ -78,7 +82,9 @@ final class ScenarioEventReader {
           "dies",
           "started-manually",
           "agent-sets",
-          "check", "lags", "cleaned-up",
+          "check",
+          "lags",
+          "cleaned-up",
           "resource-options",
           "remove-constraint",
           "remove-resource");
@@ -148,9 +154,11 @@ final class ScenarioEventReader {
                   "regained".equals(mapReader.oneOf(eventName, List.of("lost", "regained")))));
       case "network" -> List.of(readNetwork(mapReader, eventName));
       case "chain" -> List.of(readChain(mapReader, eventName));
-case "lags" -> List.of(readLag(mapReader.requiredNode(eventName)));
-case "catches-up" -> readNodeEvents(mapReader, eventName, name -> new ChainEvent.NodeLags(name, Duration.ZERO));
-case "ticket" -> List.of(readTicket(mapReader.requiredNode(eventName)));
+      case "lags" -> List.of(readLag(mapReader.requiredNode(eventName)));
+      case "catches-up" ->
+          readNodeEvents(
+              mapReader, eventName, name -> new ChainEvent.NodeLags(name, Duration.ZERO));
+      case "ticket" -> List.of(readTicket(mapReader.requiredNode(eventName)));
       case "cleaned-up" -> List.of(readCleanup(mapReader, eventName));
       case "time-passes" ->
           List.of(
@@ -334,23 +342,29 @@ case "ticket" -> List.of(readTicket(mapReader.requiredNode(eventName)));
   }
 
   private ScenarioEvent readChain(MapReader mapReader, String key) {
-YamlNode value = mapReader.requiredNode(key);
-if (value instanceof YamlNode.Scalar) {
-return "resumes".equals(mapReader.oneOf(key, List.of("halts", "resumes"))) ? new ChainEvent.Resumes() : new ChainEvent.Halts();
-}
-MapReader fields = MapReader.open(value, "the chain", List.of("block-interval"), problemCollector);
-fields.requiredText("block-interval");
-Duration interval = Objects.requireNonNullElse(fields.duration("block-interval"), Chain.DEFAULT_INTERVAL);
-if (interval.toMillis() <= 0) { problemCollector.add(fields.requiredNode("block-interval"), "a time of at least 1ms"); }
-return new ChainEvent.IntervalChanges(interval);
-}
+    YamlNode value = mapReader.requiredNode(key);
+    if (value instanceof YamlNode.Scalar) {
+      return "resumes".equals(mapReader.oneOf(key, List.of("halts", "resumes")))
+          ? new ChainEvent.Resumes()
+          : new ChainEvent.Halts();
+    }
+    MapReader fields =
+        MapReader.open(value, "the chain", List.of("block-interval"), problemCollector);
+    fields.requiredText("block-interval");
+    Duration interval =
+        Objects.requireNonNullElse(fields.duration("block-interval"), Chain.DEFAULT_INTERVAL);
+    if (interval.toMillis() <= 0) {
+      problemCollector.add(fields.requiredNode("block-interval"), "a time of at least 1ms");
+    }
+    return new ChainEvent.IntervalChanges(interval);
+  }
 
-private ScenarioEvent readLag(YamlNode node) {
-MapReader fields = MapReader.open(node, "a lag", List.of("node", "by"), problemCollector);
-return new ChainEvent.NodeLags(fields.name("node", names::checkNode), fields.duration("by"));
-}
+  private ScenarioEvent readLag(YamlNode node) {
+    MapReader fields = MapReader.open(node, "a lag", List.of("node", "by"), problemCollector);
+    return new ChainEvent.NodeLags(fields.name("node", names::checkNode), fields.duration("by"));
+  }
 
-private ScenarioEvent readTicket(YamlNode node) {
+  private ScenarioEvent readTicket(YamlNode node) {
     MapReader mapReader = MapReader.open(node, "a ticket", List.of("name", "is"), problemCollector);
     mapReader.requiredText("is");
     String word = mapReader.oneOf("is", List.of("granted", "revoked", "standby"));

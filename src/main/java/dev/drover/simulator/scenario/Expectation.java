@@ -192,10 +192,16 @@ public sealed interface Expectation {
     }
   }
 
-/** No two nodes have voted at the same height of the chain for a signer, in this or an earlier step. */
-record NeverSignedTwice(String resource) implements Expectation {
-@Override public String description() { return resource + " never signs twice"; }
-}
+  /**
+   * No two nodes have voted at the same height of the chain for a signer, in this or an earlier
+   * step.
+   */
+  record NeverSignedTwice(String resource) implements Expectation {
+    @Override
+    public String description() {
+      return resource + " never signs twice";
+    }
+  }
 
   /**
    * Two resources, or parts of them, never ran on the same node at the same time in this step.

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ScenarioEvent
     permits ScenarioEvent.NodeEvent,
         ScenarioEvent.AgentEvent,
-        ConfigurationChange, ChainEvent, ScenarioEvent.TimePasses,
+        ConfigurationChange,
+        ChainEvent,
+        ScenarioEvent.TimePasses,
         ScenarioEvent.During,
         ScenarioEvent.CheckReturns,
         ScenarioEvent.LeaderChanges,

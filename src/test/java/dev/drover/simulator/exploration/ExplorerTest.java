@@ -373,8 +373,8 @@ class ExplorerTest {
     List<Fault> faults =
         CheckFaults.of(
             List.of(
-                new ActiveCheck("web", "a", check, false, null, BigDecimal.valueOf(900)),
-                new ActiveCheck("web", "b", check, false, null, BigDecimal.valueOf(700))));
+                new ActiveCheck("web", "a", check, false, null, BigDecimal.valueOf(900), null),
+                new ActiveCheck("web", "b", check, false, null, BigDecimal.valueOf(700), null)));
     assertThat(faults)
         .filteredOn(fault -> fault.name().equals("check up of web stalls on a"))
         .flatExtracting(Fault::events)
