@@ -67,7 +67,7 @@ class CheckSectionsTest {
     String post =
         "{jsonrpc: '2.0', id: 1, method: 'a\"b', params: [latest, false, '7', ~, 0x1, '']}";
     assertThat(CheckConfig.in(read("checks: {up: {http: 'http://a', post: " + post + "}}")))
-        .extracting(CheckConfig::requestBody)
+        .extracting(check -> check.requestBody().orElseThrow())
         .containsExactly(
             """
             {"jsonrpc": "2.0", "id": 1, "method": "a\\"b", \
