@@ -79,6 +79,8 @@ resource:
   migration-threshold: {type: score, default: INFINITY, meaning: "After how many failures on a node the resource may no longer run there; 0 for never."}
   failure-timeout: {type: duration, default: "0", meaning: "After how long a failure is forgotten; 0 for never."}
   multiple-active: {type: choice, values: [block, stop_only, stop_start, stop_unexpected], default: stop_start, meaning: "What to do with a resource that is found active on more than one node."}
+  x-drover-handover-margin: {type: duration, meaning: "For a signer: it starts, or is promoted, on a node only when that node holds a block that was made this long after its end on all other nodes."}
+  x-drover-handover-attribute: {type: text, meaning: "For a signer: the node attribute with the time of a node's newest block; that of its own block-time check, or block-time, unless it is set."}
   x-drover-refuse-foreign-starts: {type: boolean, default: "false", meaning: "For a systemd unit: whether systemd refuses each start that does not come from Drover, on every node."}
   x-drover-safe-to-run-twice: {type: boolean, default: "false", meaning: "For a primitive: whether it may run on both members of a pair while they are apart, which a signer or a service with data never may; if all services have it, a pair fails over without fencing."}
   allow-migrate: {type: boolean, meaning: "Whether the resource is migrated live where it has to move; true for connections to remote nodes, false for others unless it is set."}

@@ -29,6 +29,7 @@ final class ActionStarter {
   private final WorkerSessions sessions;
   private final ConnectionAgent connectionAgent;
   private final ClaimEnforcer claims;
+private final HandoverEnforcer handovers;
 
   ActionStarter(
       WorkingState current,
@@ -37,7 +38,7 @@ final class ActionStarter {
       TransitionListener listener,
       WorkerSessions sessions,
       ConnectionAgent connectionAgent,
-      ClaimEnforcer claims) {
+      ClaimEnforcer claims, HandoverEnforcer handovers) {
     this.current = current;
     this.operationTracker = operationTracker;
     this.dispatcher = dispatcher;
@@ -45,6 +46,7 @@ final class ActionStarter {
     this.sessions = sessions;
     this.connectionAgent = connectionAgent;
     this.claims = claims;
+this.handovers = handovers;
   }
 
   /** Starts all actions of a transition that may start now. */
@@ -168,6 +170,7 @@ final class ActionStarter {
         NotificationRecorder.recordSent(status, round, operation.instance(), action);
       }
       current.set(status.toState());
+handovers.operationStarted(operation, now);
       current.messageQueued();
       listener.operationAssigned(action, assignment.get());
       if (dispatcher.hasWorkerSessions() && operation.isRemoteConnection()) {

@@ -1,5 +1,7 @@
 package dev.drover.controller;
 
+import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.status.SignerRecord;
 import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.LostChanges;
@@ -58,6 +60,7 @@ public final class ClaimEnforcer {
 
   private final WorkingState current;
   private final OperationTracker operationTracker;
+private final HandoverEnforcer handovers;
   private final Map<Instance, Instant> restoreTimes = new HashMap<>();
 
   /** What was refused since the last {@link #reset}. */
@@ -71,9 +74,10 @@ public final class ClaimEnforcer {
   /** What this node had started when it lost its quorum; null while it has one. */
   private @Nullable Set<String> ownServices;
 
-  ClaimEnforcer(WorkingState current, OperationTracker operationTracker) {
+  ClaimEnforcer(WorkingState current, OperationTracker operationTracker, HandoverEnforcer handovers) {
     this.current = current;
     this.operationTracker = operationTracker;
+this.handovers = handovers;
     limits = new ActivationLimits(current.state().configuration());
     ClusterState inherited = current.state();
     current.edit(status -> ClaimRecorder.adopt(status, inherited));
@@ -140,7 +144,7 @@ public final class ClaimEnforcer {
     List<Holder> holders =
         SafetyGate.findHolders(
             operation, current.state(), decision.assessment(), limits, ownServices, now);
-    if (holders.isEmpty()) {
+    if (holders.isEmpty() && handovers.permits(operation, ownServices, now)) {
       return true;
     }
     String resource = operation.entry().resource();
@@ -274,7 +278,10 @@ public final class ClaimEnforcer {
 
   /** Shows the rules the claims behind refusals; returns whether any was missing. */
   boolean restoreObstacles(Decision decision, Instant now) {
-    boolean isRestored = restore(obstacles, decision, true, now);
+    if (operationTracker.isEmpty()) {
+decision.executionPolicy().timedWaits().handovers().forEach(this::addObstacles);
+}
+boolean isRestored = restore(obstacles, decision, true, now);
     if (isRestored) {
       restore(unrecordedNeighbours(), decision, false, now);
     }
@@ -282,7 +289,16 @@ public final class ClaimEnforcer {
     return isRestored;
   }
 
-  /** Returns the services without a history that may have to stop before an obstacle does. */
+  /** A signer that waits for the end of a claim never reaches the gate, which would find that claim. */
+private void addObstacles(HandoverWait wait) {
+SignerRecord record = current.state().status().memory().signerRecords().get(wait.resource());
+for (String holder : Objects.requireNonNull(record).holdersBesides(wait.node())) {
+current.state().status().findNode(holder).map(node -> node.findClaim(wait.resource()))
+.ifPresent(claim -> obstacles.put(new Instance(claim.resource(), holder), claim));
+}
+}
+
+/** Returns the services without a history that may have to stop before an obstacle does. */
   private Map<Instance, Claim> unrecordedNeighbours() {
     Map<Instance, Claim> neighbours = new LinkedHashMap<>();
     for (Instance obstacle : obstacles.keySet()) {

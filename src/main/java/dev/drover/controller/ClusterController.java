@@ -85,6 +85,7 @@ public final class ClusterController {
   private final PlanningState planning = new PlanningState();
   private final WorkingState current;
   private final ClaimEnforcer claims;
+private final HandoverEnforcer handovers;
   private final ForeignStartRecorder foreignStarts;
   private final ActionStarter actionStarter;
   private final MemoryRecorder memoryRecorder;
@@ -108,14 +109,15 @@ public final class ClusterController {
     this.listener = listener;
     this.token = token;
     this.current = new WorkingState(state);
-    this.claims = new ClaimEnforcer(current, operationTracker);
+    this.handovers = new HandoverEnforcer(current, planning::requestPlan);
+this.claims = new ClaimEnforcer(current, operationTracker, handovers);
     this.foreignStarts = new ForeignStartRecorder(current, operationTracker);
     this.sessions = new WorkerSessions(current, operationTracker, dispatcher);
     this.connectionAgent =
         new ConnectionAgent(current, operationTracker, dispatcher, this::operationUnanswered);
     this.actionStarter =
         new ActionStarter(
-            current, operationTracker, dispatcher, listener, sessions, connectionAgent, claims);
+            current, operationTracker, dispatcher, listener, sessions, connectionAgent, claims, handovers);
     this.memoryRecorder = new MemoryRecorder(current);
     this.waitTimer = new WaitTimer(dispatcher, this::replan);
   }
@@ -195,6 +197,7 @@ public final class ClusterController {
     recordOutgoingConfiguration(configuration, now);
     current.setConfiguration(configuration);
     claims.configurationChanged();
+handovers.configurationChanged(now);
     operationTracker.endRetryPauses();
     stateChangedSince(before);
     planAndDispatch(now);
@@ -386,6 +389,10 @@ public final class ClusterController {
             NodeStateUpdates.markOnline(
                 status, recorded, report, isNewStart, claims::isRemoved, now));
     claims.nodeReported(report, recorded == null || LostChanges.awaitsFirstReport(recorded), now);
+if (isNewStart) {
+handovers.daemonStarted(report.node(), now);
+}
+handovers.update(now);
     stateChangedSince(before);
     boolean hasActedAlone = revealsActionsWithoutLeader(report);
     ClusterState beforeResults = state();
@@ -599,7 +606,8 @@ public final class ClusterController {
           }
           NotificationRecorder.recordResult(status, operation, assignment.call(), result);
         });
-    if (operation.isExpectedResult(result)) {
+    handovers.operationEnded(operation, result, now);
+if (operation.isExpectedResult(result)) {
       memoryRecorder.recordSuccess(operation, now);
     }
     ActiveTransition latest = latestTransition;
@@ -663,7 +671,8 @@ public final class ClusterController {
   private void planAndDispatch(Instant now) {
     updateHistories(now);
     memoryRecorder.recordAttributes(now);
-    if (planning.isBatching()) {
+    handovers.update(now);
+if (planning.isBatching()) {
       return;
     }
     try {
@@ -682,7 +691,8 @@ public final class ClusterController {
       waitTimer.set(now.plus(FAILED_DECISION_DELAY).truncatedTo(ChronoUnit.MILLIS), now);
     }
     memoryRecorder.recordAttributes(now);
-    claims.seal();
+    handovers.update(now);
+claims.seal();
     current.replicate(dispatcher);
   }
 
@@ -838,7 +848,8 @@ public final class ClusterController {
     Set<Instance> plannedStarts = operationTracker.plannedStarts();
     operationTracker.detachActions();
     memoryRecorder.recordAttributes(now);
-    memoryRecorder.adjustToClock(now);
+    handovers.update(now);
+memoryRecorder.adjustToClock(now);
     ExecutableDecision decision = transitionPlanner.plan(state(), now);
     ClusterState withNotes =
         UnmanagedResourceRecorder.update(
@@ -886,6 +897,7 @@ public final class ClusterController {
     }
     current.set(operationTracker.forgetFailures(state(), transition::includesFencing));
     memoryRecorder.recordDestinations(decision);
+handovers.decisionMade(decision.decision(), now);
     activeTransition = transition;
     latestTransition = transition;
     planning.planMade();

@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.executor.AgentResult;
 import dev.drover.model.plan.Action;
@@ -65,6 +66,9 @@ public record EventLine(
 
   /** Describes an operation that the safety gate keeps from starting on a node. */
   static EventLine operationRefused(String node, Refusal refusal) {
+if (refusal.awaitsHandover()) {
+return problem("%s on %s: %s refused by the safety gate (its handover is not complete)".formatted(refusal.resource(), node, refusal.task()));
+}
     return problem(
         "%s on %s: %s refused by the safety gate (it may be %s on %s)"
             .formatted(
@@ -75,7 +79,12 @@ public record EventLine(
                 String.join(", ", refusal.holders())));
   }
 
-  /**
+  /** Describes the beginning of a signer's wait for a block. */
+static EventLine handoverAwaited(HandoverWait wait) {
+return info("%s on %s: waits for a block made after %s (handover)".formatted(wait.resource(), wait.node(), wait.awaitedTime()));
+}
+
+/**
    * Describes the start of a unit by something outside the cluster.
    *
    * @param owner the node on which the cluster runs the unit; null if there is none

@@ -557,9 +557,13 @@ public sealed interface OperatorRequest {
     public static final int BUSY = 75;
   }
 
-  /** Ends the present waits that rules have concluded for a resource. */
+  /**
+ * Ends the present waits that rules have concluded for a resource.
+ *
+ * @param isDoubleSigningAccepted whether the wait of a handover ends too
+ */
   @Verb("skip-wait")
-  record SkipWaits(String resource) implements OperatorRequest, Change {}
+  record SkipWaits(String resource, @StoredName("accept-double-signing") boolean isDoubleSigningAccepted) implements OperatorRequest, Change {}
 
   /**
    * Confirms that a node is off.

@@ -99,6 +99,7 @@ final class DecisionStages {
   private final Detail detail;
   private final ScoreHistory scoreHistory;
   private final WaitFacts waitFacts;
+private final HandoverFacts handoverFacts;
 
   DecisionStages(
       DecisionInput decisionInput,
@@ -113,16 +114,17 @@ final class DecisionStages {
     this.detail = detail;
     this.scoreHistory = new ScoreHistory(detail == Detail.DERIVATIONS);
     this.waitFacts = new WaitFacts(session, decisionInput.nodes(), state.status().memory(), now);
-  }
+this.handoverFacts = new HandoverFacts(state, decisionInput.nodes(), now);
+}
 
   /** Runs all stages. */
-  Conclusions run(Prerequisites prerequisites) {
+  Conclusions run(Prerequisites prerequisites, DeferredDisplacements deferred) {
     Histories histories = assess();
     Situation situation = fence(histories);
     score();
-    Places places = place(situation, prerequisites);
+    Places places = place(situation, prerequisites, deferred);
     act(situation, places);
-    Actions actions = order(situation, places);
+    Actions actions = order(situation, places, deferred);
     ExecutionPolicy executionPolicy = execute(situation);
     return new Conclusions(situation, places, actions, executionPolicy);
   }
@@ -187,6 +189,7 @@ final class DecisionStages {
   private Histories assess() {
     EvaluatedHistories histories = new EvaluatedHistories(decisionInput);
     session.insertAll(decisionInput.clusterFacts());
+session.insertAll(handoverFacts.facts());
     session.insertAll(
         MemoryFacts.of(
             state.status().memory(), decisionInput.nodes(), now, session::isReadByRules));
@@ -286,9 +289,10 @@ final class DecisionStages {
   }
 
   /** Chooses a node and a role for each resource. */
-  private Places place(Situation situation, Prerequisites prerequisites) {
+  private Places place(Situation situation, Prerequisites prerequisites, DeferredDisplacements deferred) {
     session.fireStage(PLACE);
     waitFacts.insertBans();
+waitFacts.insertPreferences(deferred);
     PlacementInputBuilder inputBuilder =
         new PlacementInputBuilder(decisionInput, session, situation.states(), scoreHistory, now);
     session.insertAll(inputBuilder.capacityUsers());
@@ -297,8 +301,7 @@ final class DecisionStages {
     Set<String> looseGroups = inputBuilder.looseGroups();
     ResourcePlacer placer =
         inputBuilder.build(
-            situation.constraints().configuredColocations(session),
-            situation.constraints().impliedColocations(session),
+            deferred.retainApplicable(situation.constraints().configuredColocations(session)), deferred.retainApplicable(situation.constraints().impliedColocations(session)),
             situation.histories().evaluated(),
             state.status().memory().plannedDestinations());
     PlacementResult result = placer.place(prerequisites, detail != Detail.ACTIONS);
@@ -331,13 +334,14 @@ final class DecisionStages {
   }
 
   /** Decides how resources depend on each other, and derives their actions. */
-  private Actions order(Situation situation, Places places) {
+  private Actions order(Situation situation, Places places, DeferredDisplacements deferred) {
     List<Colocation> colocations = situation.constraints().configuredColocations(session);
     session.fireStage(ORDER);
     // A rule of the last stage may withhold a start, which has consequences for the others.
     session.fireStage(EXECUTE);
     waitFacts.insertWithheldStarts();
-    PlanningInput input =
+waitFacts.withholdCompanions(deferred);
+PlanningInput input =
         new PlanningInput(
             decisionInput,
             situation.histories().evaluated(),
@@ -356,7 +360,7 @@ final class DecisionStages {
         state.configuration(),
         decisionInput.nodes(),
         situation.deviceAccess(),
-        waitFacts.toTimedWaits());
+        waitFacts.toTimedWaits(handoverFacts.readWaits(session)));
   }
 
   private Map<String, ResourcePlacement> resourcePlacements(PlacementResult placementResult) {

@@ -1,5 +1,6 @@
 package dev.drover.scheduler;
 
+import dev.drover.model.fact.DeferredDisplacement;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
@@ -109,29 +110,37 @@ public final class Scheduler {
 
   /**
    * Runs all stages. What a resource needs in order to start is known only after placement, so they
-   * run a second time if that knowledge leads to other places.
+   * run a second time if that knowledge leads to other places. They also run again if a resource that waits would displace another one.
    *
    * @param reader gets the session after its last stage
    */
   private FinishedDecision runStages(
       ClusterState state, Instant now, Detail detail, Consumer<RuleSession> reader) {
     Prerequisites known = Prerequisites.UNKNOWN;
+DeferredDisplacements deferred = DeferredDisplacements.NONE;
+boolean mayDefer = true;
     while (true) {
       try (RuleSession session = rules.openSession()) {
         DecisionStages stages =
             new DecisionStages(
                 new DecisionInput(state, now, defaults), state, now, session, detail);
         try {
-          Conclusions conclusions = stages.run(known);
+          Conclusions conclusions = stages.run(known, deferred);
           Optional<Prerequisites> overlooked =
               known == Prerequisites.UNKNOWN
                   ? stages.findOverlooked(conclusions)
                   : Optional.empty();
-          if (overlooked.isEmpty()) {
-            reader.accept(session);
-            return stages.finish(conclusions);
-          }
-          known = overlooked.get();
+if (overlooked.isPresent()) {
+known = overlooked.get();
+} else if (mayDefer && !session.facts(DeferredDisplacement.class).isEmpty()) {
+deferred = DeferredDisplacements.read(session);
+mayDefer = false;
+} else if (!deferred.arePlacedAlikeIn(session)) {
+deferred = DeferredDisplacements.NONE;
+} else {
+reader.accept(session);
+return stages.finish(conclusions);
+}
         } catch (RuntimeException error) {
           throw withRuleAtFault(error, session);
         }

@@ -1,5 +1,10 @@
 package dev.drover.scheduler;
 
+import dev.drover.model.fact.DeferredDisplacement;
+import dev.drover.model.plan.HandoverWait;
+import java.util.HashSet;
+import dev.drover.model.fact.PrefersNode;
+import dev.drover.model.fact.WaitsForRole;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Active;
 import dev.drover.model.fact.Ban;
@@ -120,11 +125,29 @@ final class WaitFacts {
         waits.add(new Wait(wait.resource(), null, until, wait.reason()));
         String reason = "%s (waits until %s)".formatted(wait.reason(), until);
         insert(wait, withheld.stream().map(each -> each.withhold(reason)));
+insert(wait, withheld.stream().map(each -> each.toWait(reason)));
       }
     }
   }
 
-  /**
+  /** Draws each waiting resource, and the one that it does not displace yet, to their node. */
+void insertPreferences(DeferredDisplacements deferred) {
+Set<PrefersNode> inserted = new HashSet<>();
+for (DeferredDisplacement fact : deferred.facts()) {
+insert(fact, DeferredDisplacements.preferences(fact).filter(inserted::add));
+}
+}
+
+/** Withholds all members of each resource that leaves its node to another one while it waits. */
+void withholdCompanions(DeferredDisplacements deferred) {
+for (DeferredDisplacement fact : deferred.facts()) {
+insert(fact, deferred.findCompanions(fact, session)
+.map(each -> new Starting(each, fact.node(), fact.role() == Role.PROMOTED))
+.map(starting -> starting.withhold(fact.reason())));
+}
+}
+
+/**
    * Fails the decision if a wait names an unknown resource, even if the wait is over. A resource
    * that was just removed is no mistake, because rules still find it in the memory.
    */
@@ -141,7 +164,11 @@ final class WaitFacts {
   }
 
   /** A primitive that is to start, or that runs and is only to be promoted. */
-  private record Starting(String resource, boolean isOnlyPromoted) {
+  private record Starting(String resource, String node, boolean isOnlyPromoted) {
+WaitsForRole toWait(String reason) {
+return new WaitsForRole(resource, node, isOnlyPromoted ? Role.PROMOTED : Role.STARTED, reason);
+}
+
     Object withhold(String reason) {
       return isOnlyPromoted
           ? new RoleBlocked(resource, Role.PROMOTED, Cause.about(Cause.Kind.NOT_ALLOWED, reason))
@@ -164,7 +191,7 @@ final class WaitFacts {
       if (role == null || isPromotion || restarting.contains(placed.resource())) {
         Starting starting =
             new Starting(
-                placed.resource(), role != null && !restarting.contains(placed.resource()));
+                placed.resource(), placed.node(), role != null && !restarting.contains(placed.resource()));
         for (Resource each = resources.get(placed.resource());
             each != null;
             each = resources.get(each.parent())) {
@@ -195,7 +222,7 @@ final class WaitFacts {
 
   private void insert(Object wait, Stream<?> facts) {
     List<Object> all = List.copyOf(facts.toList());
-    implied.put(wait, all);
+    implied.computeIfAbsent(wait, first -> new ArrayList<>()).addAll(all);
     session.insertAll(all);
   }
 
@@ -211,7 +238,7 @@ final class WaitFacts {
   }
 
   /** Returns the waits, and when the next one ends. */
-  TimedWaits toTimedWaits() {
+  TimedWaits toTimedWaits(List<HandoverWait> handovers) {
     Stream<Instant> rechecks =
         session.facts(RecheckAt.class).stream()
             .filter(recheck -> recheck.time() > now.getEpochSecond())
@@ -223,7 +250,7 @@ final class WaitFacts {
             .orElse(null),
         session.isReadByRules(LastFencing.class),
         session.isReadByRules(LastLocation.class) || session.isReadByRules(PastMove.class),
-        findConditions());
+        findConditions(), handovers);
   }
 
   private Set<ConditionHolds> findConditions() {

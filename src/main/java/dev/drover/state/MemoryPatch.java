@@ -1,5 +1,6 @@
 package dev.drover.state;
 
+import dev.drover.model.status.SignerRecord;
 import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
@@ -16,7 +17,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of the cluster's memory; a part is null if it has not changed. */
+/**
+ * The changes of the cluster's memory; a part is null if it has not changed.
+ *
+ * @param signers all records, changed or not; null if there are none. So a leader of release 0.5.0, which cannot keep them up to date, erases them.
+ */
 public record MemoryPatch(
     @Nullable MapPatch<Fencing> fencings,
     @Nullable MapPatch<Location> locations,
@@ -26,7 +31,7 @@ public record MemoryPatch(
     @Nullable ClockLag clockLag,
     @Nullable MapPatch<TrackedCondition> conditions,
     @Nullable MapPatch<Destination> destinations,
-    @Nullable MapPatch<RememberedStart> starts) {
+    @Nullable MapPatch<RememberedStart> starts, @Nullable Map<String, SignerRecord> signers) {
 
   /**
    * The changes of one map.
@@ -102,7 +107,7 @@ public record MemoryPatch(
         before != null && before.clockLag().equals(after.clockLag()) ? null : after.clockLag(),
         MapPatch.between(before == null ? null : conditionsOf(before), conditionsOf(after)),
         betweenDestinations(before, after),
-        MapPatch.between(before == null ? null : startsOf(before), startsOf(after)));
+        MapPatch.between(before == null ? null : startsOf(before), startsOf(after)), after.signers());
   }
 
   private static @Nullable MapPatch<Destination> betweenDestinations(
@@ -135,8 +140,7 @@ public record MemoryPatch(
         clockLag == null ? before.clockLag() : clockLag,
         tracked.isEmpty() ? null : tracked,
         planned.isEmpty() ? null : planned,
-        started.isEmpty() ? null : started,
-        null);
+        started.isEmpty() ? null : started, null, signers);
   }
 
   boolean canSplit() {
@@ -160,6 +164,6 @@ public record MemoryPatch(
         clockLag,
         MapPatch.half(conditions, isFirst),
         MapPatch.half(destinations, isFirst),
-        MapPatch.half(starts, isFirst));
+        MapPatch.half(starts, isFirst), signers);
   }
 }

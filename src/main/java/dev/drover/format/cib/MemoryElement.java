@@ -103,7 +103,8 @@ final class MemoryElement {
           .with("promoted", each.isPromotion())
           .with("host", each.node());
     }
-    return element;
+    memory.signerRecords().forEach((name, record) -> SignerElement.write(element, name, record));
+return element;
   }
 
   private static void write(XmlElement location, String name, Move move) {
@@ -192,7 +193,7 @@ final class MemoryElement {
           memory.withSkippedWait(
               skipped.get(i).get("for", ""), document.number(skipped.get(i), "until-ms", 0));
     }
-    return memory.withConditions(conditions).withDestinations(destinations).withStarts(lastStarts);
+    return memory.withConditions(conditions).withDestinations(destinations).withStarts(lastStarts).withSigners(SignerElement.readAll(document, element));
   }
 
   private static List<Move> moves(CibDocument document, XmlElement location, String name)

@@ -14,15 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param readsFencings whether a rule reads past fencings, so that fencing needs a new decision
  * @param readsLocations whether a rule reads past locations or moves
  * @param conditions the conditions whose duration the cluster is to remember
+ * @param handovers the signers that wait for a block
  */
 public record TimedWaits(
     List<Wait> waits,
     @Nullable Instant nextDecision,
     boolean readsFencings,
     boolean readsLocations,
-    Set<ConditionHolds> conditions) {
+    Set<ConditionHolds> conditions, List<HandoverWait> handovers) {
   /** No rule waits or reads the cluster's memory. */
-  public static final TimedWaits NONE = new TimedWaits(List.of(), null, false, false, Set.of());
+  public static final TimedWaits NONE = new TimedWaits(List.of(), null, false, false, Set.of(), List.of());
 
   /**
    * A time before which a resource may not start.

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param starts the last start of each primitive on each node, by {@link RememberedStart#key}; null
  *     if there is none. Members of release 0.4.0 and earlier ignore them.
  * @param guarded what may not start, in a decision in place of a failed policy; never replicated
+ * @param signers the state of each handover, by the name of its primitive; null if there is none. The
+ * {@link #clockLag} does not apply to it, because its times are compared with those of blocks.
  */
 public record ClusterMemory(
     Map<String, Fencing> fencings,
@@ -41,11 +43,11 @@ public record ClusterMemory(
     @Nullable Map<String, TrackedCondition> conditions,
     @Nullable Map<String, Destination> destinations,
     @Nullable Map<String, RememberedStart> starts,
-    @Nullable GuardedResources guarded) {
+    @Nullable GuardedResources guarded, @Nullable Map<String, SignerRecord> signers) {
   /** The memory of a new cluster. */
   public static final ClusterMemory EMPTY =
       new ClusterMemory(
-          Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), ClockLag.NONE, null, null, null, null);
+          Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), ClockLag.NONE, null, null, null, null, null);
 
   /** The number of moves that are kept of each primitive. */
   public static final int MAX_MOVES = 10;
@@ -194,7 +196,7 @@ public record ClusterMemory(
     Map<String, RememberedAttributes> attributes = new TreeMap<>();
     valuesByNode.forEach((node, values) -> attributes.put(node, new RememberedAttributes(values)));
     return new ClusterMemory(
-        fencings, locations, attributes, Map.of(), Map.of(), ClockLag.NONE, null, null, null, null);
+        fencings, locations, attributes, Map.of(), Map.of(), ClockLag.NONE, null, null, null, null, null);
   }
 
   public Collection<TrackedCondition> trackedConditions() {
@@ -217,7 +219,7 @@ public record ClusterMemory(
             kept,
             destinations,
             starts,
-            guarded));
+            guarded, signers));
   }
 
   public Collection<Destination> plannedDestinations() {
@@ -241,7 +243,7 @@ public record ClusterMemory(
             conditions,
             kept,
             starts,
-            guarded);
+            guarded, signers);
   }
 
   public Collection<RememberedStart> lastStarts() {
@@ -278,7 +280,7 @@ public record ClusterMemory(
         conditions,
         destinations,
         all.isEmpty() ? null : all,
-        guarded);
+        guarded, signers);
   }
 
   /** Returns the memory for a decision in place of a policy that has failed closed. */
@@ -293,7 +295,19 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        resources);
+        resources, signers);
+  }
+
+  public Map<String, SignerRecord> signerRecords() {
+    return signers == null ? Map.of() : signers;
+  }
+
+  /** Returns the memory with other records of signers; this object if they are the same. */
+  public ClusterMemory withSigners(Map<String, SignerRecord> all) {
+    if (all.equals(signerRecords())) {
+      return this;
+    }
+    return new ClusterMemory(fencings, locations, attributes, skippedWaits, reboots, clockLag, conditions, destinations, starts, guarded, all.isEmpty() ? null : new TreeMap<>(all));
   }
 
   /** Returns the memory after a node was fenced. */
@@ -309,7 +323,7 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        guarded);
+        guarded, signers);
   }
 
   /** Returns the memory after a node came back from an unexpected reboot. */
@@ -325,7 +339,7 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        guarded);
+        guarded, signers);
   }
 
   /** Records that a fenced node is in the cluster again; returns this object if that is no news. */
@@ -354,7 +368,7 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        guarded);
+        guarded, signers);
   }
 
   /** Returns the memory after an operator has ended a wait of a resource. */
@@ -377,7 +391,7 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        guarded);
+        guarded, signers);
   }
 
   /** Records the current attributes of a node; returns this object if they have not changed. */
@@ -398,7 +412,7 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        guarded);
+        guarded, signers);
   }
 
   /** Forgets all other nodes and resources; returns this object if there are none. */
@@ -416,7 +430,7 @@ public record ClusterMemory(
             conditions,
             destinations,
             starts,
-            guarded));
+            guarded, signers));
   }
 
   /**
@@ -447,7 +461,7 @@ public record ClusterMemory(
             conditions,
             destinations,
             starts,
-            guarded));
+            guarded, signers));
   }
 
   private LongStream times() {

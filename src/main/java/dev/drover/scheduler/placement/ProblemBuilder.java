@@ -99,7 +99,7 @@ final class ProblemBuilder {
   private void addPrimitive(ScoredResource primitive, ScoredResource root, SearchProblem problem) {
     boolean isFixed =
         primitive.concludedHold != null
-            || primitive.isFrozen
+            || primitive.isFrozen || primitive.preferredNodes.contains(primitive.node)
             || hosts.contains(primitive)
             || ignoresRoomOfDependents(primitive)
             || root.resource.kind() == ResourceKind.BUNDLE;

@@ -1,5 +1,7 @@
 package dev.drover.scheduler.placement;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.drover.model.Role;
 import dev.drover.model.fact.AvoidsNode;
 import dev.drover.model.fact.AwaitsSuccessor;
@@ -81,6 +83,9 @@ final class ScoredResource {
 
   /** Whether a start of the primitive would have to wait, so that a move would keep it down. */
   boolean hasToWait;
+
+/** The nodes that it does not give up for the sake of other resources. */
+final Set<TargetNode> preferredNodes = new HashSet<>();
 
   boolean takesOnlyFreeCapacity;
   boolean usesHostAttributes;

@@ -1,0 +1,220 @@
+package dev.drover.controller;
+
+import java.util.function.BiFunction;
+import dev.drover.controller.gate.BlockReports;
+import dev.drover.controller.gate.ClaimRecorder;
+import dev.drover.model.status.ClusterMemory;
+import java.util.stream.Collectors;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.HandoverWait;
+import java.util.HashSet;
+import dev.drover.model.status.InstanceName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.drover.model.status.OperationResult;
+import dev.drover.state.PlannedOperation;
+import dev.drover.model.Role;
+import java.util.Set;
+import dev.drover.model.config.SignerConfig;
+import dev.drover.model.status.SignerRecord;
+import dev.drover.controller.gate.SignerRecords;
+import java.util.stream.Stream;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
+import java.util.TreeMap;
+import dev.drover.model.status.SignerRecord.Presence;
+
+/**
+ * Keeps the {@link SignerRecord}s up to date, and tells the safety gate which starts and promotions
+ * they permit. The rules read the same records, so the gate refuses only what other rules plan.
+ */
+final class HandoverEnforcer {
+  private final WorkingState current;
+  private final Runnable requestPlan;
+  private List<SignerConfig> signers;
+
+  /** The waits that the events have announced. */
+  private Set<EventLine> announced = Set.of();
+
+  HandoverEnforcer(WorkingState current, Runnable requestPlan) {
+    this.current = current;
+    this.requestPlan = requestPlan;
+    this.signers = SignerConfig.in(current.state().configuration());
+  }
+
+  /** Creates the records of new signers, and forgets the blocks that other followers have reported. */
+  void configurationChanged(Instant now) {
+    List<SignerConfig> before = signers;
+    signers = SignerConfig.in(current.state().configuration());
+    change(
+        (signer, record) -> {
+          if (before.stream().noneMatch(old -> old.resource().equals(signer.resource()))) {
+            return SignerRecords.turnOn(signer, current.state(), now);
+          }
+          return before.contains(signer) ? record : withoutFormerReports(signer, record, Set.of(), now);
+        },
+        now);
+  }
+
+  /** Records what has changed in the state. */
+  void update(Instant now) {
+    change((signer, record) -> SignerRecords.update(record, signer, current.state(), now), now);
+  }
+
+  /** Forgets the block of a node whose machine or follower may have restarted unseen. */
+  void daemonStarted(String node, Instant now) {
+    signers.forEach(signer -> removeReport(signer, node));
+    change((signer, record) -> record.withBlockTime(node, null), now);
+  }
+
+  /**
+   * Whether the handover lets an operation start.
+   *
+   * @param ownServices what a node had started when it lost its quorum; null for a leader
+   */
+  boolean permits(PlannedOperation operation, @Nullable Set<String> ownServices, Instant now) {
+    SignerConfig signer = findActivatedSigner(operation);
+    if (signer == null) {
+      return true;
+    }
+    // Without quorum, the record may lack a later signer, even if fencing is waived.
+    if (ownServices != null && !ownServices.contains(operation.entry().resource())) {
+      return false;
+    }
+    String target = Objects.requireNonNull(ClaimRecorder.activatedNode(operation));
+    return SignerRecords.update(recordOf(signer, now), signer, current.state(), now)
+        .permits(target, signer.marginMs());
+  }
+
+  /** Records that a node takes a signer over. Even an operation that fails may have signed. */
+  void operationStarted(PlannedOperation operation, Instant now) {
+    SignerConfig signer = findActivatedSigner(operation);
+    if (signer != null) {
+      Map<String, SignerRecord> records = new TreeMap<>(memory().signerRecords());
+      records.put(signer.resource(), recordOf(signer, now).takenOverBy(operation.node()));
+      store(records);
+    }
+  }
+
+  private @Nullable SignerConfig findActivatedSigner(PlannedOperation operation) {
+    TaskName task = operation.entry().task();
+    return signers.stream()
+        .filter(signer -> signer.resource().equals(primitiveOf(operation)))
+        .filter(signer -> signer.role() == Role.PROMOTED ? task == Task.PROMOTE : task == Task.START || task == Task.MIGRATE_TO)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Records the result of an operation, after its claim was updated. */
+  void operationEnded(PlannedOperation operation, OperationResult result, Instant now) {
+    if (signers.isEmpty() || result.status() == OperationResult.CANCELLED) {
+      return;
+    }
+    String node = operation.node();
+    String primitive = primitiveOf(operation);
+    TaskName task = operation.entry().task();
+    if (task == Task.START) {
+      signers.stream()
+          .filter(signer -> signer.followers().contains(primitive))
+          .forEach(signer -> removeReport(signer, node));
+    }
+    boolean mayHaveLostBlocks = task == Task.START || !operation.isExpectedResult(result);
+    change(
+        (signer, before) -> {
+          SignerRecord record = before;
+          if (mayHaveLostBlocks && signer.followers().contains(primitive)) {
+            record = record.withBlockTime(node, null);
+          }
+          if (task == Task.MONITOR
+              && signer.resource().equals(primitive)
+              && record.presences().get(node) == Presence.SUSPECTED) {
+            // If the probe has found the signer, its claim shows that.
+            record = record.withPresence(node, null);
+          }
+          return SignerRecords.update(record, signer, current.state(), now);
+        },
+        now);
+  }
+
+  /** A node removes the attribute when its follower stops, but that request can be lost. */
+  private void removeReport(SignerConfig signer, String node) {
+    current.edit(status -> status.node(node).attributes().remove(signer.attribute()));
+  }
+
+  /** Ends the permissions that were only for a start which a decision no longer plans. */
+  void decisionMade(Decision decision, Instant now) {
+    Map<String, SignerRecord> records = new TreeMap<>();
+    for (SignerConfig signer : signers) {
+      Set<String> targets = findTargets(signer, decision);
+      SignerRecord record = withoutFormerReports(signer, recordOf(signer, now), targets, now);
+      records.put(signer.resource(), targets.contains(record.skippedOn()) ? record : record.withSkippedOn(null));
+    }
+    store(records);
+    announce(decision.executionPolicy().timedWaits().handovers());
+  }
+
+  private static Set<String> findTargets(SignerConfig signer, Decision decision) {
+    return decision.assessment().primitivesNamed(signer.resource()).stream()
+        .flatMap(instance -> Stream.ofNullable(decision.placements().get(instance.id())))
+        .filter(placement -> placement.nextRole() == signer.role())
+        .flatMap(placement -> Stream.ofNullable(placement.node()))
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Forgets the blocks that no follower reports any more, except on some nodes. */
+  private SignerRecord withoutFormerReports(SignerConfig signer, SignerRecord before, Set<String> kept, Instant now) {
+    BlockReports reports = new BlockReports(signer, current.state(), now);
+    SignerRecord record = before;
+    for (String node : before.blockTimes().keySet()) {
+      if (!kept.contains(node) && current.state().status().findNode(node).map(reports::findCurrent).isEmpty()) {
+        record = record.withBlockTime(node, null);
+      }
+    }
+    return record;
+  }
+
+  private void announce(List<HandoverWait> waits) {
+    List<EventLine> lines =
+        waits.stream().filter(wait -> wait.endedAt() != null).map(EventLine::handoverAwaited).toList();
+    lines.stream().filter(line -> !announced.contains(line)).forEach(current::addEvent);
+    announced = Set.copyOf(lines);
+  }
+
+  /** Replaces each record, and requests a plan if the running one may be outdated. */
+  private void change(BiFunction<SignerConfig, SignerRecord, SignerRecord> edit, Instant now) {
+    Map<String, SignerRecord> records = new TreeMap<>();
+    for (SignerConfig signer : signers) {
+      SignerRecord before = recordOf(signer, now);
+      SignerRecord after = edit.apply(signer, before);
+      records.put(signer.resource(), after);
+      if (current.state().status().nodes().stream().anyMatch(node -> outdatesPlan(signer, node.name(), before, after))) {
+        requestPlan.run();
+      }
+    }
+    store(records);
+  }
+
+  private static boolean outdatesPlan(SignerConfig signer, String node, SignerRecord before, SignerRecord after) {
+    return before.permits(node, signer.marginMs()) != after.permits(node, signer.marginMs());
+  }
+
+  private SignerRecord recordOf(SignerConfig signer, Instant now) {
+    SignerRecord record = memory().signerRecords().get(signer.resource());
+    return record == null ? SignerRecords.createUnknown(signer, current.state(), now) : record;
+  }
+
+  private static String primitiveOf(PlannedOperation operation) {
+    return InstanceName.primitiveOf(operation.entry().resource());
+  }
+
+  private ClusterMemory memory() {
+    return current.state().status().memory();
+  }
+
+  private void store(Map<String, SignerRecord> records) {
+    current.set(current.state().withMemory(memory().withSigners(records)));
+  }
+}

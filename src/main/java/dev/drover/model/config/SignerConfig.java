@@ -1,0 +1,101 @@
+package dev.drover.model.config;
+
+import dev.drover.model.AgentId;
+import dev.drover.model.CompoundDuration;
+import java.time.Duration;
+import dev.drover.model.DurationParser;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import dev.drover.model.ResourceKind;
+import dev.drover.model.Role;
+import java.util.stream.Stream;
+import dev.drover.model.fact.ValueParser;
+/**
+ * A primitive with a handover: it signs on a node only after that node has a block that is newer
+ * than all it may have signed elsewhere.
+ *
+ * @param resource the name of the primitive
+ * @param role the role in which it signs: promoted in a promotable clone, otherwise started
+ * @param marginMs the margin in milliseconds; 0 if the option is invalid, so that no block counts
+ * @param attribute the node attribute with the time of a node's newest block
+ * @param followers the primitives whose checks set that attribute, which may include the signer
+ */
+public record SignerConfig(
+    String resource, Role role, long marginMs, String attribute, List<String> followers) {
+
+  /** The resource option that turns the handover on. */
+  public static final String MARGIN = "x-drover-handover-margin";
+
+  /** The resource option that names the attribute, if the cluster follows several chains. */
+  public static final String ATTRIBUTE = "x-drover-handover-attribute";
+
+  /** The greatest valid margin. */
+  private static final Duration MAX_MARGIN = Duration.ofDays(1);
+
+  /** Returns all signers. A condition on their options counts as true, because a gap is unsafe. */
+  public static List<SignerConfig> in(Configuration configuration) {
+    boolean isUsed =
+        hasMargin(configuration.resourceDefaults())
+            || configuration.allResources().anyMatch(resource -> hasMargin(resource.meta()));
+    if (!isUsed) {
+      return List.of();
+    }
+    Map<String, String> defaults = SettingSet.combine(configuration.resourceDefaults());
+    return configuration.resources().stream()
+        .flatMap(outermost -> in(outermost, defaults, roleIn(outermost, defaults), configuration))
+        .toList();
+  }
+
+  private static Stream<SignerConfig> in(
+      ResourceConfig resource, Map<String, String> inherited, Role role, Configuration configuration) {
+    Map<String, String> options = optionsOf(resource, inherited);
+    AgentId agent = resource.agent();
+    if (agent == null) {
+      return resource.members().stream().flatMap(member -> in(member, options, role, configuration));
+    }
+    String margin = options.getOrDefault(MARGIN, "");
+    if (margin.isEmpty() || agent.isFenceDevice() || agent.isRemoteConnection()) {
+      return Stream.empty();
+    }
+    String attribute =
+        options.getOrDefault(
+            ATTRIBUTE, blockTimeAttributes(resource).findFirst().orElse(CheckConfig.BLOCK_TIME));
+    List<String> followers =
+        configuration
+            .allResources()
+            .filter(each -> blockTimeAttributes(each).anyMatch(attribute::equals))
+            .map(ResourceConfig::id)
+            .toList();
+    return Stream.of(new SignerConfig(resource.id(), role, parseMargin(margin), attribute, followers));
+  }
+
+  private static boolean hasMargin(List<SettingSet> sets) {
+    return sets.stream().anyMatch(set -> set.values().containsKey(MARGIN));
+  }
+
+  private static Map<String, String> optionsOf(ResourceConfig resource, Map<String, String> inherited) {
+    Map<String, String> options = new HashMap<>(inherited);
+    options.putAll(SettingSet.combine(resource.meta()));
+    return options;
+  }
+
+  private static Role roleIn(ResourceConfig outermost, Map<String, String> defaults) {
+    ContainerConfig bundle = outermost.container();
+    boolean isPromotableClone =
+        outermost.kind() == ResourceKind.CLONE
+            && ValueParser.isTrue(optionsOf(outermost, defaults).getOrDefault("promotable", ""));
+    return isPromotableClone || (bundle != null && bundle.promotedMax() > 0) ? Role.PROMOTED : Role.STARTED;
+  }
+
+  private static Stream<String> blockTimeAttributes(ResourceConfig resource) {
+    return CheckConfig.in(SettingSet.combine(resource.meta())).stream()
+        .filter(CheckConfig::readsBlockTime)
+        .flatMap(check -> Stream.ofNullable(check.attribute()));
+  }
+
+  private static long parseMargin(String text) {
+    long millis = DurationParser.parseMillisOrZero(CompoundDuration.simplify(text));
+    return millis > 0 && millis <= MAX_MARGIN.toMillis() ? millis : 0;
+  }
+}

@@ -1,0 +1,17 @@
+package dev.drover.model.fact;
+
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.Role;
+import dev.drover.model.contract.Stage;
+/**
+ * A primitive is placed on a node, but waits for a {@link StartNotBefore} or for its handover.
+ *
+ * @param resource the primitive's id
+ * @param node the node's id
+ * @param role {@code STARTED} or {@code PROMOTED}
+ * @param reason the reason as reports and explanations show it
+ */
+@InputFact(from = Stage.ORDER)
+@InternalFact(from = Stage.ORDER)
+public record WaitsForRole(String resource, String node, Role role, String reason) {}

@@ -1,0 +1,53 @@
+package dev.drover.model.plan;
+
+import java.time.Duration;
+import dev.drover.model.fact.HandoverState;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import dev.drover.model.Role;
+/**
+ * A signer that waits on a node for a block that is newer than all it may have signed elsewhere.
+ *
+ * @param resource the name of the primitive, without instance number
+ * @param node the name of the node on which it is to sign
+ * @param role the role in which it signs
+ * @param endedAt when it ended on the other nodes; null while it may still sign on one
+ * @param blockTime the time of the node's newest block; null without a report that counts
+ * @param lastSigner the name of the node on which it would not have to wait; null if there is none
+ */
+public record HandoverWait(
+    String resource,
+    String node,
+    Role role,
+    Duration margin,
+    @Nullable Instant endedAt,
+    @Nullable Instant blockTime,
+    @Nullable String lastSigner) {
+
+  /** How long after the margin a wait is overdue. */
+  public static final Duration LIMIT = Duration.ofSeconds(HandoverState.OVERDUE_SECONDS);
+
+  /** Returns the time after which the block must have been made; null if it is not known yet. */
+  public @Nullable Instant awaitedTime() {
+    return endedAt == null ? null : endedAt.plus(margin);
+  }
+
+  /** Whether the block should have arrived by now, so that the chain has halted or the node lags. */
+  public boolean isOverdue(Instant now) {
+    Instant awaited = awaitedTime();
+    return awaited != null && !now.isBefore(awaited.plus(LIMIT));
+  }
+
+  /** Describes the wait as a sentence without its full stop. */
+  public String describe() {
+    Instant awaited = awaitedTime();
+    if (awaited == null) {
+      return "%s waits on %s until it has ended on all other nodes, and then for a newer block".formatted(resource, node);
+    }
+    String present =
+        blockTime == null
+            ? node + " reports no block time that counts"
+            : "the newest block there is of " + blockTime;
+    return "%s waits on %s for a block made after %s; %s".formatted(resource, node, awaited, present);
+  }
+}

@@ -1,0 +1,94 @@
+package dev.drover.scheduler;
+
+import java.util.ArrayList;
+import dev.drover.model.fact.AwaitsHandover;
+import dev.drover.model.fact.ChainFollower;
+import dev.drover.model.status.ClusterState;
+import java.time.Duration;
+import dev.drover.model.fact.HandoverState;
+import dev.drover.model.plan.HandoverWait;
+import java.time.Instant;
+import java.util.List;
+import dev.drover.scheduler.facts.NodeTable;
+import dev.drover.rules.RuleSession;
+import dev.drover.model.fact.Signer;
+import dev.drover.model.config.SignerConfig;
+import dev.drover.model.status.SignerRecord;
+/** Creates the facts about signers, and reads the waits that the rules conclude from them. */
+final class HandoverFacts {
+  private final ClusterState state;
+  private final NodeTable nodes;
+  private final Instant now;
+  private final List<SignerConfig> signers;
+
+  HandoverFacts(ClusterState state, NodeTable nodes, Instant now) {
+    this.state = state;
+    this.nodes = nodes;
+    this.now = now;
+    this.signers = SignerConfig.in(state.configuration());
+  }
+
+  List<Object> facts() {
+    List<Object> facts = new ArrayList<>();
+    for (SignerConfig signer : signers) {
+      String name = signer.resource();
+      facts.add(new Signer(name, outermostOf(name), signer.role(), signer.marginMs(), signer.attribute()));
+      signer.followers().forEach(each -> facts.add(new ChainFollower(name, each, outermostOf(each))));
+      nodes.entries().forEach(node -> facts.add(stateOn(node, signer)));
+    }
+    return facts;
+  }
+
+  private HandoverState stateOn(NodeTable.NodeEntry node, SignerConfig signer) {
+    SignerRecord record = recordOf(signer);
+    return new HandoverState(
+        signer.resource(),
+        node.id(),
+        record.hasSignedLast(node.name()),
+        !record.holdersBesides(node.name()).isEmpty(),
+        record.endBesides(node.name()) + signer.marginMs(),
+        record.blockTimes().getOrDefault(node.name(), 0L),
+        node.name().equals(record.skippedOn()));
+  }
+
+  /** Returns the waits, in the order of the configuration. */
+  List<HandoverWait> readWaits(RuleSession session) {
+    List<HandoverWait> waits = new ArrayList<>();
+    for (SignerConfig signer : signers) {
+      session.facts(AwaitsHandover.class).stream()
+          .filter(fact -> fact.resource().equals(signer.resource()))
+          .map(fact -> nodes.nameOf(fact.node()))
+          .sorted()
+          .forEach(node -> waits.add(waitOn(node, signer)));
+    }
+    return waits;
+  }
+
+  private HandoverWait waitOn(String node, SignerConfig signer) {
+    SignerRecord record = recordOf(signer);
+    Long blockTime = record.blockTimes().get(node);
+    String owner = record.owner();
+    return new HandoverWait(
+        signer.resource(),
+        node,
+        signer.role(),
+        Duration.ofMillis(signer.marginMs()),
+        record.holdersBesides(node).isEmpty() ? Instant.ofEpochMilli(record.endBesides(node)) : null,
+        blockTime == null ? null : Instant.ofEpochMilli(blockTime),
+        owner != null && record.hasSignedLast(owner) ? owner : null);
+  }
+
+  /** A state from a file has no record. */
+  private SignerRecord recordOf(SignerConfig signer) {
+    return state.status().memory().signerRecords()
+        .getOrDefault(signer.resource(), SignerRecord.unknownBefore(now.toEpochMilli()));
+  }
+
+  private String outermostOf(String primitive) {
+    return state.configuration().resources().stream()
+        .filter(root -> root.selfAndDescendants().anyMatch(each -> each.id().equals(primitive)))
+        .findFirst()
+        .orElseThrow()
+        .id();
+  }
+}
