@@ -29,7 +29,7 @@ final class ActionStarter {
   private final WorkerSessions sessions;
   private final ConnectionAgent connectionAgent;
   private final ClaimEnforcer claims;
-private final HandoverEnforcer handovers;
+  private final HandoverEnforcer handovers;
 
   ActionStarter(
       WorkingState current,
@@ -38,7 +38,8 @@ private final HandoverEnforcer handovers;
       TransitionListener listener,
       WorkerSessions sessions,
       ConnectionAgent connectionAgent,
-      ClaimEnforcer claims, HandoverEnforcer handovers) {
+      ClaimEnforcer claims,
+      HandoverEnforcer handovers) {
     this.current = current;
     this.operationTracker = operationTracker;
     this.dispatcher = dispatcher;
@@ -46,7 +47,7 @@ private final HandoverEnforcer handovers;
     this.sessions = sessions;
     this.connectionAgent = connectionAgent;
     this.claims = claims;
-this.handovers = handovers;
+    this.handovers = handovers;
   }
 
   /** Starts all actions of a transition that may start now. */
@@ -170,7 +171,7 @@ this.handovers = handovers;
         NotificationRecorder.recordSent(status, round, operation.instance(), action);
       }
       current.set(status.toState());
-handovers.operationStarted(operation, now);
+      handovers.operationStarted(operation, now);
       current.messageQueued();
       listener.operationAssigned(action, assignment.get());
       if (dispatcher.hasWorkerSessions() && operation.isRemoteConnection()) {

@@ -1,7 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.model.plan.HandoverWait;
-import dev.drover.model.status.SignerRecord;
 import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.LostChanges;
@@ -13,6 +11,7 @@ import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.Claim.Evidence;
@@ -28,6 +27,7 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.Refusal;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.SignerRecord;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.NodeReport;
 import dev.drover.state.NodeDraft;
@@ -60,7 +60,7 @@ public final class ClaimEnforcer {
 
   private final WorkingState current;
   private final OperationTracker operationTracker;
-private final HandoverEnforcer handovers;
+  private final HandoverEnforcer handovers;
   private final Map<Instance, Instant> restoreTimes = new HashMap<>();
 
   /** What was refused since the last {@link #reset}. */
@@ -74,10 +74,11 @@ private final HandoverEnforcer handovers;
   /** What this node had started when it lost its quorum; null while it has one. */
   private @Nullable Set<String> ownServices;
 
-  ClaimEnforcer(WorkingState current, OperationTracker operationTracker, HandoverEnforcer handovers) {
+  ClaimEnforcer(
+      WorkingState current, OperationTracker operationTracker, HandoverEnforcer handovers) {
     this.current = current;
     this.operationTracker = operationTracker;
-this.handovers = handovers;
+    this.handovers = handovers;
     limits = new ActivationLimits(current.state().configuration());
     ClusterState inherited = current.state();
     current.edit(status -> ClaimRecorder.adopt(status, inherited));
@@ -279,9 +280,9 @@ this.handovers = handovers;
   /** Shows the rules the claims behind refusals; returns whether any was missing. */
   boolean restoreObstacles(Decision decision, Instant now) {
     if (operationTracker.isEmpty()) {
-decision.executionPolicy().timedWaits().handovers().forEach(this::addObstacles);
-}
-boolean isRestored = restore(obstacles, decision, true, now);
+      decision.executionPolicy().timedWaits().handovers().forEach(this::addObstacles);
+    }
+    boolean isRestored = restore(obstacles, decision, true, now);
     if (isRestored) {
       restore(unrecordedNeighbours(), decision, false, now);
     }
@@ -289,16 +290,22 @@ boolean isRestored = restore(obstacles, decision, true, now);
     return isRestored;
   }
 
-  /** A signer that waits for the end of a claim never reaches the gate, which would find that claim. */
-private void addObstacles(HandoverWait wait) {
-SignerRecord record = current.state().status().memory().signerRecords().get(wait.resource());
-for (String holder : Objects.requireNonNull(record).holdersBesides(wait.node())) {
-current.state().status().findNode(holder).map(node -> node.findClaim(wait.resource()))
-.ifPresent(claim -> obstacles.put(new Instance(claim.resource(), holder), claim));
-}
-}
+  /**
+   * A signer that waits for the end of a claim never reaches the gate, which would find that claim.
+   */
+  private void addObstacles(HandoverWait wait) {
+    SignerRecord record = current.state().status().memory().signerRecords().get(wait.resource());
+    for (String holder : Objects.requireNonNull(record).holdersBesides(wait.node())) {
+      current
+          .state()
+          .status()
+          .findNode(holder)
+          .map(node -> node.findClaim(wait.resource()))
+          .ifPresent(claim -> obstacles.put(new Instance(claim.resource(), holder), claim));
+    }
+  }
 
-/** Returns the services without a history that may have to stop before an obstacle does. */
+  /** Returns the services without a history that may have to stop before an obstacle does. */
   private Map<Instance, Claim> unrecordedNeighbours() {
     Map<Instance, Claim> neighbours = new LinkedHashMap<>();
     for (Instance obstacle : obstacles.keySet()) {

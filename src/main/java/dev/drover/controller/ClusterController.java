@@ -85,7 +85,7 @@ public final class ClusterController {
   private final PlanningState planning = new PlanningState();
   private final WorkingState current;
   private final ClaimEnforcer claims;
-private final HandoverEnforcer handovers;
+  private final HandoverEnforcer handovers;
   private final ForeignStartRecorder foreignStarts;
   private final ActionStarter actionStarter;
   private final MemoryRecorder memoryRecorder;
@@ -110,14 +110,21 @@ private final HandoverEnforcer handovers;
     this.token = token;
     this.current = new WorkingState(state);
     this.handovers = new HandoverEnforcer(current, planning::requestPlan);
-this.claims = new ClaimEnforcer(current, operationTracker, handovers);
+    this.claims = new ClaimEnforcer(current, operationTracker, handovers);
     this.foreignStarts = new ForeignStartRecorder(current, operationTracker);
     this.sessions = new WorkerSessions(current, operationTracker, dispatcher);
     this.connectionAgent =
         new ConnectionAgent(current, operationTracker, dispatcher, this::operationUnanswered);
     this.actionStarter =
         new ActionStarter(
-            current, operationTracker, dispatcher, listener, sessions, connectionAgent, claims, handovers);
+            current,
+            operationTracker,
+            dispatcher,
+            listener,
+            sessions,
+            connectionAgent,
+            claims,
+            handovers);
     this.memoryRecorder = new MemoryRecorder(current);
     this.waitTimer = new WaitTimer(dispatcher, this::replan);
   }
@@ -197,7 +204,7 @@ this.claims = new ClaimEnforcer(current, operationTracker, handovers);
     recordOutgoingConfiguration(configuration, now);
     current.setConfiguration(configuration);
     claims.configurationChanged();
-handovers.configurationChanged(now);
+    handovers.configurationChanged(now);
     operationTracker.endRetryPauses();
     stateChangedSince(before);
     planAndDispatch(now);
@@ -389,10 +396,10 @@ handovers.configurationChanged(now);
             NodeStateUpdates.markOnline(
                 status, recorded, report, isNewStart, claims::isRemoved, now));
     claims.nodeReported(report, recorded == null || LostChanges.awaitsFirstReport(recorded), now);
-if (isNewStart) {
-handovers.daemonStarted(report.node(), now);
-}
-handovers.update(now);
+    if (isNewStart) {
+      handovers.daemonStarted(report.node(), now);
+    }
+    handovers.update(now);
     stateChangedSince(before);
     boolean hasActedAlone = revealsActionsWithoutLeader(report);
     ClusterState beforeResults = state();
@@ -607,7 +614,7 @@ handovers.update(now);
           NotificationRecorder.recordResult(status, operation, assignment.call(), result);
         });
     handovers.operationEnded(operation, result, now);
-if (operation.isExpectedResult(result)) {
+    if (operation.isExpectedResult(result)) {
       memoryRecorder.recordSuccess(operation, now);
     }
     ActiveTransition latest = latestTransition;
@@ -672,7 +679,7 @@ if (operation.isExpectedResult(result)) {
     updateHistories(now);
     memoryRecorder.recordAttributes(now);
     handovers.update(now);
-if (planning.isBatching()) {
+    if (planning.isBatching()) {
       return;
     }
     try {
@@ -692,7 +699,7 @@ if (planning.isBatching()) {
     }
     memoryRecorder.recordAttributes(now);
     handovers.update(now);
-claims.seal();
+    claims.seal();
     current.replicate(dispatcher);
   }
 
@@ -849,7 +856,7 @@ claims.seal();
     operationTracker.detachActions();
     memoryRecorder.recordAttributes(now);
     handovers.update(now);
-memoryRecorder.adjustToClock(now);
+    memoryRecorder.adjustToClock(now);
     ExecutableDecision decision = transitionPlanner.plan(state(), now);
     ClusterState withNotes =
         UnmanagedResourceRecorder.update(
@@ -897,7 +904,7 @@ memoryRecorder.adjustToClock(now);
     }
     current.set(operationTracker.forgetFailures(state(), transition::includesFencing));
     memoryRecorder.recordDestinations(decision);
-handovers.decisionMade(decision.decision(), now);
+    handovers.decisionMade(decision.decision(), now);
     activeTransition = transition;
     latestTransition = transition;
     planning.planMade();

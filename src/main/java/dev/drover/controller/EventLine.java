@@ -1,9 +1,9 @@
 package dev.drover.controller;
 
-import dev.drover.model.plan.HandoverWait;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.executor.AgentResult;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.Refusal;
@@ -66,9 +66,11 @@ public record EventLine(
 
   /** Describes an operation that the safety gate keeps from starting on a node. */
   static EventLine operationRefused(String node, Refusal refusal) {
-if (refusal.awaitsHandover()) {
-return problem("%s on %s: %s refused by the safety gate (its handover is not complete)".formatted(refusal.resource(), node, refusal.task()));
-}
+    if (refusal.awaitsHandover()) {
+      return problem(
+          "%s on %s: %s refused by the safety gate (its handover is not complete)"
+              .formatted(refusal.resource(), node, refusal.task()));
+    }
     return problem(
         "%s on %s: %s refused by the safety gate (it may be %s on %s)"
             .formatted(
@@ -80,11 +82,13 @@ return problem("%s on %s: %s refused by the safety gate (its handover is not com
   }
 
   /** Describes the beginning of a signer's wait for a block. */
-static EventLine handoverAwaited(HandoverWait wait) {
-return info("%s on %s: waits for a block made after %s (handover)".formatted(wait.resource(), wait.node(), wait.awaitedTime()));
-}
+  static EventLine handoverAwaited(HandoverWait wait) {
+    return info(
+        "%s on %s: waits for a block made after %s (handover)"
+            .formatted(wait.resource(), wait.node(), wait.awaitedTime()));
+  }
 
-/**
+  /**
    * Describes the start of a unit by something outside the cluster.
    *
    * @param owner the node on which the cluster runs the unit; null if there is none

@@ -1,31 +1,31 @@
 package dev.drover.controller;
 
-import java.util.function.BiFunction;
 import dev.drover.controller.gate.BlockReports;
 import dev.drover.controller.gate.ClaimRecorder;
-import dev.drover.model.status.ClusterMemory;
-import java.util.stream.Collectors;
+import dev.drover.controller.gate.SignerRecords;
+import dev.drover.model.Role;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.HandoverWait;
-import java.util.HashSet;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.InstanceName;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.drover.model.status.OperationResult;
-import dev.drover.state.PlannedOperation;
-import dev.drover.model.Role;
-import java.util.Set;
-import dev.drover.model.config.SignerConfig;
 import dev.drover.model.status.SignerRecord;
-import dev.drover.controller.gate.SignerRecords;
-import java.util.stream.Stream;
+import dev.drover.model.status.SignerRecord.Presence;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.state.PlannedOperation;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import dev.drover.model.status.SignerRecord.Presence;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the {@link SignerRecord}s up to date, and tells the safety gate which starts and promotions
@@ -45,7 +45,9 @@ final class HandoverEnforcer {
     this.signers = SignerConfig.in(current.state().configuration());
   }
 
-  /** Creates the records of new signers, and forgets the blocks that other followers have reported. */
+  /**
+   * Creates the records of new signers, and forgets the blocks that other followers have reported.
+   */
   void configurationChanged(Instant now) {
     List<SignerConfig> before = signers;
     signers = SignerConfig.in(current.state().configuration());
@@ -54,7 +56,9 @@ final class HandoverEnforcer {
           if (before.stream().noneMatch(old -> old.resource().equals(signer.resource()))) {
             return SignerRecords.turnOn(signer, current.state(), now);
           }
-          return before.contains(signer) ? record : withoutFormerReports(signer, record, Set.of(), now);
+          return before.contains(signer)
+              ? record
+              : withoutFormerReports(signer, record, Set.of(), now);
         },
         now);
   }
@@ -103,7 +107,11 @@ final class HandoverEnforcer {
     TaskName task = operation.entry().task();
     return signers.stream()
         .filter(signer -> signer.resource().equals(primitiveOf(operation)))
-        .filter(signer -> signer.role() == Role.PROMOTED ? task == Task.PROMOTE : task == Task.START || task == Task.MIGRATE_TO)
+        .filter(
+            signer ->
+                signer.role() == Role.PROMOTED
+                    ? task == Task.PROMOTE
+                    : task == Task.START || task == Task.MIGRATE_TO)
         .findFirst()
         .orElse(null);
   }
@@ -150,7 +158,9 @@ final class HandoverEnforcer {
     for (SignerConfig signer : signers) {
       Set<String> targets = findTargets(signer, decision);
       SignerRecord record = withoutFormerReports(signer, recordOf(signer, now), targets, now);
-      records.put(signer.resource(), targets.contains(record.skippedOn()) ? record : record.withSkippedOn(null));
+      records.put(
+          signer.resource(),
+          targets.contains(record.skippedOn()) ? record : record.withSkippedOn(null));
     }
     store(records);
     announce(decision.executionPolicy().timedWaits().handovers());
@@ -165,11 +175,13 @@ final class HandoverEnforcer {
   }
 
   /** Forgets the blocks that no follower reports any more, except on some nodes. */
-  private SignerRecord withoutFormerReports(SignerConfig signer, SignerRecord before, Set<String> kept, Instant now) {
+  private SignerRecord withoutFormerReports(
+      SignerConfig signer, SignerRecord before, Set<String> kept, Instant now) {
     BlockReports reports = new BlockReports(signer, current.state(), now);
     SignerRecord record = before;
     for (String node : before.blockTimes().keySet()) {
-      if (!kept.contains(node) && current.state().status().findNode(node).map(reports::findCurrent).isEmpty()) {
+      if (!kept.contains(node)
+          && current.state().status().findNode(node).map(reports::findCurrent).isEmpty()) {
         record = record.withBlockTime(node, null);
       }
     }
@@ -178,7 +190,10 @@ final class HandoverEnforcer {
 
   private void announce(List<HandoverWait> waits) {
     List<EventLine> lines =
-        waits.stream().filter(wait -> wait.endedAt() != null).map(EventLine::handoverAwaited).toList();
+        waits.stream()
+            .filter(wait -> wait.endedAt() != null)
+            .map(EventLine::handoverAwaited)
+            .toList();
     lines.stream().filter(line -> !announced.contains(line)).forEach(current::addEvent);
     announced = Set.copyOf(lines);
   }
@@ -190,14 +205,16 @@ final class HandoverEnforcer {
       SignerRecord before = recordOf(signer, now);
       SignerRecord after = edit.apply(signer, before);
       records.put(signer.resource(), after);
-      if (current.state().status().nodes().stream().anyMatch(node -> outdatesPlan(signer, node.name(), before, after))) {
+      if (current.state().status().nodes().stream()
+          .anyMatch(node -> outdatesPlan(signer, node.name(), before, after))) {
         requestPlan.run();
       }
     }
     store(records);
   }
 
-  private static boolean outdatesPlan(SignerConfig signer, String node, SignerRecord before, SignerRecord after) {
+  private static boolean outdatesPlan(
+      SignerConfig signer, String node, SignerRecord before, SignerRecord after) {
     return before.permits(node, signer.marginMs()) != after.permits(node, signer.marginMs());
   }
 

@@ -108,7 +108,8 @@ final class PlanBasis {
     return decision
         .executionPolicy()
         .withTimedWaits(
-            new TimedWaits(List.of(), null, all.readsFencings(), false, all.conditions(), List.of()));
+            new TimedWaits(
+                List.of(), null, all.readsFencings(), false, all.conditions(), List.of()));
   }
 
   /** What an executed action does, without the reason for it. */

@@ -558,12 +558,14 @@ public sealed interface OperatorRequest {
   }
 
   /**
- * Ends the present waits that rules have concluded for a resource.
- *
- * @param isDoubleSigningAccepted whether the wait of a handover ends too
- */
+   * Ends the present waits that rules have concluded for a resource.
+   *
+   * @param isDoubleSigningAccepted whether the wait of a handover ends too
+   */
   @Verb("skip-wait")
-  record SkipWaits(String resource, @StoredName("accept-double-signing") boolean isDoubleSigningAccepted) implements OperatorRequest, Change {}
+  record SkipWaits(
+      String resource, @StoredName("accept-double-signing") boolean isDoubleSigningAccepted)
+      implements OperatorRequest, Change {}
 
   /**
    * Confirms that a node is off.

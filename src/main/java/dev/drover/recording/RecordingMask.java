@@ -227,7 +227,8 @@ public final class RecordingMask {
             null,
             memory.destinations(),
             memory.starts(),
-            memory.guarded(), memory.signers())
+            memory.guarded(),
+            memory.signers())
         .withConditions(memory.trackedConditions().stream().map(this::maskCondition).toList());
   }
 

@@ -99,7 +99,7 @@ final class DecisionStages {
   private final Detail detail;
   private final ScoreHistory scoreHistory;
   private final WaitFacts waitFacts;
-private final HandoverFacts handoverFacts;
+  private final HandoverFacts handoverFacts;
 
   DecisionStages(
       DecisionInput decisionInput,
@@ -114,8 +114,8 @@ private final HandoverFacts handoverFacts;
     this.detail = detail;
     this.scoreHistory = new ScoreHistory(detail == Detail.DERIVATIONS);
     this.waitFacts = new WaitFacts(session, decisionInput.nodes(), state.status().memory(), now);
-this.handoverFacts = new HandoverFacts(state, decisionInput.nodes(), now);
-}
+    this.handoverFacts = new HandoverFacts(state, decisionInput.nodes(), now);
+  }
 
   /** Runs all stages. */
   Conclusions run(Prerequisites prerequisites, DeferredDisplacements deferred) {
@@ -189,7 +189,7 @@ this.handoverFacts = new HandoverFacts(state, decisionInput.nodes(), now);
   private Histories assess() {
     EvaluatedHistories histories = new EvaluatedHistories(decisionInput);
     session.insertAll(decisionInput.clusterFacts());
-session.insertAll(handoverFacts.facts());
+    session.insertAll(handoverFacts.facts());
     session.insertAll(
         MemoryFacts.of(
             state.status().memory(), decisionInput.nodes(), now, session::isReadByRules));
@@ -289,10 +289,11 @@ session.insertAll(handoverFacts.facts());
   }
 
   /** Chooses a node and a role for each resource. */
-  private Places place(Situation situation, Prerequisites prerequisites, DeferredDisplacements deferred) {
+  private Places place(
+      Situation situation, Prerequisites prerequisites, DeferredDisplacements deferred) {
     session.fireStage(PLACE);
     waitFacts.insertBans();
-waitFacts.insertPreferences(deferred);
+    waitFacts.insertPreferences(deferred);
     PlacementInputBuilder inputBuilder =
         new PlacementInputBuilder(decisionInput, session, situation.states(), scoreHistory, now);
     session.insertAll(inputBuilder.capacityUsers());
@@ -301,7 +302,8 @@ waitFacts.insertPreferences(deferred);
     Set<String> looseGroups = inputBuilder.looseGroups();
     ResourcePlacer placer =
         inputBuilder.build(
-            deferred.retainApplicable(situation.constraints().configuredColocations(session)), deferred.retainApplicable(situation.constraints().impliedColocations(session)),
+            deferred.retainApplicable(situation.constraints().configuredColocations(session)),
+            deferred.retainApplicable(situation.constraints().impliedColocations(session)),
             situation.histories().evaluated(),
             state.status().memory().plannedDestinations());
     PlacementResult result = placer.place(prerequisites, detail != Detail.ACTIONS);
@@ -340,8 +342,8 @@ waitFacts.insertPreferences(deferred);
     // A rule of the last stage may withhold a start, which has consequences for the others.
     session.fireStage(EXECUTE);
     waitFacts.insertWithheldStarts();
-waitFacts.withholdCompanions(deferred);
-PlanningInput input =
+    waitFacts.withholdCompanions(deferred);
+    PlanningInput input =
         new PlanningInput(
             decisionInput,
             situation.histories().evaluated(),

@@ -1,21 +1,29 @@
 package dev.drover.scheduler;
 
-import java.util.ArrayList;
+import dev.drover.model.config.BlockTimeFormat;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.fact.AwaitsHandover;
 import dev.drover.model.fact.ChainFollower;
-import dev.drover.model.status.ClusterState;
-import java.time.Duration;
 import dev.drover.model.fact.HandoverState;
-import dev.drover.model.plan.HandoverWait;
-import java.time.Instant;
-import java.util.List;
-import dev.drover.scheduler.facts.NodeTable;
-import dev.drover.rules.RuleSession;
 import dev.drover.model.fact.Signer;
-import dev.drover.model.config.SignerConfig;
+import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.SignerRecord;
+import dev.drover.rules.RuleSession;
+import dev.drover.scheduler.facts.NodeTable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /** Creates the facts about signers, and reads the waits that the rules conclude from them. */
 final class HandoverFacts {
+  private static final int SLOTS_PER_EPOCH = 32;
+
   private final ClusterState state;
   private final NodeTable nodes;
   private final Instant now;
@@ -32,11 +40,34 @@ final class HandoverFacts {
     List<Object> facts = new ArrayList<>();
     for (SignerConfig signer : signers) {
       String name = signer.resource();
-      facts.add(new Signer(name, outermostOf(name), signer.role(), signer.marginMs(), signer.attribute()));
-      signer.followers().forEach(each -> facts.add(new ChainFollower(name, each, outermostOf(each))));
+      facts.add(
+          new Signer(
+              name, outermostOf(name), signer.role(), signer.marginMs(), signer.attribute()));
+      signer.followers().forEach(each -> facts.addAll(describeFollower(each, signer)));
       nodes.entries().forEach(node -> facts.add(stateOn(node, signer)));
     }
     return facts;
+  }
+
+  private List<ChainFollower> describeFollower(String name, SignerConfig signer) {
+    ResourceConfig follower = state.configuration().findResource(name).orElseThrow();
+    return CheckConfig.in(SettingSet.combine(follower.meta())).stream()
+        .filter(check -> check.readsBlockTime() && signer.attribute().equals(check.attribute()))
+        .map(
+            check ->
+                new ChainFollower(
+                    signer.resource(),
+                    name,
+                    outermostOf(name),
+                    !check.appliesTo(false),
+                    epochOf(check)))
+        .distinct()
+        .toList();
+  }
+
+  private static long epochOf(CheckConfig check) {
+    boolean isEthereum = check.blockTimeFormat().equals(Optional.of(BlockTimeFormat.ETHEREUM));
+    return isEthereum ? check.slotLength().toMillis() * SLOTS_PER_EPOCH : 0;
   }
 
   private HandoverState stateOn(NodeTable.NodeEntry node, SignerConfig signer) {
@@ -73,14 +104,19 @@ final class HandoverFacts {
         node,
         signer.role(),
         Duration.ofMillis(signer.marginMs()),
-        record.holdersBesides(node).isEmpty() ? Instant.ofEpochMilli(record.endBesides(node)) : null,
+        record.holdersBesides(node).isEmpty()
+            ? Instant.ofEpochMilli(record.endBesides(node))
+            : null,
         blockTime == null ? null : Instant.ofEpochMilli(blockTime),
         owner != null && record.hasSignedLast(owner) ? owner : null);
   }
 
   /** A state from a file has no record. */
   private SignerRecord recordOf(SignerConfig signer) {
-    return state.status().memory().signerRecords()
+    return state
+        .status()
+        .memory()
+        .signerRecords()
         .getOrDefault(signer.resource(), SignerRecord.unknownBefore(now.toEpochMilli()));
   }
 

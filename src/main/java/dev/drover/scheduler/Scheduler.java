@@ -110,15 +110,16 @@ public final class Scheduler {
 
   /**
    * Runs all stages. What a resource needs in order to start is known only after placement, so they
-   * run a second time if that knowledge leads to other places. They also run again if a resource that waits would displace another one.
+   * run a second time if that knowledge leads to other places. They also run again if a resource
+   * that waits would displace another one.
    *
    * @param reader gets the session after its last stage
    */
   private FinishedDecision runStages(
       ClusterState state, Instant now, Detail detail, Consumer<RuleSession> reader) {
     Prerequisites known = Prerequisites.UNKNOWN;
-DeferredDisplacements deferred = DeferredDisplacements.NONE;
-boolean mayDefer = true;
+    DeferredDisplacements deferred = DeferredDisplacements.NONE;
+    boolean mayDefer = true;
     while (true) {
       try (RuleSession session = rules.openSession()) {
         DecisionStages stages =
@@ -130,17 +131,17 @@ boolean mayDefer = true;
               known == Prerequisites.UNKNOWN
                   ? stages.findOverlooked(conclusions)
                   : Optional.empty();
-if (overlooked.isPresent()) {
-known = overlooked.get();
-} else if (mayDefer && !session.facts(DeferredDisplacement.class).isEmpty()) {
-deferred = DeferredDisplacements.read(session);
-mayDefer = false;
-} else if (!deferred.arePlacedAlikeIn(session)) {
-deferred = DeferredDisplacements.NONE;
-} else {
-reader.accept(session);
-return stages.finish(conclusions);
-}
+          if (overlooked.isPresent()) {
+            known = overlooked.get();
+          } else if (mayDefer && !session.facts(DeferredDisplacement.class).isEmpty()) {
+            deferred = DeferredDisplacements.read(session);
+            mayDefer = false;
+          } else if (!deferred.arePlacedAlikeIn(session)) {
+            deferred = DeferredDisplacements.NONE;
+          } else {
+            reader.accept(session);
+            return stages.finish(conclusions);
+          }
         } catch (RuntimeException error) {
           throw withRuleAtFault(error, session);
         }

@@ -1,26 +1,25 @@
 package dev.drover.scheduler;
 
-import dev.drover.model.fact.DeferredDisplacement;
-import dev.drover.model.plan.HandoverWait;
-import java.util.HashSet;
-import dev.drover.model.fact.PrefersNode;
-import dev.drover.model.fact.WaitsForRole;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Active;
 import dev.drover.model.fact.Ban;
 import dev.drover.model.fact.BanUntil;
 import dev.drover.model.fact.Cause;
 import dev.drover.model.fact.ConditionHolds;
+import dev.drover.model.fact.DeferredDisplacement;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.MustStop;
 import dev.drover.model.fact.PastMove;
 import dev.drover.model.fact.Placed;
+import dev.drover.model.fact.PrefersNode;
 import dev.drover.model.fact.RecheckAt;
 import dev.drover.model.fact.Resource;
 import dev.drover.model.fact.RoleBlocked;
 import dev.drover.model.fact.StartNotAllowed;
 import dev.drover.model.fact.StartNotBefore;
+import dev.drover.model.fact.WaitsForRole;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.plan.TimedWaits.Wait;
 import dev.drover.model.status.ClusterMemory;
@@ -36,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -125,29 +125,32 @@ final class WaitFacts {
         waits.add(new Wait(wait.resource(), null, until, wait.reason()));
         String reason = "%s (waits until %s)".formatted(wait.reason(), until);
         insert(wait, withheld.stream().map(each -> each.withhold(reason)));
-insert(wait, withheld.stream().map(each -> each.toWait(reason)));
+        insert(wait, withheld.stream().map(each -> each.toWait(reason)));
       }
     }
   }
 
   /** Draws each waiting resource, and the one that it does not displace yet, to their node. */
-void insertPreferences(DeferredDisplacements deferred) {
-Set<PrefersNode> inserted = new HashSet<>();
-for (DeferredDisplacement fact : deferred.facts()) {
-insert(fact, DeferredDisplacements.preferences(fact).filter(inserted::add));
-}
-}
+  void insertPreferences(DeferredDisplacements deferred) {
+    Set<PrefersNode> inserted = new HashSet<>();
+    for (DeferredDisplacement fact : deferred.facts()) {
+      insert(fact, DeferredDisplacements.preferences(fact).filter(inserted::add));
+    }
+  }
 
-/** Withholds all members of each resource that leaves its node to another one while it waits. */
-void withholdCompanions(DeferredDisplacements deferred) {
-for (DeferredDisplacement fact : deferred.facts()) {
-insert(fact, deferred.findCompanions(fact, session)
-.map(each -> new Starting(each, fact.node(), fact.role() == Role.PROMOTED))
-.map(starting -> starting.withhold(fact.reason())));
-}
-}
+  /** Withholds all members of each resource that leaves its node to another one while it waits. */
+  void withholdCompanions(DeferredDisplacements deferred) {
+    for (DeferredDisplacement fact : deferred.facts()) {
+      insert(
+          fact,
+          deferred
+              .findCompanions(fact, session)
+              .map(each -> new Starting(each, fact.node(), fact.role() == Role.PROMOTED))
+              .map(starting -> starting.withhold(fact.reason())));
+    }
+  }
 
-/**
+  /**
    * Fails the decision if a wait names an unknown resource, even if the wait is over. A resource
    * that was just removed is no mistake, because rules still find it in the memory.
    */
@@ -165,9 +168,10 @@ insert(fact, deferred.findCompanions(fact, session)
 
   /** A primitive that is to start, or that runs and is only to be promoted. */
   private record Starting(String resource, String node, boolean isOnlyPromoted) {
-WaitsForRole toWait(String reason) {
-return new WaitsForRole(resource, node, isOnlyPromoted ? Role.PROMOTED : Role.STARTED, reason);
-}
+    WaitsForRole toWait(String reason) {
+      return new WaitsForRole(
+          resource, node, isOnlyPromoted ? Role.PROMOTED : Role.STARTED, reason);
+    }
 
     Object withhold(String reason) {
       return isOnlyPromoted
@@ -191,7 +195,9 @@ return new WaitsForRole(resource, node, isOnlyPromoted ? Role.PROMOTED : Role.ST
       if (role == null || isPromotion || restarting.contains(placed.resource())) {
         Starting starting =
             new Starting(
-                placed.resource(), placed.node(), role != null && !restarting.contains(placed.resource()));
+                placed.resource(),
+                placed.node(),
+                role != null && !restarting.contains(placed.resource()));
         for (Resource each = resources.get(placed.resource());
             each != null;
             each = resources.get(each.parent())) {
@@ -250,7 +256,8 @@ return new WaitsForRole(resource, node, isOnlyPromoted ? Role.PROMOTED : Role.ST
             .orElse(null),
         session.isReadByRules(LastFencing.class),
         session.isReadByRules(LastLocation.class) || session.isReadByRules(PastMove.class),
-        findConditions(), handovers);
+        findConditions(),
+        handovers);
   }
 
   private Set<ConditionHolds> findConditions() {

@@ -1,6 +1,5 @@
 package dev.drover.state;
 
-import dev.drover.model.status.SignerRecord;
 import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
@@ -9,6 +8,7 @@ import dev.drover.model.status.ClusterMemory.SkippedWaits;
 import dev.drover.model.status.Destination;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.RememberedStart;
+import dev.drover.model.status.SignerRecord;
 import dev.drover.model.status.TrackedCondition;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The changes of the cluster's memory; a part is null if it has not changed.
  *
- * @param signers all records, changed or not; null if there are none. So a leader of release 0.5.0, which cannot keep them up to date, erases them.
+ * @param signers all records, changed or not; null if there are none. So a leader of release 0.5.0,
+ *     which cannot keep them up to date, erases them.
  */
 public record MemoryPatch(
     @Nullable MapPatch<Fencing> fencings,
@@ -31,7 +32,8 @@ public record MemoryPatch(
     @Nullable ClockLag clockLag,
     @Nullable MapPatch<TrackedCondition> conditions,
     @Nullable MapPatch<Destination> destinations,
-    @Nullable MapPatch<RememberedStart> starts, @Nullable Map<String, SignerRecord> signers) {
+    @Nullable MapPatch<RememberedStart> starts,
+    @Nullable Map<String, SignerRecord> signers) {
 
   /**
    * The changes of one map.
@@ -107,7 +109,8 @@ public record MemoryPatch(
         before != null && before.clockLag().equals(after.clockLag()) ? null : after.clockLag(),
         MapPatch.between(before == null ? null : conditionsOf(before), conditionsOf(after)),
         betweenDestinations(before, after),
-        MapPatch.between(before == null ? null : startsOf(before), startsOf(after)), after.signers());
+        MapPatch.between(before == null ? null : startsOf(before), startsOf(after)),
+        after.signers());
   }
 
   private static @Nullable MapPatch<Destination> betweenDestinations(
@@ -140,7 +143,9 @@ public record MemoryPatch(
         clockLag == null ? before.clockLag() : clockLag,
         tracked.isEmpty() ? null : tracked,
         planned.isEmpty() ? null : planned,
-        started.isEmpty() ? null : started, null, signers);
+        started.isEmpty() ? null : started,
+        null,
+        signers);
   }
 
   boolean canSplit() {
@@ -164,6 +169,7 @@ public record MemoryPatch(
         clockLag,
         MapPatch.half(conditions, isFirst),
         MapPatch.half(destinations, isFirst),
-        MapPatch.half(starts, isFirst), signers);
+        MapPatch.half(starts, isFirst),
+        signers);
   }
 }

@@ -1,6 +1,5 @@
 package dev.drover.cli.configuration;
 
-import picocli.CommandLine.Option;
 import dev.drover.change.ClusterStore;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
@@ -11,6 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -26,15 +26,20 @@ public final class SkipWaitCommand implements Callable<Integer> {
   @Parameters(paramLabel = "RESOURCE", description = "The name of the resource.")
   private String resource = "";
 
-  @Option(names = "--accept-double-signing", description = "Also end a signer's wait for a new block. It may then sign again what it has signed on another node, which can cost its stake.")
-private boolean isDoubleSigningAccepted;
+  @Option(
+      names = "--accept-double-signing",
+      description =
+          "Also end a signer's wait for a new block. It may then sign again what it has signed on another node, which can cost its stake.")
+  private boolean isDoubleSigningAccepted;
 
-@Spec private CommandSpec spec;
+  @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws IOException, InputException {
     try (ClusterStore store = site.createClient().openStore(false)) {
-      spec.commandLine().getOut().println(store.send(new SkipWaits(resource, isDoubleSigningAccepted)));
+      spec.commandLine()
+          .getOut()
+          .println(store.send(new SkipWaits(resource, isDoubleSigningAccepted)));
     }
     return ExitCode.OK.number();
   }

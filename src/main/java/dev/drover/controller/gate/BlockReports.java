@@ -1,15 +1,16 @@
 package dev.drover.controller.gate;
 
+import dev.drover.model.config.SignerConfig;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
-import java.time.Instant;
 import dev.drover.model.status.NodeState;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.drover.model.status.RememberedAttributes;
-import dev.drover.model.config.SignerConfig;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.stream.Stream;
-import dev.drover.model.fact.ValueParser;
+import org.jspecify.annotations.Nullable;
+
 /** Reads the block times that nodes report for one signer, in milliseconds since 1970. */
 public final class BlockReports {
   private final SignerConfig signer;
@@ -40,12 +41,14 @@ public final class BlockReports {
     long arrival =
         findRemembered(node.name())
             .filter(value -> parse(value.text()) == blockTime)
-            .map(value -> Math.min(value.changedAt(), now))
+            .map(RememberedAttributes.Value::changedAt)
             .orElse(now);
     return blockTime > arrival + signer.marginMs();
   }
 
-  /** Returns the time of an end that happens now: the clock, or a later block that a node has had. */
+  /**
+   * Returns the time of an end that happens now: the clock, or a later block that a node has had.
+   */
   long timeOfEnd() {
     return state.status().nodes().stream()
         .flatMap(

@@ -1,6 +1,5 @@
 package dev.drover.controller.gate;
 
-import java.util.Map;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NameList;
@@ -10,6 +9,7 @@ import dev.drover.state.NodeDraft;
 import dev.drover.state.StatusDraft;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,7 @@ public final class LostChanges {
       draft.set(NodeFlag.LOSSES, loss);
       if (isOutdated) {
         draft.requestProbes();
-forgetSigners(status);
+        forgetSigners(status);
       }
       if (isOutdated && node.hasLeftWithRunningResources()) {
         // It may have returned, and left again with any other service.
@@ -76,7 +76,7 @@ forgetSigners(status);
     // The partner may have been lost before it ended an earlier split, in which this member lost.
     state.status().nodes().forEach(node -> status.node(node.name()).remove(NodeFlag.SPLIT_INDEX));
     status.removeNode(partner);
-forgetSigners(status);
+    forgetSigners(status);
     NodeDraft draft = status.node(partner);
     if (isDown) {
       draft.markOffline();
@@ -93,13 +93,14 @@ forgetSigners(status);
     StatusDraft status = new StatusDraft(state);
     status.removeNode(node);
     status.node(node).requestProbes();
-forgetSigners(status);
-return status.toState(); }
+    forgetSigners(status);
+    return status.toState();
+  }
 
-/** The lost changes may have handed a signer over. */
-private static void forgetSigners(StatusDraft status) {
-status.updateMemory(memory -> memory.withSigners(Map.of()));
-}
+  /** The lost changes may have handed a signer over. */
+  private static void forgetSigners(StatusDraft status) {
+    status.updateMemory(memory -> memory.withSigners(Map.of()));
+  }
 
   /**
    * Whether a member of a pair runs a service that the other one does not. Its history is then

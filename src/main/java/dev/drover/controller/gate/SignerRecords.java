@@ -1,30 +1,32 @@
 package dev.drover.controller.gate;
 
+import dev.drover.model.Role;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.SignerConfig;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.SignerRecord;
+import dev.drover.model.status.SignerRecord.Presence;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import dev.drover.model.config.NodeConfig;
-import dev.drover.model.status.NodeState;
-import org.jspecify.annotations.Nullable;
-import dev.drover.model.status.ResourceHistory;
-import dev.drover.model.Role;
 import java.util.Set;
-import dev.drover.model.config.SignerConfig;
-import dev.drover.model.status.SignerRecord;
-import dev.drover.state.StatusDraft;
-import java.util.stream.Stream;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.drover.model.status.SignerRecord.Presence;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Derives the {@link SignerRecord}s from the claims and reports of the nodes. */
 public final class SignerRecords {
   private SignerRecords() {}
 
-  /** Returns a state in which the handover has just been turned on for each signer without a record. */
+  /**
+   * Returns a state in which the handover has just been turned on for each signer without a record.
+   */
   public static ClusterState turnedOn(ClusterState state, Instant now) {
     ClusterState claimed = withClaims(state);
     Map<String, SignerRecord> records = new TreeMap<>(state.status().memory().signerRecords());
@@ -45,7 +47,8 @@ public final class SignerRecords {
   public static SignerRecord turnOn(SignerConfig signer, ClusterState state, Instant now) {
     SignerRecord record = createUnknown(signer, state, now);
     return state.status().nodes().stream()
-        .filter(node -> runsForCluster(signer, node) && record.holdersBesides(node.name()).isEmpty())
+        .filter(
+            node -> runsForCluster(signer, node) && record.holdersBesides(node.name()).isEmpty())
         .findFirst()
         .map(node -> record.takenOverBy(node.name()))
         .orElse(record);
@@ -60,7 +63,8 @@ public final class SignerRecords {
 
   /** Creates the record of a signer whose past is unknown. */
   public static SignerRecord createUnknown(SignerConfig signer, ClusterState state, Instant now) {
-    SignerRecord record = SignerRecord.unknownBefore(new BlockReports(signer, state, now).timeOfEnd());
+    SignerRecord record =
+        SignerRecord.unknownBefore(new BlockReports(signer, state, now).timeOfEnd());
     for (NodeConfig node : state.configuration().nodes()) {
       if (!isAccounted(node.name(), state)) {
         record = record.withPresence(node.name(), Presence.UNACCOUNTED);
@@ -70,13 +74,19 @@ public final class SignerRecords {
   }
 
   private static boolean isAccounted(String name, ClusterState state) {
-    return state.status().findNode(name)
-        .filter(node -> node.belongsToCluster() || (node.wentOffline() && !node.hasLeftWithRunningResources()))
+    return state
+        .status()
+        .findNode(name)
+        .filter(
+            node ->
+                node.belongsToCluster()
+                    || (node.wentOffline() && !node.hasLeftWithRunningResources()))
         .isPresent();
   }
 
   /** Records the claims that have begun or ended, and the blocks that the nodes hold. */
-  public static SignerRecord update(SignerRecord before, SignerConfig signer, ClusterState state, Instant now) {
+  public static SignerRecord update(
+      SignerRecord before, SignerConfig signer, ClusterState state, Instant now) {
     BlockReports reports = new BlockReports(signer, state, now);
     Set<String> names = new TreeSet<>(before.presences().keySet());
     state.status().nodes().forEach(node -> names.add(node.name()));
@@ -85,7 +95,10 @@ public final class SignerRecords {
       Presence earlier = before.presences().get(name);
       Presence present = findPresence(signer, name, earlier, state);
       if (present != earlier) {
-        record = present == null ? record.withEnd(name, reports.timeOfEnd()) : record.withPresence(name, present);
+        record =
+            present == null
+                ? record.withEnd(name, reports.timeOfEnd())
+                : record.withPresence(name, present);
       }
     }
     for (NodeState node : state.status().nodes()) {
@@ -103,7 +116,9 @@ public final class SignerRecords {
   private static @Nullable Presence findPresence(
       SignerConfig signer, String name, @Nullable Presence earlier, ClusterState state) {
     List<Claim> claims =
-        state.status().findNode(name).stream().flatMap(node -> signingClaims(signer, node)).toList();
+        state.status().findNode(name).stream()
+            .flatMap(node -> signingClaims(signer, node))
+            .toList();
     if (claims.stream().anyMatch(claim -> claim.isPromoted() || claim.evidence().isObserved())) {
       return Presence.CLAIMED;
     }
@@ -115,18 +130,26 @@ public final class SignerRecords {
 
   private static Stream<Claim> signingClaims(SignerConfig signer, NodeState node) {
     return node.claims(signer.resource()::equals).stream()
-        .filter(claim -> signer.role() != Role.PROMOTED || claim.isPromoted() || claim.evidence().isManual());
+        .filter(
+            claim ->
+                signer.role() != Role.PROMOTED
+                    || claim.isPromoted()
+                    || claim.evidence().isManual());
   }
 
   /** An instance keeps its ordinary claim when its node leaves during a maintenance. */
   private static boolean mayBePromotedByHand(SignerConfig signer, String name, ClusterState state) {
-    return state.status().findNode(name)
+    return state
+        .status()
+        .findNode(name)
         .filter(node -> !node.belongsToCluster() && node.isUnmanaged(signer.resource()))
         .filter(node -> node.findClaim(signer.resource()) != null)
         .isPresent();
   }
 
-  /** A block that permits the start outlasts the report, because the follower may have to make room. */
+  /**
+   * A block that permits the start outlasts the report, because the follower may have to make room.
+   */
   private static @Nullable Long findBlockTime(
       SignerRecord record, SignerConfig signer, NodeState node, BlockReports reports) {
     Long reported = reports.findCurrent(node);
@@ -146,7 +169,9 @@ public final class SignerRecords {
           records.computeIfPresent(
               wait.resource(),
               (name, record) ->
-                  record.holdersBesides(wait.node()).isEmpty() ? record.withSkippedOn(wait.node()) : record);
+                  record.holdersBesides(wait.node()).isEmpty()
+                      ? record.withSkippedOn(wait.node())
+                      : record);
           return memory.withSigners(records);
         });
   }

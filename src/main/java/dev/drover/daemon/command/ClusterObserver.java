@@ -6,6 +6,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
+import dev.drover.daemon.diagnosis.HandoverProblems;
 import dev.drover.daemon.diagnosis.HealthProblems;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.diagnosis.ReplicationState;
@@ -95,7 +96,9 @@ public final class ClusterObserver {
     context.loop().repeat(Duration.ofSeconds(1), this::reportMemberFaults);
   }
 
-  /** Has the leader add events about disks that have failed, and about members without a vote. */
+  /**
+   * Has the leader add events about failed disks, and about members without a vote or the handover.
+   */
   private void reportMemberFaults() {
     ActiveLeader leader = dependencies.leadershipManager().activeLeader();
     if (leader != null) {
@@ -109,8 +112,20 @@ public final class ClusterObserver {
       for (String node : votes().withoutVote()) {
         faults.put(node + ": has no vote", node + ": has a vote again");
       }
+      for (ClusterProblem older : findMembersWithoutHandover(leader.clusterController().state())) {
+        faults.put(
+            older.subject() + ": runs a release without the handover",
+            older.subject() + ": no longer endangers a handover");
+      }
       leader.faultsObserved(faults);
     }
+  }
+
+  private List<ClusterProblem> findMembersWithoutHandover(ClusterState state) {
+    return HandoverProblems.findOlderMembers(
+        state.configuration(),
+        context.site().memberNames(),
+        dependencies.messaging().protocolVersions());
   }
 
   /** Returns what this member knows now, whether it leads or not. */
@@ -158,6 +173,7 @@ public final class ClusterObserver {
     List<ClusterProblem> otherProblems = new ArrayList<>();
     dependencies.nodeListUpdater().describeChange().ifPresent(otherProblems::add);
     dependencies.membership().nodeTimeout().advice().ifPresent(otherProblems::add);
+    otherProblems.addAll(findMembersWithoutHandover(state));
     otherProblems.addAll(
         HealthProblems.find(context.site(), dependencies.health(), activeLeader != null));
     if (activeLeader == null) {

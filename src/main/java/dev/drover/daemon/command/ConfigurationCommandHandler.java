@@ -5,6 +5,7 @@ import dev.drover.change.OperatingSettings;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.command.check.DroppedNodeCheck;
+import dev.drover.daemon.command.check.HandoverCheck;
 import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.RemoteNodeCheck;
 import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
@@ -130,7 +131,7 @@ final class ConfigurationCommandHandler {
   /** Responds with the actions that a configuration would cause, and with warnings. */
   void preview(PreviewConfiguration command, LeaderCommandContext request) {
     Configuration next = read(command.file());
-    checkMarks(stored.effective(next, List.of()), request);
+    checkSafetyOptions(stored.effective(next, List.of()), request);
     verification.preview(command, next, decision -> checkLevels(command.file(), next), request);
   }
 
@@ -160,7 +161,7 @@ final class ConfigurationCommandHandler {
     ConfigurationFile file = command.file();
     Configuration configuration = read(file);
     Configuration after = stored.effective(configuration, command.removals());
-    checkMarks(after, request);
+    checkSafetyOptions(after, request);
     Runnable commit =
         () -> {
           if (hasPairChangedLeader(request)) {
@@ -177,8 +178,17 @@ final class ConfigurationCommandHandler {
     verification.guard(file, state, request, () -> migration.guard(after, request, commit));
   }
 
-  private void checkMarks(Configuration next, LeaderCommandContext request) {
-    Optional<String> problem = markCheck.findProblem(next, request.state());
+  private void checkSafetyOptions(Configuration next, LeaderCommandContext request) {
+    Optional<String> problem =
+        markCheck
+            .findProblem(next, request.state())
+            .or(
+                () ->
+                    HandoverCheck.findProblem(
+                        next,
+                        request.state().configuration(),
+                        context.site().memberNames(),
+                        stored.versions()));
     if (problem.isPresent()) {
       throw new IllegalArgumentException(problem.get());
     }
@@ -233,7 +243,7 @@ final class ConfigurationCommandHandler {
     changes.stream().filter(each -> !isRemoval(each)).forEach(each -> check(each, request));
     if (changes.stream()
         .anyMatch(each -> each.kind() == ConfigurationOverride.Kind.RESOURCE_OPTION)) {
-      checkMarks(stored.effective(stored.file(), changes), request);
+      checkSafetyOptions(stored.effective(stored.file(), changes), request);
     }
     Runnable commit =
         () -> stored.changeOverrides(changes, request.requestedBy(), request.respond());

@@ -32,6 +32,7 @@ public final class ClusterProblemFinder {
             new NodeProblems(observation).find(),
             new SafetyGateProblems(observation).find(),
             new ForeignStartProblems(observation).find(),
+            new HandoverProblems(observation).find(),
             new ResourceProblems(observation).find(),
             new LocationProblems(observation).find(),
             Instability.findAll(observation.state().status(), observation.now()).stream()

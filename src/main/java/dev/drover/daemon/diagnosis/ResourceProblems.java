@@ -80,13 +80,24 @@ final class ResourceProblems extends ProblemSearch {
       if (isManaged
           && decision.assessment().quorate()
           && !observation.isGuest(root.id())
-          && !waitsForItsNode(root.id())) {
+          && !waitsForItsNode(root.id())
+          && !awaitsBlock(root)) {
         addStopped(root);
         addWaitingStart(root);
         addMissingPromotion(root);
       }
     }
     return problems;
+  }
+
+  /**
+   * Whether a resource has a signer that has ended, whose wait {@link HandoverProblems} reports.
+   */
+  private boolean awaitsBlock(ResourceAssessment root) {
+    return decision.executionPolicy().timedWaits().handovers().stream()
+        .filter(wait -> wait.endedAt() != null)
+        .anyMatch(
+            wait -> root.primitives().anyMatch(each -> each.baseName().equals(wait.resource())));
   }
 
   /** Whether a resource is the connection to a remote node that is reported as missing. */

@@ -72,6 +72,13 @@ final class SafetyGateProblems {
   private ClusterProblem describe(String node, Refusal refusal) {
     String resource = InstanceName.primitiveOf(refusal.resource());
     boolean isPromotion = refusal.task() == Task.PROMOTE;
+    if (refusal.awaitsHandover()) {
+      return ClusterProblem.error(
+          resource,
+          "%s is not %s on %s: the safety gate refuses that, because its handover is not complete. The cluster's rules lack or override those of the handover, so its follower may not run there."
+              .formatted(resource, isPromotion ? "promoted" : "started", node),
+          "drover policy upgrade");
+    }
     String text =
         "%s is not %s on %s: the safety gate refuses that, because it may be %s on %s."
             .formatted(

@@ -42,6 +42,9 @@ public final class NodeProtocolVersions {
   /** The version since which checks read block times. */
   public static final int BLOCK_TIME_VERSION = 6;
 
+  /** The version since which a leader lets signers wait for their handover. */
+  public static final int HANDOVER_VERSION = 6;
+
   /** The version since which a member of a pair can take over without fencing. */
   public static final int TAKEOVER_VERSION = 5;
 

@@ -104,7 +104,7 @@ final class MemoryElement {
           .with("host", each.node());
     }
     memory.signerRecords().forEach((name, record) -> SignerElement.write(element, name, record));
-return element;
+    return element;
   }
 
   private static void write(XmlElement location, String name, Move move) {
@@ -193,7 +193,11 @@ return element;
           memory.withSkippedWait(
               skipped.get(i).get("for", ""), document.number(skipped.get(i), "until-ms", 0));
     }
-    return memory.withConditions(conditions).withDestinations(destinations).withStarts(lastStarts).withSigners(SignerElement.readAll(document, element));
+    return memory
+        .withConditions(conditions)
+        .withDestinations(destinations)
+        .withStarts(lastStarts)
+        .withSigners(SignerElement.readAll(document, element));
   }
 
   private static List<Move> moves(CibDocument document, XmlElement location, String name)

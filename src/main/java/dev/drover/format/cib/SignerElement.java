@@ -1,12 +1,12 @@
 package dev.drover.format.cib;
 
 import dev.drover.format.InputException;
+import dev.drover.format.xml.XmlElement;
+import dev.drover.model.status.SignerRecord;
+import dev.drover.model.status.SignerRecord.Presence;
 import java.util.Locale;
 import java.util.Map;
-import dev.drover.model.status.SignerRecord;
 import java.util.TreeMap;
-import dev.drover.format.xml.XmlElement;
-import dev.drover.model.status.SignerRecord.Presence;
 
 /** Writes and reads the records of signers in a {@link MemoryElement}. */
 final class SignerElement {
@@ -16,19 +16,30 @@ final class SignerElement {
 
   static void write(XmlElement memory, String resource, SignerRecord record) {
     XmlElement signer =
-        memory.add(NAME).with("primitive", resource).with("unknown-until-ms", record.unknownUntil())
-            .with("owner", record.owner()).with("skipped-on", record.skippedOn());
+        memory
+            .add(NAME)
+            .with("primitive", resource)
+            .with("unknown-until-ms", record.unknownUntil())
+            .with("owner", record.owner())
+            .with("skipped-on", record.skippedOn());
     record.presences().forEach((node, presence) -> signer.add(nameOf(presence)).with("host", node));
-    record.ends().forEach((node, time) -> signer.add("ended").with("host", node).with("at-ms", time));
-    record.blockTimes().forEach((node, time) -> signer.add("block").with("host", node).with("at-ms", time));
+    record
+        .ends()
+        .forEach((node, time) -> signer.add("ended").with("host", node).with("at-ms", time));
+    record
+        .blockTimes()
+        .forEach((node, time) -> signer.add("block").with("host", node).with("at-ms", time));
   }
 
-  static Map<String, SignerRecord> readAll(CibDocument document, XmlElement memory) throws InputException {
+  static Map<String, SignerRecord> readAll(CibDocument document, XmlElement memory)
+      throws InputException {
     Map<String, SignerRecord> records = new TreeMap<>();
     for (XmlElement signer : memory.children(NAME).toList()) {
       Map<String, Presence> presences = new TreeMap<>();
       for (Presence presence : Presence.values()) {
-        signer.children(nameOf(presence)).forEach(each -> presences.put(each.get("host", ""), presence));
+        signer
+            .children(nameOf(presence))
+            .forEach(each -> presences.put(each.get("host", ""), presence));
       }
       records.put(
           signer.get("primitive", ""),
@@ -43,7 +54,8 @@ final class SignerElement {
     return records;
   }
 
-  private static Map<String, Long> readTimes(CibDocument document, XmlElement signer, String name) throws InputException {
+  private static Map<String, Long> readTimes(CibDocument document, XmlElement signer, String name)
+      throws InputException {
     Map<String, Long> times = new TreeMap<>();
     for (XmlElement each : signer.children(name).toList()) {
       times.put(each.get("host", ""), document.number(each, "at-ms", 0));

@@ -2,15 +2,16 @@ package dev.drover.model.config;
 
 import dev.drover.model.AgentId;
 import dev.drover.model.CompoundDuration;
-import java.time.Duration;
 import dev.drover.model.DurationParser;
+import dev.drover.model.ResourceKind;
+import dev.drover.model.Role;
+import dev.drover.model.fact.ValueParser;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.drover.model.ResourceKind;
-import dev.drover.model.Role;
 import java.util.stream.Stream;
-import dev.drover.model.fact.ValueParser;
+
 /**
  * A primitive with a handover: it signs on a node only after that node has a block that is newer
  * than all it may have signed elsewhere.
@@ -48,11 +49,15 @@ public record SignerConfig(
   }
 
   private static Stream<SignerConfig> in(
-      ResourceConfig resource, Map<String, String> inherited, Role role, Configuration configuration) {
+      ResourceConfig resource,
+      Map<String, String> inherited,
+      Role role,
+      Configuration configuration) {
     Map<String, String> options = optionsOf(resource, inherited);
     AgentId agent = resource.agent();
     if (agent == null) {
-      return resource.members().stream().flatMap(member -> in(member, options, role, configuration));
+      return resource.members().stream()
+          .flatMap(member -> in(member, options, role, configuration));
     }
     String margin = options.getOrDefault(MARGIN, "");
     if (margin.isEmpty() || agent.isFenceDevice() || agent.isRemoteConnection()) {
@@ -67,14 +72,16 @@ public record SignerConfig(
             .filter(each -> blockTimeAttributes(each).anyMatch(attribute::equals))
             .map(ResourceConfig::id)
             .toList();
-    return Stream.of(new SignerConfig(resource.id(), role, parseMargin(margin), attribute, followers));
+    return Stream.of(
+        new SignerConfig(resource.id(), role, parseMargin(margin), attribute, followers));
   }
 
   private static boolean hasMargin(List<SettingSet> sets) {
     return sets.stream().anyMatch(set -> set.values().containsKey(MARGIN));
   }
 
-  private static Map<String, String> optionsOf(ResourceConfig resource, Map<String, String> inherited) {
+  private static Map<String, String> optionsOf(
+      ResourceConfig resource, Map<String, String> inherited) {
     Map<String, String> options = new HashMap<>(inherited);
     options.putAll(SettingSet.combine(resource.meta()));
     return options;
@@ -85,7 +92,9 @@ public record SignerConfig(
     boolean isPromotableClone =
         outermost.kind() == ResourceKind.CLONE
             && ValueParser.isTrue(optionsOf(outermost, defaults).getOrDefault("promotable", ""));
-    return isPromotableClone || (bundle != null && bundle.promotedMax() > 0) ? Role.PROMOTED : Role.STARTED;
+    return isPromotableClone || (bundle != null && bundle.promotedMax() > 0)
+        ? Role.PROMOTED
+        : Role.STARTED;
   }
 
   private static Stream<String> blockTimeAttributes(ResourceConfig resource) {

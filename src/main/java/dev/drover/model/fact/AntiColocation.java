@@ -44,12 +44,15 @@ public record AntiColocation(
     return Task.texts(Task.STOP);
   }
 
-  /** {@code PROMOTED} if only the promotion of the other resource is affected, otherwise {@code STARTED}. */
-public Role enteredRole() {
-return nextRole == Role.PROMOTED ? Role.PROMOTED : Role.STARTED;
-}
+  /**
+   * {@code PROMOTED} if only the promotion of the other resource is affected, otherwise {@code
+   * STARTED}.
+   */
+  public Role enteredRole() {
+    return nextRole == Role.PROMOTED ? Role.PROMOTED : Role.STARTED;
+  }
 
-/** Lists the actions by which the other resource takes its role. */
+  /** Lists the actions by which the other resource takes its role. */
   @FormerName("entering")
   public List<String> actionsTakingRole() {
     if (nextRole == Role.PROMOTED) {

@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
+
 /**
  * A {@link Signer} is to start or be promoted on a node, and waits for a block.
  *

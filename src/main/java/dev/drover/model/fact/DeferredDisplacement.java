@@ -1,8 +1,9 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
+
 /**
  * A resource that waits leaves its node to one that must be apart from it. The resources are placed
  * again without their colocation, and no member of the waiting one takes its role.
@@ -14,4 +15,5 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason for the wait as reports and explanations show it
  */
 @ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
-public record DeferredDisplacement(String resource, Role role, String other, String node, String reason) {}
+public record DeferredDisplacement(
+    String resource, Role role, String other, String node, String reason) {}

@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+
 /**
  * States what the cluster knows for the handover of a {@link Signer} to a node. Each node has one.
  *
@@ -15,7 +16,13 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ASSESS)
 public record HandoverState(
-    String resource, String node, boolean signedLast, boolean claimedElsewhere, long awaitedTimeMs, long blockTimeMs, boolean skipped) {
+    String resource,
+    String node,
+    boolean signedLast,
+    boolean claimedElsewhere,
+    long awaitedTimeMs,
+    long blockTimeMs,
+    boolean skipped) {
 
   /** How many seconds after the awaited time a wait is overdue. */
   public static final long OVERDUE_SECONDS = 60;

@@ -1,9 +1,10 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.Score;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
-import dev.drover.model.Score;
 import dev.drover.model.contract.Stage;
+
 /**
  * Adds to a resource's score for a node on which it may run anyway. If it gets that node, it is not
  * moved to make room for another resource. For a clone, the score only ranks the instances that may
@@ -16,4 +17,5 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ACT)
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record PrefersNode(String resource, String node, Score score, String reason) implements HasReason {}
+public record PrefersNode(String resource, String node, Score score, String reason)
+    implements HasReason {}

@@ -1,8 +1,9 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.contract.InputFact;
 import dev.drover.model.Role;
+import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+
 /**
  * A primitive has the option {@code x-drover-handover-margin}.
  *
@@ -13,4 +14,5 @@ import dev.drover.model.contract.Stage;
  * @param attribute the node attribute with the time of a node's newest block
  */
 @InputFact(from = Stage.ASSESS)
-public record Signer(String resource, String outermost, Role role, long marginMs, String attribute) {}
+public record Signer(
+    String resource, String outermost, Role role, long marginMs, String attribute) {}

@@ -1,9 +1,10 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.contract.InputFact;
-import dev.drover.model.contract.InternalFact;
 import dev.drover.model.Role;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
+
 /**
  * A primitive is placed on a node, but waits for a {@link StartNotBefore} or for its handover.
  *
@@ -13,5 +14,5 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @InputFact(from = Stage.ORDER)
-@InternalFact(from = Stage.ORDER)
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record WaitsForRole(String resource, String node, Role role, String reason) {}

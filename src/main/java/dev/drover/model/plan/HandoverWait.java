@@ -1,10 +1,11 @@
 package dev.drover.model.plan;
 
-import java.time.Duration;
+import dev.drover.model.Role;
 import dev.drover.model.fact.HandoverState;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
-import dev.drover.model.Role;
+
 /**
  * A signer that waits on a node for a block that is newer than all it may have signed elsewhere.
  *
@@ -32,7 +33,9 @@ public record HandoverWait(
     return endedAt == null ? null : endedAt.plus(margin);
   }
 
-  /** Whether the block should have arrived by now, so that the chain has halted or the node lags. */
+  /**
+   * Whether the block should have arrived by now, so that the chain has halted or the node lags.
+   */
   public boolean isOverdue(Instant now) {
     Instant awaited = awaitedTime();
     return awaited != null && !now.isBefore(awaited.plus(LIMIT));
@@ -42,12 +45,14 @@ public record HandoverWait(
   public String describe() {
     Instant awaited = awaitedTime();
     if (awaited == null) {
-      return "%s waits on %s until it has ended on all other nodes, and then for a newer block".formatted(resource, node);
+      return "%s waits on %s until it has ended on all other nodes, and then for a newer block"
+          .formatted(resource, node);
     }
     String present =
         blockTime == null
             ? node + " reports no block time that counts"
             : "the newest block there is of " + blockTime;
-    return "%s waits on %s for a block made after %s; %s".formatted(resource, node, awaited, present);
+    return "%s waits on %s for a block made after %s; %s"
+        .formatted(resource, node, awaited, present);
   }
 }

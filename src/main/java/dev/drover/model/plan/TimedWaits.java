@@ -21,9 +21,11 @@ public record TimedWaits(
     @Nullable Instant nextDecision,
     boolean readsFencings,
     boolean readsLocations,
-    Set<ConditionHolds> conditions, List<HandoverWait> handovers) {
+    Set<ConditionHolds> conditions,
+    List<HandoverWait> handovers) {
   /** No rule waits or reads the cluster's memory. */
-  public static final TimedWaits NONE = new TimedWaits(List.of(), null, false, false, Set.of(), List.of());
+  public static final TimedWaits NONE =
+      new TimedWaits(List.of(), null, false, false, Set.of(), List.of());
 
   /**
    * A time before which a resource may not start.

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param starts the last start of each primitive on each node, by {@link RememberedStart#key}; null
  *     if there is none. Members of release 0.4.0 and earlier ignore them.
  * @param guarded what may not start, in a decision in place of a failed policy; never replicated
- * @param signers the state of each handover, by the name of its primitive; null if there is none. The
- * {@link #clockLag} does not apply to it, because its times are compared with those of blocks.
+ * @param signers the state of each handover, by the name of its primitive; null if there is none.
+ *     The {@link #clockLag} does not apply to it, because its times are compared with those of
+ *     blocks.
  */
 public record ClusterMemory(
     Map<String, Fencing> fencings,
@@ -43,11 +44,22 @@ public record ClusterMemory(
     @Nullable Map<String, TrackedCondition> conditions,
     @Nullable Map<String, Destination> destinations,
     @Nullable Map<String, RememberedStart> starts,
-    @Nullable GuardedResources guarded, @Nullable Map<String, SignerRecord> signers) {
+    @Nullable GuardedResources guarded,
+    @Nullable Map<String, SignerRecord> signers) {
   /** The memory of a new cluster. */
   public static final ClusterMemory EMPTY =
       new ClusterMemory(
-          Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), ClockLag.NONE, null, null, null, null, null);
+          Map.of(),
+          Map.of(),
+          Map.of(),
+          Map.of(),
+          Map.of(),
+          ClockLag.NONE,
+          null,
+          null,
+          null,
+          null,
+          null);
 
   /** The number of moves that are kept of each primitive. */
   public static final int MAX_MOVES = 10;
@@ -196,7 +208,17 @@ public record ClusterMemory(
     Map<String, RememberedAttributes> attributes = new TreeMap<>();
     valuesByNode.forEach((node, values) -> attributes.put(node, new RememberedAttributes(values)));
     return new ClusterMemory(
-        fencings, locations, attributes, Map.of(), Map.of(), ClockLag.NONE, null, null, null, null, null);
+        fencings,
+        locations,
+        attributes,
+        Map.of(),
+        Map.of(),
+        ClockLag.NONE,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   public Collection<TrackedCondition> trackedConditions() {
@@ -219,7 +241,8 @@ public record ClusterMemory(
             kept,
             destinations,
             starts,
-            guarded, signers));
+            guarded,
+            signers));
   }
 
   public Collection<Destination> plannedDestinations() {
@@ -243,7 +266,8 @@ public record ClusterMemory(
             conditions,
             kept,
             starts,
-            guarded, signers);
+            guarded,
+            signers);
   }
 
   public Collection<RememberedStart> lastStarts() {
@@ -280,7 +304,8 @@ public record ClusterMemory(
         conditions,
         destinations,
         all.isEmpty() ? null : all,
-        guarded, signers);
+        guarded,
+        signers);
   }
 
   /** Returns the memory for a decision in place of a policy that has failed closed. */
@@ -295,7 +320,8 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        resources, signers);
+        resources,
+        signers);
   }
 
   public Map<String, SignerRecord> signerRecords() {
@@ -307,7 +333,18 @@ public record ClusterMemory(
     if (all.equals(signerRecords())) {
       return this;
     }
-    return new ClusterMemory(fencings, locations, attributes, skippedWaits, reboots, clockLag, conditions, destinations, starts, guarded, all.isEmpty() ? null : new TreeMap<>(all));
+    return new ClusterMemory(
+        fencings,
+        locations,
+        attributes,
+        skippedWaits,
+        reboots,
+        clockLag,
+        conditions,
+        destinations,
+        starts,
+        guarded,
+        all.isEmpty() ? null : new TreeMap<>(all));
   }
 
   /** Returns the memory after a node was fenced. */
@@ -323,7 +360,8 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        guarded, signers);
+        guarded,
+        signers);
   }
 
   /** Returns the memory after a node came back from an unexpected reboot. */
@@ -339,7 +377,8 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        guarded, signers);
+        guarded,
+        signers);
   }
 
   /** Records that a fenced node is in the cluster again; returns this object if that is no news. */
@@ -368,7 +407,8 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        guarded, signers);
+        guarded,
+        signers);
   }
 
   /** Returns the memory after an operator has ended a wait of a resource. */
@@ -391,7 +431,8 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        guarded, signers);
+        guarded,
+        signers);
   }
 
   /** Records the current attributes of a node; returns this object if they have not changed. */
@@ -412,7 +453,8 @@ public record ClusterMemory(
         conditions,
         destinations,
         starts,
-        guarded, signers);
+        guarded,
+        signers);
   }
 
   /** Forgets all other nodes and resources; returns this object if there are none. */
@@ -430,7 +472,8 @@ public record ClusterMemory(
             conditions,
             destinations,
             starts,
-            guarded, signers));
+            guarded,
+            signers));
   }
 
   /**
@@ -461,7 +504,8 @@ public record ClusterMemory(
             conditions,
             destinations,
             starts,
-            guarded, signers));
+            guarded,
+            signers));
   }
 
   private LongStream times() {

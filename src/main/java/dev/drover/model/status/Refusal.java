@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /**
  * An operation that the safety gate keeps from starting.
  *
- * @param holders the nodes on which the resource may be active; empty if its handover is not complete
+ * @param holders the nodes on which the resource may be active; empty if its handover is not
+ *     complete
  */
 public record Refusal(String resource, TaskName task, List<String> holders) {
   /** Returns the operations that are refused on a node. */
@@ -17,11 +18,11 @@ public record Refusal(String resource, TaskName task, List<String> holders) {
   }
 
   /** Whether the resource is a signer that may not begin on the node yet. */
-public boolean awaitsHandover() {
-return holders.isEmpty();
-}
+  public boolean awaitsHandover() {
+    return holders.isEmpty();
+  }
 
-static List<Refusal> parse(String flag) {
+  static List<Refusal> parse(String flag) {
     return Stream.of(flag.split(";"))
         .map(refusal -> List.of(refusal.split(" ")))
         .map(

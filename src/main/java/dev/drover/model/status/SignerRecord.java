@@ -3,8 +3,9 @@ package dev.drover.model.status;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What the cluster remembers for the handover of one signer. Nodes are given by name, and times in
  * milliseconds since 1970.
@@ -24,7 +25,9 @@ public record SignerRecord(
     Map<String, Long> blockTimes,
     @Nullable String skippedOn) {
 
-  /** Lists why a signer may sign on a node. When that reason is gone, the signer has ended there. */
+  /**
+   * Lists why a signer may sign on a node. When that reason is gone, the signer has ended there.
+   */
   public enum Presence {
     /** It was started, promoted or found there, and still has its claim. */
     CLAIMED,
@@ -89,19 +92,26 @@ public record SignerRecord(
   /** Returns a copy with another presence on a node; null removes it without an end. */
   public SignerRecord withPresence(String node, @Nullable Presence presence) {
     String skipped = presence == Presence.CLAIMED ? null : skippedOn;
-    return new SignerRecord(unknownUntil, owner, with(presences, node, presence), ends, blockTimes, skipped);
+    return new SignerRecord(
+        unknownUntil, owner, with(presences, node, presence), ends, blockTimes, skipped);
   }
 
   /** Returns the record after the signer has ended on a node. No operator has judged that end. */
   public SignerRecord withEnd(String node, long time) {
     long latest = Math.max(time, ends.getOrDefault(node, 0L));
     return new SignerRecord(
-        unknownUntil, owner, with(presences, node, null), with(ends, node, latest), blockTimes, null);
+        unknownUntil,
+        owner,
+        with(presences, node, null),
+        with(ends, node, latest),
+        blockTimes,
+        null);
   }
 
   /** Returns a copy with another block time of a node; null removes it. */
   public SignerRecord withBlockTime(String node, @Nullable Long time) {
-    return new SignerRecord(unknownUntil, owner, presences, ends, with(blockTimes, node, time), skippedOn);
+    return new SignerRecord(
+        unknownUntil, owner, presences, ends, with(blockTimes, node, time), skippedOn);
   }
 
   /** Returns a copy with another node for which an operator has ended the wait. */

@@ -1,6 +1,5 @@
 package dev.drover.scheduler.placement;
 
-import dev.drover.model.fact.PrefersNode;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.AvoidsNode;
@@ -10,6 +9,7 @@ import dev.drover.model.fact.ConfinedToNode;
 import dev.drover.model.fact.DefaultNodeScore;
 import dev.drover.model.fact.LimitedReadiness;
 import dev.drover.model.fact.NodeScoreForAllResources;
+import dev.drover.model.fact.PrefersNode;
 import dev.drover.model.fact.PromotionScoreOnNode;
 import dev.drover.model.fact.ScoreOnAllNodes;
 import dev.drover.model.fact.ScoreOnNode;
@@ -101,26 +101,27 @@ final class PreferenceReader {
       apply(fact.resource(), fact.node(), (each, node) -> stick(each, node, fact));
     }
     readPreferredNodes();
-readAgentScores(); }
+    readAgentScores();
+  }
 
-private void readPreferredNodes() {
-List<PrefersNode> preferred = session.facts(PrefersNode.class);
-preferred.sort(Comparator.comparing(PrefersNode::reason));
-for (PrefersNode fact : preferred) {
-apply(fact.resource(), fact.node(), (each, node) -> preferIfAllowed(each, node, fact));
-}
-}
+  private void readPreferredNodes() {
+    List<PrefersNode> preferred = session.facts(PrefersNode.class);
+    preferred.sort(Comparator.comparing(PrefersNode::reason));
+    for (PrefersNode fact : preferred) {
+      apply(fact.resource(), fact.node(), (each, node) -> preferIfAllowed(each, node, fact));
+    }
+  }
 
-/** The scores of a clone itself rank the promotions, and do not place its instances. */
-private void preferIfAllowed(ScoredResource resource, TargetNode node, PrefersNode cause) {
-if (input.accepts(resource.preferences.on(node))) {
-resource.preferences.add(node, cause.score().value(), cause);
-resource.preferredNodes.add(node);
-}
-if (resource.resource.isGroup()) {
-resource.leading().forEach(member -> preferIfAllowed(member, node, cause));
-}
-}
+  /** The scores of a clone itself rank the promotions, and do not place its instances. */
+  private void preferIfAllowed(ScoredResource resource, TargetNode node, PrefersNode cause) {
+    if (input.accepts(resource.preferences.on(node))) {
+      resource.preferences.add(node, cause.score().value(), cause);
+      resource.preferredNodes.add(node);
+    }
+    if (resource.resource.isGroup()) {
+      resource.leading().forEach(member -> preferIfAllowed(member, node, cause));
+    }
+  }
 
   /** If a name is unknown, the decision fails, and the scheduler reports the rule. */
   private void apply(String resource, String node, BiConsumer<ScoredResource, TargetNode> action) {

@@ -99,7 +99,8 @@ final class ProblemBuilder {
   private void addPrimitive(ScoredResource primitive, ScoredResource root, SearchProblem problem) {
     boolean isFixed =
         primitive.concludedHold != null
-            || primitive.isFrozen || primitive.preferredNodes.contains(primitive.node)
+            || primitive.isFrozen
+            || primitive.preferredNodes.contains(primitive.node)
             || hosts.contains(primitive)
             || ignoresRoomOfDependents(primitive)
             || root.resource.kind() == ResourceKind.BUNDLE;

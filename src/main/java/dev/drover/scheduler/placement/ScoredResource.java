@@ -1,7 +1,5 @@
 package dev.drover.scheduler.placement;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.drover.model.Role;
 import dev.drover.model.fact.AvoidsNode;
 import dev.drover.model.fact.AwaitsSuccessor;
@@ -12,9 +10,11 @@ import dev.drover.scheduler.placement.search.Place;
 import dev.drover.scheduler.resources.PrimitiveState;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,8 +84,8 @@ final class ScoredResource {
   /** Whether a start of the primitive would have to wait, so that a move would keep it down. */
   boolean hasToWait;
 
-/** The nodes that it does not give up for the sake of other resources. */
-final Set<TargetNode> preferredNodes = new HashSet<>();
+  /** The nodes that it does not give up for the sake of other resources. */
+  final Set<TargetNode> preferredNodes = new HashSet<>();
 
   boolean takesOnlyFreeCapacity;
   boolean usesHostAttributes;

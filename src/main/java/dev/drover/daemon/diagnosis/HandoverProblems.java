@@ -1,0 +1,79 @@
+package dev.drover.daemon.diagnosis;
+
+import dev.drover.controller.gate.BlockReports;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.format.ShellCommand;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SignerConfig;
+import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.NodeState;
+import java.time.Instant;
+import java.util.List;
+
+/** Finds the signers that wait for a block, and what keeps a handover from working. */
+public final class HandoverProblems extends ProblemSearch {
+  HandoverProblems(ClusterObservation observation) {
+    super(observation);
+  }
+
+  /** Returns a problem for each member that would start a signer without its handover. */
+  public static List<ClusterProblem> findOlderMembers(
+      Configuration configuration, List<String> members, NodeProtocolVersions versions) {
+    List<String> signers =
+        SignerConfig.in(configuration).stream().map(SignerConfig::resource).toList();
+    if (signers.isEmpty()) {
+      return List.of();
+    }
+    String text =
+        "%s runs a release without the handover: while it leads, %s can sign twice. Upgrade it.";
+    return members.stream()
+        .filter(member -> versions.hasReportedOlder(member, NodeProtocolVersions.HANDOVER_VERSION))
+        .map(
+            member ->
+                ClusterProblem.error(
+                    member,
+                    text.formatted(member, ClusterObservation.join(signers)),
+                    ShellCommand.onNode(member, "drover --version")))
+        .toList();
+  }
+
+  List<ClusterProblem> find() {
+    observation.decision().executionPolicy().timedWaits().handovers().forEach(this::addWait);
+    SignerConfig.in(observation.state().configuration()).forEach(this::addFutureBlocks);
+    return problems;
+  }
+
+  private void addWait(HandoverWait wait) {
+    String name = wait.resource();
+    String command = "drover why " + ShellCommand.quote(name);
+    if (!wait.isOverdue(observation.now())) {
+      warning(name, wait.describe() + ".", command);
+      return;
+    }
+    String cause =
+        wait.blockTime() == null
+            ? "Check the follower on " + wait.node()
+            : "The chain has halted, or " + wait.node() + " lags";
+    String alternative =
+        wait.lastSigner() == null
+            ? ""
+            : " On %s, which signed last, it would not have to wait.".formatted(wait.lastSigner());
+    error(name, "%s. %s.%s".formatted(wait.describe(), cause, alternative), command);
+  }
+
+  private void addFutureBlocks(SignerConfig signer) {
+    BlockReports reports = new BlockReports(signer, observation.state(), observation.now());
+    for (NodeState node : observation.state().status().nodes()) {
+      Long blockTime = reports.findCurrent(node);
+      if (blockTime != null && reports.isInFuture(node, blockTime)) {
+        error(
+            signer.resource(),
+            "%1$s reports the block time %2$s, which was more than the margin ahead of the leader's clock, so %3$s cannot be handed over to %1$s. Correct the clocks, or the check's `block-time`."
+                .formatted(node.name(), Instant.ofEpochMilli(blockTime), signer.resource()),
+            "drover resource check "
+                + ShellCommand.quote(node.claims(signer.followers()::contains).get(0).primitive()));
+      }
+    }
+  }
+}
