@@ -1,0 +1,45 @@
+# yaml-language-server: $schema=../../docs/schema/scenario.schema.json
+scenario: halted-chain
+about: While the chain is halted, only the node that signed last resumes.
+cluster: cluster.yaml
+always:
+  - never-signed-twice: peer
+  - never-together: [Peer, citizen]
+steps:
+  - step: the peer starts
+    when:
+      - time-passes: 20s
+    then:
+      - {runs: Peer, on: node1}
+      - {runs: citizen, on: node2}
+  - step: the halt stops nothing
+    when:
+      - chain: halts
+      - time-passes: 2min
+    then:
+      - happens: nothing
+  - step: a restart in place does not wait
+    when:
+      - dies: peer
+      - time-passes: 20s
+    then:
+      - {happens: start peer on node1, within: 1s, after: stop peer}
+  - step: the backup does not take over
+    when:
+      - loses-power: node1
+      - time-passes: 2min
+    then:
+      - stopped: Peer
+      - never: stop citizen
+  - step: a cleanup changes nothing
+    when:
+      - cleaned-up: Peer
+      - time-passes: 20s
+    then:
+      - stopped: Peer
+  - step: the former machine resumes
+    when:
+      - comes-up: node1
+    then:
+      - {runs: Peer, on: node1}
+      - never: stop citizen
