@@ -1,5 +1,7 @@
 package dev.drover.simulator;
 
+import dev.drover.model.config.SignerConfig;
+import java.util.stream.Stream;
 import dev.drover.model.Role;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.task.Task;
@@ -45,8 +47,7 @@ final class DoubleVoteCheck {
     end = step.endTime();
     this.signer = signer;
     Optional<ChainSource> source =
-        ChainSource.allOf(step.configuration()).stream()
-            .max(Comparator.comparing(each -> each.followers().contains(signer)));
+        ChainSource.ofSigner(signer, step.configuration());
     chain = history.chains().get(source.map(ChainSource::attribute).orElse(CheckConfig.BLOCK_TIME));
     followers = source.stream().flatMap(each -> each.followers().stream()).toList();
   }
@@ -57,7 +58,10 @@ final class DoubleVoteCheck {
    */
   static Optional<String> findConflict(StepReport step, String resource) {
     List<String> primitives = ServiceNames.primitivesOf(step.configuration(), resource).toList();
-    return new DoubleVoteCheck(step, primitives.get(primitives.size() - 1)).findConflict();
+    List<String> marked = SignerConfig.in(step.configuration()).stream().map(SignerConfig::resource).filter(primitives::contains).toList();
+// The addresses and file systems of a group come before its service, and sign nothing.
+Stream<String> signers = marked.isEmpty() ? primitives.stream().reduce((earlier, later) -> later).stream() : marked.stream();
+return signers.flatMap(signer -> new DoubleVoteCheck(step, signer).findConflict().stream()).findFirst();
   }
 
   private Optional<String> findConflict() {

@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.simulator.cluster.SimulatedHandovers;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
@@ -46,7 +47,7 @@ final class EventApplier {
   private final SimulatedMembership membership;
   private final InjectedFaults faults;
   private final SimulatedMonitors monitors;
-  private final PendingInterruptions interruptions;
+  private final PendingInterruptions interruptions; private final SimulatedHandovers handovers;
   private final List<AppliedEvent> appliedEvents = new ArrayList<>();
   private Configuration configuration;
 
@@ -56,7 +57,7 @@ final class EventApplier {
     this.membership = world.membership();
     this.faults = world.faults();
     this.monitors = world.monitors();
-    this.interruptions = new PendingInterruptions(world);
+    this.interruptions = new PendingInterruptions(world); this.handovers = new SimulatedHandovers(world);
     this.configuration = configuration;
   }
 
@@ -85,7 +86,7 @@ final class EventApplier {
           () -> membership.partitions().forEach(each -> each.leader().awaitFencingRetries()));
     }
     runTogether(simultaneous);
-    world.runUntilIdle();
+    if (world.runUntilIdle()) { handovers.awaitAll(); }
     interruptions.endStep();
     world.pair().clusterIsIdle();
     world.pair().findWait().ifPresent(obstacle -> world.log().addNote(obstacle.sentence()));
@@ -132,7 +133,9 @@ final class EventApplier {
       membership.setConfiguration(configuration);
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
       world.checks().setResult(result);
-    } else if (event instanceof ChainEvent change) {
+    } else if (event instanceof ScenarioEvent.HandoverSkipped skipped) {
+if (!handovers.skip(findServices(skipped.resource()))) { world.log().addError(skipped.resource() + " waits for no block, so no wait can be ended"); }
+} else if (event instanceof ChainEvent change) {
       world.changeChains(change);
     } else if (event instanceof ScenarioEvent.LeaderChanges) {
       membership.partitions().forEach(Partition::changeLeader);

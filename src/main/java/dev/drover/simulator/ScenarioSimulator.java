@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.NodeKind;
@@ -60,7 +61,7 @@ public final class ScenarioSimulator {
 
   /** Creates a cluster that may lack worker nodes, so that any connection can get faults later. */
   ScenarioSimulator(TransitionPlanner planner, Scenario scenario, boolean allowsWorkers) {
-    ClusterState cluster = scenario.cluster();
+    ClusterState cluster = HandoverPreview.withRecords(scenario.cluster(), scenario.startTime());
     Decision start = planner.plan(cluster, scenario.startTime()).decision();
     boolean hasWorkers = allowsWorkers && ConnectionModel.hasWorkerNodes(scenario, start);
     machines = new SimulatedMachines(scenario.startTime(), hasWorkers);

@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import java.util.function.BooleanSupplier;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
@@ -128,10 +129,24 @@ public final class SimulatedWorld {
           "the cluster decided only every %d s, to limit the simulation; pass less time at once to see every decision"
               .formatted(minimumRecheckInterval.toSeconds()));
     }
-    for (int events = 0; isStable && machines.clock().isBefore(until); events++) {
+if (isStable) { passUntil(until, () -> false); }
+    minimumRecheckInterval = Duration.ZERO;
+    if (isStretched) {
+      membership.partitions().forEach(partition -> partition.leader().scheduleRecheck());
+    }
+  }
+
+  /**
+ * Lets time pass in an idle cluster, until a time or a condition is reached.
+ *
+ * @return false if the cluster does not come to rest
+ */
+boolean passUntil(Instant until, BooleanSupplier isReached) {
+boolean isStable = true;
+    for (int events = 0; isStable && machines.clock().isBefore(until) && !isReached.getAsBoolean(); events++) {
       if (events == MAX_TIMED_EVENTS) {
         log.addError("the cluster still changes after " + events + " timed events; pass less time");
-        break;
+        return false;
       }
       runTogether(checks::update);
       Instant next = timer.nextTime().filter(due -> due.isBefore(until)).orElse(until);
@@ -143,13 +158,9 @@ public final class SimulatedWorld {
         isStable = runUntilIdle();
       }
     }
-    minimumRecheckInterval = Duration.ZERO;
-    if (isStretched) {
-      membership.partitions().forEach(partition -> partition.leader().scheduleRecheck());
-    }
-  }
+return isStable; }
 
-  /** Returns the delay of a periodic task, which is longer if very much time passes. */
+/** Returns the delay of a periodic task, which is longer if very much time passes. */
   Duration stretch(Duration interval) {
     return interval.compareTo(minimumRecheckInterval) < 0 ? minimumRecheckInterval : interval;
   }

@@ -54,8 +54,7 @@ final class ScenarioEventReader {
           "check",
           "chain",
           "lags",
-          "catches-up",
-          "fence-device-fails",
+          "catches-up", "wait-skipped", "fence-device-fails",
           "fence-device-hangs",
           "fence-device-repaired",
           "quorum",
@@ -83,8 +82,7 @@ final class ScenarioEventReader {
           "started-manually",
           "agent-sets",
           "check",
-          "lags",
-          "cleaned-up",
+          "lags", "wait-skipped", "cleaned-up",
           "resource-options",
           "remove-constraint",
           "remove-resource");
@@ -158,7 +156,7 @@ final class ScenarioEventReader {
       case "catches-up" ->
           readNodeEvents(
               mapReader, eventName, name -> new ChainEvent.NodeLags(name, Duration.ZERO));
-      case "ticket" -> List.of(readTicket(mapReader.requiredNode(eventName)));
+      case "wait-skipped" -> List.of(new ScenarioEvent.HandoverSkipped(mapReader.name(eventName, names::checkResource))); case "ticket" -> List.of(readTicket(mapReader.requiredNode(eventName)));
       case "cleaned-up" -> List.of(readCleanup(mapReader, eventName));
       case "time-passes" ->
           List.of(

@@ -22,7 +22,7 @@ public sealed interface ScenarioEvent
         ScenarioEvent.QuorumChanged,
         ScenarioEvent.NetworkSplits,
         ScenarioEvent.NetworkHeals,
-        ScenarioEvent.TicketChanged,
+        ScenarioEvent.TicketChanged, ScenarioEvent.HandoverSkipped,
         ScenarioEvent.FailuresCleanedUp {
 
   /** Describes the event in a sentence without a full stop. */
@@ -131,7 +131,12 @@ public sealed interface ScenarioEvent
     }
   }
 
-  /** A ticket is granted, revoked or put in standby. */
+  /** An operator lets a signer begin without the block for which it waits. */
+record HandoverSkipped(String resource) implements ScenarioEvent {
+@Override public String description() { return "an operator ends the wait of " + resource; }
+}
+
+/** A ticket is granted, revoked or put in standby. */
   record TicketChanged(String ticket, boolean granted, boolean standby) implements ScenarioEvent {
     @Override
     public String description() {

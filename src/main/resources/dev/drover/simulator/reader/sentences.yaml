@@ -252,6 +252,9 @@
 - event: {catches-up: $1}
   sentence: node(s) {names} catch(es) up with the chain
   example: node "node2" catches up with the chain
+- event: {wait-skipped: $1}
+  sentence: an operator ends the wait of {names}
+  example: an operator ends the wait of "web"
 
 - event: {cluster-options: {$1: $2}}
   sentence: cluster option {string} is set to {string}

@@ -1,0 +1,88 @@
+package dev.drover.simulator.cluster;
+
+import java.util.ArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.Comparator;
+import dev.drover.simulator.chain.HandoverForecast;
+import dev.drover.model.plan.HandoverWait;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import dev.drover.controller.gate.SignerRecords;
+import java.util.stream.Stream;
+/** Lets time pass while signers wait for blocks that will arrive. */
+public final class SimulatedHandovers {
+
+  /** Limits a step in which a signer fails on each node that it reaches. */
+  private static final int MAX_WAITS = 20;
+
+  /** A wait whose signer has ended on all other nodes. */
+  private record AwaitedBlock(Partition partition, String signer, String node, Instant after) {}
+
+  private final SimulatedWorld world;
+
+  public SimulatedHandovers(SimulatedWorld world) { this.world = world; }
+
+  /** Continues an idle cluster until no wait is left that can end, and notes why the others cannot. */
+  public void awaitAll() {
+    for (int i = 0; i < MAX_WAITS; i++) {
+      if (!awaitNext()) { break; }
+    }
+    findAwaitedBlocks().forEach(block -> forecast(block).findObstacle(block.node).ifPresent(world.log()::addNote));
+  }
+
+  /** Returns whether a wait has ended. */
+  private boolean awaitNext() {
+    List<AwaitedBlock> blocks = findAwaitedBlocks();
+    Optional<Instant> limit = blocks.stream().flatMap(this::findReportTimes).max(Comparator.naturalOrder());
+    BooleanSupplier hasChanged = () -> !findAwaitedBlocks().equals(blocks);
+    // A check that is due exactly at the limit must still run.
+    return limit.isPresent() && world.passUntil(limit.get().plusSeconds(1), hasChanged) && hasChanged.getAsBoolean();
+  }
+
+  /** The signer may also go to another node that gets the block first. */
+  private Stream<Instant> findReportTimes(AwaitedBlock block) {
+    HandoverForecast forecast = forecast(block);
+    return world.checks().activeChecks().stream()
+        .filter(active -> active.check().readsBlockTime())
+        .flatMap(active -> forecast.findReportTime(active.node(), block.after, world.machines().clock()).stream());
+  }
+
+  private HandoverForecast forecast(AwaitedBlock block) {
+    return new HandoverForecast(block.signer, block.partition.state().configuration(), world.chains());
+  }
+
+  private List<AwaitedBlock> findAwaitedBlocks() {
+    List<AwaitedBlock> blocks = new ArrayList<>();
+    for (Partition partition : world.membership().partitions()) {
+      for (HandoverWait wait : waitsOf(partition)) {
+        blocks.add(new AwaitedBlock(partition, wait.resource(), wait.node(), Objects.requireNonNull(wait.awaitedTime())));
+      }
+    }
+    return blocks;
+  }
+
+  private static List<HandoverWait> waitsOf(Partition partition) {
+    return partition.controller().executionPolicy().stream().flatMap(policy -> policy.timedWaits().handovers().stream()).filter(wait -> wait.endedAt() != null).toList();
+  }
+
+  /**
+   * Ends the waits of some signers, as an operator who accepts double signing does.
+   *
+   * @return false if none of them waits for a block
+   */
+  public boolean skip(Set<String> signers) {
+    boolean hasSkipped = false;
+    for (Partition partition : world.membership().partitions()) {
+      for (HandoverWait wait : waitsOf(partition)) {
+        if (signers.contains(wait.resource())) {
+          partition.updateState(status -> SignerRecords.skipWait(status, wait));
+          hasSkipped = true;
+        }
+      }
+    }
+    return hasSkipped;
+  }
+}
