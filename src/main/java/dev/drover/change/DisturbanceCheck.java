@@ -1,5 +1,6 @@
 package dev.drover.change;
 
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
@@ -91,18 +92,18 @@ public final class DisturbanceCheck {
   /** Simulates transitions until there is no action left; returns null if that does not happen. */
   private static @Nullable Settled settle(
       DecisionFunction scheduler, ClusterState start, Instant now) {
-    ClusterState state = start;
+    ClusterState state = HandoverPreview.withRecords(start, now);
     List<String> disturbed = new ArrayList<>();
     for (int i = 0; i < MAX_TRANSITIONS; i++) {
       Decision decision = scheduler.decide(state, now);
       ChangePreview preview = ChangePreview.of(decision, List.of());
       disturbed.addAll(preview.disturbed());
       TransitionPreview.Result result = TransitionPreview.create(state, decision, List.of(), now);
-      if (result.executed().stream()
+      if (HandoverPreview.waitsOf(decision).isEmpty() && result.executed().stream()
           .allMatch(each -> each.action().kind() == ExecutorKind.PSEUDO)) {
         return new Settled(state, disturbed, inactive(decision));
       }
-      state = result.stateAfter();
+      state = HandoverPreview.afterWaits(result.stateAfter(), decision);
     }
     return null;
   }

@@ -84,7 +84,7 @@ public final class FileStore implements ConfigurationStore {
       return CommandResponse.invalid(check.error());
     }
     ClusterState state = configuration.readState();
-    return ChangePreview.responseFor(decide(state, timeOf(state)), List.of());
+    return ChangeEffect.of(this::decide, state, timeOf(state)).toResponse(List.of());
   }
 
   @Override

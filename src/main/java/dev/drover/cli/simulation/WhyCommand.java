@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.HistoryReport;
@@ -280,10 +281,10 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     Decision decision = scheduler.decide(state, now);
     boolean hasHistory =
         state.status().nodes().stream().anyMatch(node -> !node.history().isEmpty());
-    return hasHistory
-        ? decision
-        : scheduler.decide(
-            TransitionPreview.create(state, decision, List.of(), now).stateAfter(), now);
+    if (hasHistory) { return decision; }
+ClusterState ready = HandoverPreview.afterWaits(state, decision);
+Decision starts = ready.equals(state) ? decision : scheduler.decide(ready, now);
+return scheduler.decide(TransitionPreview.create(ready, starts, List.of(), now).stateAfter(), now);
   }
 
   /** Returns how each partition sees the cluster at the end of the selected step. */

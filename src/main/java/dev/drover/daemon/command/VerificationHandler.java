@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.change.ChangeEffect;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ObservationCollector;
 import dev.drover.controller.TransitionPlanner;
@@ -100,9 +101,9 @@ final class VerificationHandler {
   }
 
   /** What a preview shows whether or not the checks succeed. */
-  private record Effect(Decision decision, List<String> warnings) {
+  private record Effect(ChangeEffect change, List<String> warnings) {
     CommandResponse with(Stream<String> lines) {
-      return ChangePreview.responseFor(decision, Stream.concat(warnings.stream(), lines).toList());
+      return change.toResponse(Stream.concat(warnings.stream(), lines).toList());
     }
   }
 
@@ -311,8 +312,7 @@ final class VerificationHandler {
     List<ConfigurationOverride> overrides = stored.overridesWith(command.overrideChanges());
     Configuration effective = stored.effective(configuration, command.overrideChanges());
     ClusterState after = new ClusterState(effective, request.state().status());
-    Decision decision = decide(after);
-    Effect effect = new Effect(decision, warnings.apply(decision));
+    ChangeEffect change = ChangeEffect.of((state, now) -> decide(state), after, context.clock().instant()); Decision decision = change.decision(); Effect effect = new Effect(change, warnings.apply(decision));
     Configuration before = request.state().configuration();
     if (before.equals(after.configuration())) {
       request.respond(effect.with(Stream.empty()));
@@ -374,7 +374,7 @@ final class VerificationHandler {
   private static CommandResponse describe(
       List<Finding> added, ConfigurationFile file, Effect effect) {
     List<String> shown =
-        effect.decision().assessment().nodeProblems().stream().map(NodeProblem::text).toList();
+        effect.change().decision().assessment().nodeProblems().stream().map(NodeProblem::text).toList();
     List<Finding> findings = added.stream().filter(each -> !shown.contains(each.text())).toList();
     if (findings.isEmpty()) {
       return effect.with(Stream.empty());

@@ -55,11 +55,11 @@ public final class ReadinessMonitor {
    * @param token identifies the leader's latest decision
    */
   private record Basis(
-      ActiveLeader leader, LiveCluster cluster, List<Object> rulesVersion, LeaderToken token) {
+      ActiveLeader leader, LiveCluster cluster, List<Object> rulesVersion, List<String> chainObstacles, LeaderToken token) {
     boolean differsFrom(@Nullable Basis earlier) {
       return earlier == null
           || leader != earlier.leader
-          || !rulesVersion.equals(earlier.rulesVersion)
+          || !rulesVersion.equals(earlier.rulesVersion) || !chainObstacles.equals(earlier.chainObstacles)
           || ClusterChanges.isSignificant(earlier.cluster, cluster);
     }
   }
@@ -70,7 +70,7 @@ public final class ReadinessMonitor {
   private final NodeContext context;
   private final LeadershipManager leadership;
   private final LiveClusterReader reader;
-  private final ReadinessEvents events = new ReadinessEvents();
+  private final ReadinessEvents events = new ReadinessEvents(); private final ChainWatcher chains = new ChainWatcher();
 
   /** Null unless this monitor was started. */
   private @Nullable ExecutorService thread;
@@ -159,7 +159,7 @@ public final class ReadinessMonitor {
       return earlier;
     }
     Basis present =
-        new Basis(leader, reader.read(leader), reader.rulesVersion(), controller.token());
+        new Basis(leader, reader.read(leader), reader.rulesVersion(), chains.findObstacles(controller.state(), context.clock().instant()), controller.token());
     if (!isIdle || present.differsFrom(earlier)) {
       outdate();
     }

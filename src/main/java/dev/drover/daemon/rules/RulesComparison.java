@@ -1,5 +1,6 @@
 package dev.drover.daemon.rules;
 
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.format.SpellingSuggestion;
@@ -42,7 +43,7 @@ public final class RulesComparison {
   private static final String NOW = "now";
 
   private final Set<String> fencingDevices;
-  private final List<String> lines = new ArrayList<>();
+  private final List<String> lines = new ArrayList<>(); private final List<String> notes = new ArrayList<>();
   private final Set<String> changesNow = new HashSet<>();
   private final Set<String> unknownDevices = new TreeSet<>();
   private boolean isHarmful;
@@ -63,8 +64,7 @@ public final class RulesComparison {
             FencingTopologyBuilder.devices(state.configuration(), now)
                 .map(parsed -> parsed.device().id())
                 .collect(Collectors.toSet()));
-    comparison.compare(
-        NOW, SettledOutcome.of(presentRules, state, now), SettledOutcome.of(newRules, state, now));
+    comparison.compare(NOW, presentRules, newRules, state, now);
     int omittedNodes =
         losses.forEachLoss(
             state,
@@ -72,8 +72,7 @@ public final class RulesComparison {
             (node, stateAfterLoss) ->
                 comparison.compare(
                     "if " + node + " fails",
-                    SettledOutcome.of(presentRules, stateAfterLoss, now),
-                    SettledOutcome.of(newRules, stateAfterLoss, now)));
+                    presentRules, newRules, stateAfterLoss, now));
     return comparison.changes(omittedNodes);
   }
 
@@ -87,10 +86,20 @@ public final class RulesComparison {
             ? ""
             : "\nNot simulated, because it takes too long: the loss of further worker nodes (%d)"
                 .formatted(omittedNodes);
-    return new RulesChanges(text + omission, isHarmful);
+    return new RulesChanges(text + String.join("", notes) + omission, isHarmful);
   }
 
-  private void compare(String situation, SettledOutcome present, SettledOutcome proposed) {
+  private void compare(String situation, TransitionPlanner presentRules, TransitionPlanner newRules, ClusterState state, Instant now) {
+SettledOutcome present = SettledOutcome.of(presentRules, state, now);
+SettledOutcome proposed = SettledOutcome.of(newRules, state, now);
+compare(situation, present, proposed);
+List<String> known = HandoverPreview.findObstacles(state, present.first(), now);
+for (String obstacle : HandoverPreview.findObstacles(state, proposed.first(), now)) {
+if (known.isEmpty()) { isHarmful = true; add(situation, obstacle); } else { notes.add("\nWith any rules, %s: %s".formatted(situation, obstacle)); }
+}
+}
+
+private void compare(String situation, SettledOutcome present, SettledOutcome proposed) {
     Set<String> reported = compare(situation, present.first(), proposed.first());
     addWaits(situation, proposed, present, "waits");
     addWaits(situation, present, proposed, "no longer waits");

@@ -1,5 +1,6 @@
 package dev.drover.daemon.rules;
 
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.Role;
@@ -19,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What rules decide about a state, and when all that follows has succeeded. No time passes.
+ * What rules decide about a state, and when all that follows has succeeded. No time passes, but each handover ends.
  *
  * @param isSettled false if the last decision still changes services
  */
@@ -62,8 +63,7 @@ record SettledOutcome(Decision first, Decision last, boolean isSettled) {
     }
     return decision.transition().executedActions().stream()
             .anyMatch(action -> action.kind() == ExecutorKind.RESOURCE)
-        ? TransitionPreview.create(state, decision, List.of(), now).stateAfter()
-        : state;
+        ? TransitionPreview.create(state, decision, List.of(), now).stateAfter() : HandoverPreview.afterWaits(state, decision);
   }
 
   /** Returns the role of each primitive by node. Instances count together. */

@@ -1,5 +1,7 @@
 package dev.drover.daemon.switchover;
 
+import dev.drover.simulator.preview.HandoverPreview;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.format.report.StateReferenceCommands;
@@ -107,7 +109,12 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
                     && (own.nextRole() == Role.PROMOTED || !isPromotable()));
   }
 
-  /** Whether a rule lets a part of the service wait for a time before it may use a node. */
+  /** Returns the handover that the service waits for on a node: its own, or another that blocks it. */
+Optional<HandoverWait> findHandover(String node) {
+return HandoverPreview.waitsOf(decision).stream().filter(wait -> wait.node().equals(node)).filter(wait -> primitiveNames().contains(wait.resource()) || isBlocked()).findFirst();
+}
+
+/** Whether a rule lets a part of the service wait for a time before it may use a node. */
   boolean isHeldBackFrom(String node) {
     return decision.executionPolicy().timedWaits().waits().stream()
         .filter(wait -> wait.node() == null || node.equals(wait.node()))

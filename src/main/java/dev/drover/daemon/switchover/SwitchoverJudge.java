@@ -1,5 +1,6 @@
 package dev.drover.daemon.switchover;
 
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision;
@@ -98,7 +99,9 @@ public final class SwitchoverJudge {
     if (obstacle.isPresent()) {
       return failed(id, failure.orElse(obstacle.get()));
     }
-    if (isUnderWay(free, held)) {
+    Optional<HandoverWait> handover = held.findHandover(id.node()).filter(wait -> wait.endedAt() != null);
+if (handover.isPresent()) { return handover.get().isOverdue(now) ? failed(id, describeOverdue(handover.get())) : moving(id); }
+if (isUnderWay(free, held)) {
       return moving(id);
     }
     if (!held.presentNodes().equals(target)) {
@@ -155,7 +158,7 @@ public final class SwitchoverJudge {
     boolean canArrive =
         held.nextNodes().equals(List.of(node))
             && held.nextPrimitives().containsAll(free.nextPrimitives())
-            && (!held.isBlocked() || free.isBlocked());
+            && (!held.isBlocked() || free.isBlocked() || held.findHandover(node).isPresent());
     return canArrive ? Optional.empty() : Optional.of(held.describeObstacle(node));
   }
 
@@ -221,7 +224,12 @@ public final class SwitchoverJudge {
     return new SwitchoverProgress(Stage.FAILED, describe(id) + " has failed: " + cause);
   }
 
-  private static String describeFailure(String primitive, SwitchoverId id) {
+  private static String describeOverdue(HandoverWait wait) {
+String lastSigner = wait.lastSigner();
+return "%s has reported no new block within %d s after the margin%s%nhint: check that the chain advances, and that %1$s follows it".formatted(wait.node(), HandoverWait.LIMIT.toSeconds(), lastSigner == null ? "" : ", so %s may return to %s".formatted(wait.resource(), lastSigner));
+}
+
+private static String describeFailure(String primitive, SwitchoverId id) {
     return "%s has failed on %s".formatted(primitive, id.node());
   }
 

@@ -1,5 +1,12 @@
 package dev.drover.daemon.switchover;
 
+import dev.drover.change.ChangeEffect;
+import java.util.Comparator;
+import java.time.Duration;
+import dev.drover.format.DurationFormat;
+import dev.drover.simulator.chain.HandoverForecast;
+import dev.drover.simulator.preview.HandoverPreview;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.OutagePredictor;
 import dev.drover.daemon.readiness.OutagePredictor.Outage;
@@ -62,8 +69,9 @@ public final class SwitchoverPlanner {
    * A switchover that may begin.
    *
    * @param overrides empty if it has begun already, or if the service is on that node
+ * @param handovers the waits of signers that it causes
    */
-  public record Accepted(SwitchoverReport report, List<ConfigurationOverride> overrides)
+  public record Accepted(SwitchoverReport report, List<ConfigurationOverride> overrides, List<HandoverWait> handovers)
       implements Verdict {}
 
   /** A switchover that must not begin. The reason may end with a hint. */
@@ -131,7 +139,7 @@ public final class SwitchoverPlanner {
       SwitchedService service, SwitchoverId id, SwitchoverProgress progress) {
     return new Accepted(
         new SwitchoverReport(id, service.isPromotable(), progress, "", NO_ACTIONS, List.of()),
-        List.of());
+        List.of(), List.of());
   }
 
   /**
@@ -196,7 +204,10 @@ public final class SwitchoverPlanner {
                   ShellCommand.quote(service.name()),
                   ShellCommand.quote(replaced.get().name())));
     }
-    Prediction prediction = predictor.simulateChange(effective.apply(overrides));
+    List<HandoverWait> handovers = findNewHandovers(service.decision(), first.decision());
+Optional<String> tooLong = handovers.stream().flatMap(wait -> findObstacleToHandover(wait, request.timeout()).stream()).findFirst();
+if (tooLong.isPresent()) { return new Rejected(tooLong.get()); }
+Prediction prediction = predictor.simulateChange(effective.apply(overrides));
     List<String> warnings = prediction.outages().stream().map(SwitchoverPlanner::describe).toList();
     Optional<String> obstacle = findObstacle(service, target, overrides, prediction);
     if (obstacle.isPresent()) {
@@ -205,18 +216,40 @@ public final class SwitchoverPlanner {
     if (request.isSafe() && !warnings.isEmpty()) {
       return new Rejected(warnings.get(0) + "\nhint: omit `--safe` to accept that");
     }
-    String subject = (service.isPromotable() ? "the promoted role of " : "") + service.name();
+    ChangeEffect effect = ChangeEffect.of((state, time) -> cluster.planner().plan(state, time).decision(), cluster.withConfiguration(effective.apply(overrides)).state(), now);
+String subject = (service.isPromotable() ? "the promoted role of " : "") + service.name();
     return new Accepted(
         new SwitchoverReport(
             SwitchoverId.of(overrides.get(0)),
             service.isPromotable(),
             new SwitchoverProgress(
-                Stage.MOVING, "%s moves from %s to %s".formatted(subject, source, target)),
-            ChangeReport.withWarnings(first.decision()),
-            ChangePreview.of(first.decision(), warnings),
-            warnings),
-        overrides);
-  }
+                Stage.MOVING, "%s moves from %s to %s".formatted(subject, source, target) + describeWait(handovers)),
+            effect.text(), effect.toPreview(warnings), warnings), overrides, handovers); }
+
+private static List<HandoverWait> findNewHandovers(Decision before, Decision after) {
+List<HandoverWait> waits = new ArrayList<>(HandoverPreview.waitsOf(after));
+waits.removeAll(HandoverPreview.waitsOf(before));
+return waits;
+}
+
+/** Returns why a signer would be stopped in vain, because the switchover ends before its wait. */
+private Optional<String> findObstacleToHandover(HandoverWait wait, Duration timeout) {
+HandoverForecast forecast = HandoverForecast.of(wait.resource(), cluster.state(), now);
+Optional<String> obstacle = forecast.findObstacle(wait.node());
+if (obstacle.isPresent()) {
+return Optional.of("%s%nhint: try again when %s receives new blocks".formatted(obstacle.get(), wait.node()));
+}
+Duration delay = forecast.delayOn(wait.node());
+if (delay.compareTo(HandoverWait.LIMIT) > 0) {
+return Optional.of("%s needs up to %d s to report a new block, but a switchover waits only %d s for it%nhint: let %1$s catch up, or shorten the interval of the check of its block time".formatted(wait.node(), delay.toSeconds(), HandoverWait.LIMIT.toSeconds()));
+}
+Duration needed = wait.margin().plus(delay);
+return needed.compareTo(timeout) < 0 ? Optional.empty() : Optional.of("the handover of %s takes up to %d s, but the timeout is %d s%nhint: raise `--timeout`".formatted(wait.resource(), needed.toSeconds(), timeout.toSeconds()));
+}
+
+private static String describeWait(List<HandoverWait> handovers) {
+return handovers.stream().map(HandoverWait::margin).max(Comparator.naturalOrder()).map(margin -> ", after a margin of %s and a new block".formatted(DurationFormat.format(margin))).orElse("");
+}
 
   /** Returns why the service would not end on the target, or would not remain there. */
   private Optional<String> findObstacle(

@@ -127,8 +127,15 @@ final class BlockedActionExplainer {
         .orElseGet(() -> StopReason.stopped(explainDirectly(primitive, role)));
   }
 
-  /** Returns the rule or other resource that keeps a primitive from a role. */
-  Optional<StopReason> findBlocker(ResourceAssessment primitive, Role role, Set<String> explained) {
+  /** Returns what keeps a primitive from a role. A lasting obstacle matters more than a handover. */
+Optional<StopReason> findBlocker(ResourceAssessment primitive, Role role, Set<String> explained) {
+Optional<StopReason> handover = new HandoverExplainer(context).findWait(primitive, role);
+if (handover.isEmpty()) { return findOtherBlocker(primitive, role, explained); }
+return findOtherBlocker(primitive, role, explained).filter(other -> !other.isStarting() && other.reason().find(Reason.AwaitsBlock.class).isEmpty()).or(() -> handover);
+}
+
+/** Returns the rule or other resource that keeps a primitive from a role. */
+private Optional<StopReason> findOtherBlocker(ResourceAssessment primitive, Role role, Set<String> explained) {
     ConclusionIndex facts = context.conclusions;
     String id = primitive.id();
     return Stream.of(

@@ -116,7 +116,10 @@ public final class RehearsalResult {
         && primitives.stream().anyMatch(each -> ServiceNames.isInstanceOf(name, each));
   }
 
-  public List<String> fencedNodes() {
+  /** Returns the handover of a service that has not ended. */
+public Optional<StalledHandover> findStalledHandover(String service) { return StalledHandover.find(service, summary); }
+
+public List<String> fencedNodes() {
     return actions.stream()
         .map(PerformedAction::action)
         .filter(

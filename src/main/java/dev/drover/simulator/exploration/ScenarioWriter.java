@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.model.config.SignerConfig;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.StatedWitnesses;
@@ -55,8 +56,8 @@ public record ScenarioWriter(
     if (!start.startTime().equals(ScenarioReader.DEFAULT_START_TIME)) {
       settings = YamlNodes.with(settings, "clock", YamlNodes.text(start.startTime().toString()));
     }
-    return new ScenarioWriter(
-        settings, List.of(), start.steps().stream().map(ScenarioWriter::toYaml).toList());
+    List<YamlNode> invariants = SignerConfig.in(start.cluster().configuration()).stream().<YamlNode>map(signer -> map("never-signed-twice", signer.resource())).toList();
+return new ScenarioWriter(settings, invariants, start.steps().stream().map(ScenarioWriter::toYaml).toList());
   }
 
   /** Returns a writer whose scenarios name this file as their cluster. */

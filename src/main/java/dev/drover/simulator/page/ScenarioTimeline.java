@@ -176,7 +176,8 @@ final class ScenarioTimeline {
         }
       }
     }
-    found.sort(Comparator.comparingLong(Occurrence::from));
+    for (WaitPeriod wait : WaitPeriod.allIn(step)) { found.add(new Occurrence(period, millis(wait.from()), millis(wait.to()), Timeline.OccurrenceKind.ACTION, wait.handover().node(), wait.handover().resource(), wait.text(), wait.reason(start), false, false, null)); }
+found.sort(Comparator.comparingLong(Occurrence::from));
     occurrences.addAll(found);
   }
 }

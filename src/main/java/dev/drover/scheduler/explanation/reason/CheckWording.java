@@ -1,11 +1,13 @@
 package dev.drover.scheduler.explanation.reason;
 
+import dev.drover.model.plan.HandoverWait;
+import java.time.Instant;
 import dev.drover.scheduler.explanation.reason.Reason.CheckFailed;
 import dev.drover.scheduler.explanation.reason.Reason.RestartedByCheck;
 import java.util.List;
 import java.util.Objects;
 
-/** Puts the reasons about health checks into words. */
+/** Puts the reasons about health checks and their block times into words. */
 final class CheckWording {
   private final Wording wording;
 
@@ -36,7 +38,17 @@ final class CheckWording {
         .formatted(subject, time.isEmpty() ? "" : ", last" + time, checks, nodes);
   }
 
-  private String checks(CheckFailed failure, String article) {
+  String of(Reason.AwaitsBlock reason) {
+HandoverWait wait = reason.handover();
+String subject = reason.isOwn() ? "its handover" : "the handover of " + wait.resource();
+Instant awaited = wait.awaitedTime();
+if (awaited == null) { return "%s to %s waits until it has ended elsewhere, and then for a new block".formatted(subject, wait.node()); }
+Instant newest = wait.blockTime();
+String present = newest == null ? "no valid block time reported" : "newest: " + Wording.date(newest.toEpochMilli());
+return Wording.note("%s waits until %s has a block made after %s".formatted(subject, wait.node(), Wording.date(awaited.toEpochMilli())), wording.is(Wording.Length.SHORTER) ? "" : present);
+}
+
+private String checks(CheckFailed failure, String article) {
     List<String> names = failure.checks().stream().map(name -> "`" + name + "`").toList();
     return (names.size() == 1 ? "%s check %s" : "one of %s checks %s")
         .formatted(article, wording.list(names));

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation.reason;
 
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.Score;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.fact.Colocation;
@@ -421,7 +422,16 @@ public sealed interface Reason {
     }
   }
 
-  /** A reason that ends at a colocation, and the user's rule that has placed its other resource. */
+  /**
+ * A signer waits for its handover.
+ *
+ * @param isOwn whether the signer is the resource that is being explained
+ */
+record AwaitsBlock(HandoverWait handover, boolean isOwn) implements Reason {
+@Override public String clause(Wording wording) { return wording.checks().of(this); }
+}
+
+/** A reason that ends at a colocation, and the user's rule that has placed its other resource. */
   record RelatedRule(Reason reason, String other, String rule) implements Derived {
     @Override
     public String clause(Wording wording) {

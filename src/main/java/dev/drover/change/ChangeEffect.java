@@ -1,0 +1,71 @@
+package dev.drover.change;
+
+import dev.drover.format.report.transition.ChangeReport;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.plan.Decision;
+import dev.drover.simulator.preview.DecisionFunction;
+import dev.drover.format.DurationFormat;
+import dev.drover.simulator.preview.HandoverPreview;
+import dev.drover.model.plan.HandoverWait;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ResponseData.ChangePreview;
+
+/** What the cluster does about a changed state, including what follows the handover of a signer. */
+public final class ChangeEffect {
+
+  private final Decision first;
+  private final Decision complete;
+  private final List<String> obstacles;
+  private final Instant now;
+
+  private ChangeEffect(Decision first, Decision complete, List<String> obstacles, Instant now) {
+    this.first = first;
+    this.complete = complete;
+    this.obstacles = obstacles;
+    this.now = now;
+  }
+
+  /** Decides about a state, and once more if a signer has to wait. */
+  public static ChangeEffect of(DecisionFunction scheduler, ClusterState changed, Instant now) {
+    ClusterState state = HandoverPreview.withRecords(changed, now);
+    Decision first = scheduler.decide(state, now);
+    Decision complete = HandoverPreview.waitsOf(first).isEmpty() ? first : scheduler.decide(HandoverPreview.afterWaits(state, first), now);
+    List<String> obstacles = HandoverPreview.findObstacles(state, first, now).stream().map("warning: "::concat).toList();
+    return new ChangeEffect(first, complete, obstacles, now);
+  }
+
+  /** Returns the decision that the cluster would make if no signer had to wait. */
+  public Decision decision() { return complete; }
+
+  /** Lists the changes and the waits for people. */
+  public String text() {
+    List<String> waits = HandoverPreview.waitsOf(first).stream()
+        .map(wait -> "%s first waits on %s for its handover: a margin of %s, and a new block".formatted(wait.resource(), wait.node(), DurationFormat.format(wait.margin())))
+        .toList();
+    return ChangeReport.withWarnings(complete) + paragraph(waits) + paragraph(obstacles);
+  }
+
+  private static String paragraph(List<String> lines) {
+    return lines.isEmpty() ? "" : "\n\n" + String.join("\n", lines);
+  }
+
+  /** Returns the data for programs. A handover counts as an action until it is overdue. */
+  public ChangePreview toPreview(List<String> otherWarnings) {
+    ChangePreview all = ChangePreview.of(complete, Stream.concat(obstacles.stream(), otherWarnings.stream()).toList());
+    List<HandoverWait> waits = HandoverPreview.waitsOf(first);
+    if (waits.isEmpty()) { return all; }
+    ChangePreview atOnce = ChangePreview.of(first, List.of());
+    return new ChangePreview(
+        atOnce.hasActions() || (all.hasActions() && waits.stream().anyMatch(wait -> !wait.isOverdue(now))),
+        Stream.concat(atOnce.disturbed().stream(), all.disturbed().stream()).distinct().toList(),
+        all.warnings());
+  }
+
+  /** Returns the response that shows the effect, followed by further warnings. */
+  public CommandResponse toResponse(List<String> otherWarnings) {
+    return toPreview(otherWarnings).toResponse(text() + paragraph(otherWarnings));
+  }
+}
