@@ -1,17 +1,17 @@
 package dev.drover.change;
 
-import dev.drover.format.report.transition.ChangeReport;
-import dev.drover.model.status.ClusterState;
-import dev.drover.model.plan.Decision;
-import dev.drover.simulator.preview.DecisionFunction;
 import dev.drover.format.DurationFormat;
-import dev.drover.simulator.preview.HandoverPreview;
+import dev.drover.format.report.transition.ChangeReport;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ResponseData.ChangePreview;
+import dev.drover.simulator.preview.DecisionFunction;
+import dev.drover.simulator.preview.HandoverPreview;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.ResponseData.ChangePreview;
 
 /** What the cluster does about a changed state, including what follows the handover of a signer. */
 public final class ChangeEffect {
@@ -32,19 +32,30 @@ public final class ChangeEffect {
   public static ChangeEffect of(DecisionFunction scheduler, ClusterState changed, Instant now) {
     ClusterState state = HandoverPreview.withRecords(changed, now);
     Decision first = scheduler.decide(state, now);
-    Decision complete = HandoverPreview.waitsOf(first).isEmpty() ? first : scheduler.decide(HandoverPreview.afterWaits(state, first), now);
-    List<String> obstacles = HandoverPreview.findObstacles(state, first, now).stream().map("warning: "::concat).toList();
+    Decision complete =
+        HandoverPreview.waitsOf(first).isEmpty()
+            ? first
+            : scheduler.decide(HandoverPreview.afterWaits(state, first), now);
+    List<String> obstacles =
+        HandoverPreview.findObstacles(state, first, now).stream().map("warning: "::concat).toList();
     return new ChangeEffect(first, complete, obstacles, now);
   }
 
   /** Returns the decision that the cluster would make if no signer had to wait. */
-  public Decision decision() { return complete; }
+  public Decision decision() {
+    return complete;
+  }
 
   /** Lists the changes and the waits for people. */
   public String text() {
-    List<String> waits = HandoverPreview.waitsOf(first).stream()
-        .map(wait -> "%s first waits on %s for its handover: a margin of %s, and a new block".formatted(wait.resource(), wait.node(), DurationFormat.format(wait.margin())))
-        .toList();
+    List<String> waits =
+        HandoverPreview.waitsOf(first).stream()
+            .map(
+                wait ->
+                    "%s first waits on %s for its handover: a margin of %s, and a new block"
+                        .formatted(
+                            wait.resource(), wait.node(), DurationFormat.format(wait.margin())))
+            .toList();
     return ChangeReport.withWarnings(complete) + paragraph(waits) + paragraph(obstacles);
   }
 
@@ -54,12 +65,17 @@ public final class ChangeEffect {
 
   /** Returns the data for programs. A handover counts as an action until it is overdue. */
   public ChangePreview toPreview(List<String> otherWarnings) {
-    ChangePreview all = ChangePreview.of(complete, Stream.concat(obstacles.stream(), otherWarnings.stream()).toList());
+    ChangePreview all =
+        ChangePreview.of(
+            complete, Stream.concat(obstacles.stream(), otherWarnings.stream()).toList());
     List<HandoverWait> waits = HandoverPreview.waitsOf(first);
-    if (waits.isEmpty()) { return all; }
+    if (waits.isEmpty()) {
+      return all;
+    }
     ChangePreview atOnce = ChangePreview.of(first, List.of());
     return new ChangePreview(
-        atOnce.hasActions() || (all.hasActions() && waits.stream().anyMatch(wait -> !wait.isOverdue(now))),
+        atOnce.hasActions()
+            || (all.hasActions() && waits.stream().anyMatch(wait -> !wait.isOverdue(now))),
         Stream.concat(atOnce.disturbed().stream(), all.disturbed().stream()).distinct().toList(),
         all.warnings());
   }

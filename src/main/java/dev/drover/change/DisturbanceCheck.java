@@ -1,6 +1,5 @@
 package dev.drover.change;
 
-import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
@@ -16,6 +15,7 @@ import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.simulator.preview.DecisionFunction;
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.preview.TransitionPreview;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -99,8 +99,9 @@ public final class DisturbanceCheck {
       ChangePreview preview = ChangePreview.of(decision, List.of());
       disturbed.addAll(preview.disturbed());
       TransitionPreview.Result result = TransitionPreview.create(state, decision, List.of(), now);
-      if (HandoverPreview.waitsOf(decision).isEmpty() && result.executed().stream()
-          .allMatch(each -> each.action().kind() == ExecutorKind.PSEUDO)) {
+      if (HandoverPreview.waitsOf(decision).isEmpty()
+          && result.executed().stream()
+              .allMatch(each -> each.action().kind() == ExecutorKind.PSEUDO)) {
         return new Settled(state, disturbed, inactive(decision));
       }
       state = HandoverPreview.afterWaits(result.stateAfter(), decision);

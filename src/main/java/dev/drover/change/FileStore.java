@@ -9,7 +9,6 @@ import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.state.ConfigurationOverride;

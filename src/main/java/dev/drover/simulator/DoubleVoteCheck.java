@@ -1,9 +1,8 @@
 package dev.drover.simulator;
 
-import dev.drover.model.config.SignerConfig;
-import java.util.stream.Stream;
 import dev.drover.model.Role;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.chain.Chain;
 import dev.drover.simulator.chain.ChainSource;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Models the votes of a signer, and finds a height at which two nodes have voted. It reads only the
@@ -46,8 +46,7 @@ final class DoubleVoteCheck {
     history = step.chainHistory();
     end = step.endTime();
     this.signer = signer;
-    Optional<ChainSource> source =
-        ChainSource.ofSigner(signer, step.configuration());
+    Optional<ChainSource> source = ChainSource.ofSigner(signer, step.configuration());
     chain = history.chains().get(source.map(ChainSource::attribute).orElse(CheckConfig.BLOCK_TIME));
     followers = source.stream().flatMap(each -> each.followers().stream()).toList();
   }
@@ -58,10 +57,19 @@ final class DoubleVoteCheck {
    */
   static Optional<String> findConflict(StepReport step, String resource) {
     List<String> primitives = ServiceNames.primitivesOf(step.configuration(), resource).toList();
-    List<String> marked = SignerConfig.in(step.configuration()).stream().map(SignerConfig::resource).filter(primitives::contains).toList();
-// The addresses and file systems of a group come before its service, and sign nothing.
-Stream<String> signers = marked.isEmpty() ? primitives.stream().reduce((earlier, later) -> later).stream() : marked.stream();
-return signers.flatMap(signer -> new DoubleVoteCheck(step, signer).findConflict().stream()).findFirst();
+    List<String> marked =
+        SignerConfig.in(step.configuration()).stream()
+            .map(SignerConfig::resource)
+            .filter(primitives::contains)
+            .toList();
+    // The addresses and file systems of a group come before its service, and sign nothing.
+    Stream<String> signers =
+        marked.isEmpty()
+            ? primitives.stream().reduce((earlier, later) -> later).stream()
+            : marked.stream();
+    return signers
+        .flatMap(signer -> new DoubleVoteCheck(step, signer).findConflict().stream())
+        .findFirst();
   }
 
   private Optional<String> findConflict() {

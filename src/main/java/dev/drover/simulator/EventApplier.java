@@ -1,6 +1,5 @@
 package dev.drover.simulator;
 
-import dev.drover.simulator.cluster.SimulatedHandovers;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
@@ -20,6 +19,7 @@ import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.cluster.InjectedFaults;
 import dev.drover.simulator.cluster.Partition;
 import dev.drover.simulator.cluster.ServiceNames;
+import dev.drover.simulator.cluster.SimulatedHandovers;
 import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMembership;
 import dev.drover.simulator.cluster.SimulatedMonitors;
@@ -47,7 +47,8 @@ final class EventApplier {
   private final SimulatedMembership membership;
   private final InjectedFaults faults;
   private final SimulatedMonitors monitors;
-  private final PendingInterruptions interruptions; private final SimulatedHandovers handovers;
+  private final PendingInterruptions interruptions;
+  private final SimulatedHandovers handovers;
   private final List<AppliedEvent> appliedEvents = new ArrayList<>();
   private Configuration configuration;
 
@@ -57,7 +58,8 @@ final class EventApplier {
     this.membership = world.membership();
     this.faults = world.faults();
     this.monitors = world.monitors();
-    this.interruptions = new PendingInterruptions(world); this.handovers = new SimulatedHandovers(world);
+    this.interruptions = new PendingInterruptions(world);
+    this.handovers = new SimulatedHandovers(world);
     this.configuration = configuration;
   }
 
@@ -86,7 +88,9 @@ final class EventApplier {
           () -> membership.partitions().forEach(each -> each.leader().awaitFencingRetries()));
     }
     runTogether(simultaneous);
-    if (world.runUntilIdle()) { handovers.awaitAll(); }
+    if (world.runUntilIdle()) {
+      handovers.awaitAll();
+    }
     interruptions.endStep();
     world.pair().clusterIsIdle();
     world.pair().findWait().ifPresent(obstacle -> world.log().addNote(obstacle.sentence()));
@@ -134,8 +138,10 @@ final class EventApplier {
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
       world.checks().setResult(result);
     } else if (event instanceof ScenarioEvent.HandoverSkipped skipped) {
-if (!handovers.skip(findServices(skipped.resource()))) { world.log().addError(skipped.resource() + " waits for no block, so no wait can be ended"); }
-} else if (event instanceof ChainEvent change) {
+      if (!handovers.skip(findServices(skipped.resource()))) {
+        world.log().addError(skipped.resource() + " waits for no block, so no wait can be ended");
+      }
+    } else if (event instanceof ChainEvent change) {
       world.changeChains(change);
     } else if (event instanceof ScenarioEvent.LeaderChanges) {
       membership.partitions().forEach(Partition::changeLeader);

@@ -1,6 +1,5 @@
 package dev.drover.simulator;
 
-import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.NodeKind;
@@ -25,6 +24,7 @@ import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.cluster.SimulatedWorld;
 import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
 import dev.drover.simulator.cluster.StartedAction;
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;

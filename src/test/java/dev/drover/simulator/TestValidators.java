@@ -1,15 +1,19 @@
 package dev.drover.simulator;
 
-import java.util.stream.Collectors;
-import dev.drover.format.InputException;
-import java.nio.file.Path;
-import dev.drover.simulator.scenario.Scenario;
-import dev.drover.simulator.reader.ScenarioReader;
-import dev.drover.scheduler.Scheduler;
 import dev.drover.cli.common.SchedulerLoader;
-import java.util.stream.Stream;
 import dev.drover.controller.TransitionPlanner;
-/** Creates small validator pairs whose resource `signer` first signs on the node `a`, and simulates them. */
+import dev.drover.format.InputException;
+import dev.drover.scheduler.Scheduler;
+import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.scenario.Scenario;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Creates small validator pairs whose resource `signer` first signs on the node `a`, and simulates
+ * them.
+ */
 public final class TestValidators {
 
   public static final Scheduler SCHEDULER = SchedulerLoader.create(Path.of("rules"));
@@ -17,7 +21,8 @@ public final class TestValidators {
 
   /** The ways in which the backup follows the chain. */
   public enum Form {
-    CITIZEN("""
+    CITIZEN(
+        """
           - group: Peer
             members:
               - {primitive: address, agent: "systemd:address"}
@@ -29,14 +34,16 @@ public final class TestValidators {
           - {order: [stop Peer, start citizen], symmetrical: false}
           - {locate: Peer, on: a, score: 50}
         """),
-    ROLES("""
+    ROLES(
+        """
           - clone: signers
             options: {promotable: true}
             of: {primitive: signer, agent: "systemd:signer", OPTIONS, CHECKS, roles: {promote: p, demote: d, query: q}}
         constraints:
           - {locate: signers, on: a, score: 50, role: Promoted}
         """),
-    FOLLOWERS("""
+    FOLLOWERS(
+        """
           - {primitive: signer, agent: "systemd:signer", OPTIONS, operations: {monitor: 10s}}
           - {clone: followers, of: {primitive: follower, agent: "systemd:follower", CHECKS}}
         constraints:
@@ -46,7 +53,9 @@ public final class TestValidators {
 
     private final String resources;
 
-    Form(String resources) { this.resources = resources; }
+    Form(String resources) {
+      this.resources = resources;
+    }
 
     /** Returns the cluster file. Times are in seconds, and the margin 0 turns the handover off. */
     public String file(int margin, int checkInterval) {
@@ -57,7 +66,10 @@ public final class TestValidators {
           defaults: {resource: {resource-stickiness: 100}}
           resources:
             - {primitive: power, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: a b}}
-          """ + resources.replace("OPTIONS", "options: {" + options + "}").replace("CHECKS", "checks: {block: {" + check + "}}");
+          """
+          + resources
+              .replace("OPTIONS", "options: {" + options + "}")
+              .replace("CHECKS", "checks: {block: {" + check + "}}");
     }
   }
 
@@ -65,9 +77,13 @@ public final class TestValidators {
 
   /** Reads a scenario in which the cluster starts, and then gets each list of events as a step. */
   public static Scenario scenario(String cluster, String... steps) throws InputException {
-    String text = "scenario: s\ncluster:\n" + cluster.indent(2)
-        + "always: [never-signed-twice: signer]\nsteps:\n  - step: start\n"
-        + Stream.of(steps).map(events -> "  - when: [" + events + "]\n").collect(Collectors.joining());
+    String text =
+        "scenario: s\ncluster:\n"
+            + cluster.indent(2)
+            + "always: [never-signed-twice: signer]\nsteps:\n  - step: start\n"
+            + Stream.of(steps)
+                .map(events -> "  - when: [" + events + "]\n")
+                .collect(Collectors.joining());
     return ScenarioReader.read(text, "s.yaml", Path.of(""));
   }
 

@@ -1,6 +1,5 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.HistoryReport;
@@ -28,6 +27,7 @@ import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PairObstacle;
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.preview.TransitionPreview;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.Step;
@@ -281,10 +281,13 @@ public final class WhyCommand implements Callable<Integer>, Watchable {
     Decision decision = scheduler.decide(state, now);
     boolean hasHistory =
         state.status().nodes().stream().anyMatch(node -> !node.history().isEmpty());
-    if (hasHistory) { return decision; }
-ClusterState ready = HandoverPreview.afterWaits(state, decision);
-Decision starts = ready.equals(state) ? decision : scheduler.decide(ready, now);
-return scheduler.decide(TransitionPreview.create(ready, starts, List.of(), now).stateAfter(), now);
+    if (hasHistory) {
+      return decision;
+    }
+    ClusterState ready = HandoverPreview.afterWaits(state, decision);
+    Decision starts = ready.equals(state) ? decision : scheduler.decide(ready, now);
+    return scheduler.decide(
+        TransitionPreview.create(ready, starts, List.of(), now).stateAfter(), now);
   }
 
   /** Returns how each partition sees the cluster at the end of the selected step. */

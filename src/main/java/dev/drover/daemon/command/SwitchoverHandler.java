@@ -1,12 +1,8 @@
 package dev.drover.daemon.command;
 
-import dev.drover.simulator.chain.ChainSource;
-import dev.drover.model.status.ClusterState;
-import java.time.Duration;
-import dev.drover.daemon.core.NodeEventLoop;
-import dev.drover.simulator.chain.ObservedChain;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.LiveClusterReader;
 import dev.drover.daemon.readiness.OutagePredictor;
@@ -14,10 +10,14 @@ import dev.drover.daemon.switchover.SwitchoverPlanner;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Accepted;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Rejected;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Verdict;
+import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.ShowSwitchover;
+import dev.drover.simulator.chain.ChainSource;
+import dev.drover.simulator.chain.ObservedChain;
 import dev.drover.state.ConfigurationOverride;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,8 +28,8 @@ final class SwitchoverHandler {
   /** Since this version of the protocol, a leader ends a switchover before it expires. */
   private static final int SWITCHOVER_VERSION = 5;
 
-/** Together with the simulation, this is less than the time for which a client waits. */
-private static final Duration MAX_BLOCK_WAIT = Duration.ofSeconds(30);
+  /** Together with the simulation, this is less than the time for which a client waits. */
+  private static final Duration MAX_BLOCK_WAIT = Duration.ofSeconds(30);
 
   private final NodeContext context;
   private final LiveClusterReader reader;
@@ -67,7 +67,8 @@ private static final Duration MAX_BLOCK_WAIT = Duration.ofSeconds(30);
           if (verdict instanceof Rejected rejected) {
             request.reject("nothing was changed: " + rejected.reason());
           } else if (verdict instanceof Accepted accepted) {
-            whenChainAdvances(accepted, request, () -> carryOut(command, accepted, before, request));
+            whenChainAdvances(
+                accepted, request, () -> carryOut(command, accepted, before, request));
           }
         },
         request.respond());
@@ -100,28 +101,41 @@ private static final Duration MAX_BLOCK_WAIT = Duration.ofSeconds(30);
   }
 
   /** Waits for a block that is late, so that no signer is stopped at the beginning of a halt. */
-private void whenChainAdvances(Accepted accepted, LeaderCommandContext request, Runnable then) {
-if (!isBlockLate(accepted, request)) { then.run(); return; }
-Instant end = context.monotonicClock().instant().plus(MAX_BLOCK_WAIT);
-NodeEventLoop loop = context.loop();
-loop.whenComplete(
-loop.waitUntil(() -> !isBlockLate(accepted, request) || context.monotonicClock().instant().isAfter(end)),
-ignored -> {
-if (isBlockLate(accepted, request)) {
-request.reject("nothing was changed: the chain seems to be halted, because no node has reported a new block for %d s%nhint: try again when it advances".formatted(MAX_BLOCK_WAIT.toSeconds()));
-} else { then.run(); }
-});
-}
+  private void whenChainAdvances(Accepted accepted, LeaderCommandContext request, Runnable then) {
+    if (!isBlockLate(accepted, request)) {
+      then.run();
+      return;
+    }
+    Instant end = context.monotonicClock().instant().plus(MAX_BLOCK_WAIT);
+    NodeEventLoop loop = context.loop();
+    loop.whenComplete(
+        loop.waitUntil(
+            () ->
+                !isBlockLate(accepted, request) || context.monotonicClock().instant().isAfter(end)),
+        ignored -> {
+          if (isBlockLate(accepted, request)) {
+            request.reject(
+                "nothing was changed: the chain seems to be halted, because no node has reported a new block for %d s%nhint: try again when it advances"
+                    .formatted(MAX_BLOCK_WAIT.toSeconds()));
+          } else {
+            then.run();
+          }
+        });
+  }
 
-/** A former leader receives no reports, and rejects the switchover for that reason. */
-private boolean isBlockLate(Accepted accepted, LeaderCommandContext request) {
-ClusterState state = request.leader().clusterController().state();
-return finisher.isLeading(request.leader()) && accepted.handovers().stream()
-.flatMap(wait -> ChainSource.ofSigner(wait.resource(), state.configuration()).stream())
-.anyMatch(source -> new ObservedChain(source, state.status(), context.clock().instant()).isBlockLate());
-}
+  /** A former leader receives no reports, and rejects the switchover for that reason. */
+  private boolean isBlockLate(Accepted accepted, LeaderCommandContext request) {
+    ClusterState state = request.leader().clusterController().state();
+    return finisher.isLeading(request.leader())
+        && accepted.handovers().stream()
+            .flatMap(wait -> ChainSource.ofSigner(wait.resource(), state.configuration()).stream())
+            .anyMatch(
+                source ->
+                    new ObservedChain(source, state.status(), context.clock().instant())
+                        .isBlockLate());
+  }
 
-private void carryOut(
+  private void carryOut(
       BeginSwitchover command,
       Accepted accepted,
       List<ConfigurationOverride> before,

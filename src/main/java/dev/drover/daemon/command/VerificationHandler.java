@@ -312,7 +312,10 @@ final class VerificationHandler {
     List<ConfigurationOverride> overrides = stored.overridesWith(command.overrideChanges());
     Configuration effective = stored.effective(configuration, command.overrideChanges());
     ClusterState after = new ClusterState(effective, request.state().status());
-    ChangeEffect change = ChangeEffect.of((state, now) -> decide(state), after, context.clock().instant()); Decision decision = change.decision(); Effect effect = new Effect(change, warnings.apply(decision));
+    ChangeEffect change =
+        ChangeEffect.of((state, now) -> decide(state), after, context.clock().instant());
+    Decision decision = change.decision();
+    Effect effect = new Effect(change, warnings.apply(decision));
     Configuration before = request.state().configuration();
     if (before.equals(after.configuration())) {
       request.respond(effect.with(Stream.empty()));
@@ -374,7 +377,9 @@ final class VerificationHandler {
   private static CommandResponse describe(
       List<Finding> added, ConfigurationFile file, Effect effect) {
     List<String> shown =
-        effect.change().decision().assessment().nodeProblems().stream().map(NodeProblem::text).toList();
+        effect.change().decision().assessment().nodeProblems().stream()
+            .map(NodeProblem::text)
+            .toList();
     List<Finding> findings = added.stream().filter(each -> !shown.contains(each.text())).toList();
     if (findings.isEmpty()) {
       return effect.with(Stream.empty());

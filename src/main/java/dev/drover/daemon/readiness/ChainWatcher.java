@@ -1,11 +1,12 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.model.status.ClusterState;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SignerConfig;
+import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.chain.HandoverForecast;
 import java.time.Instant;
 import java.util.List;
-import dev.drover.model.config.SignerConfig;
+
 /** Finds what keeps signers from taking nodes over. A halt shows only in the absence of changes. */
 final class ChainWatcher {
 
@@ -19,8 +20,12 @@ final class ChainWatcher {
       configuration = state.configuration();
       signers = SignerConfig.in(configuration);
     }
-    return signers.stream().map(signer -> HandoverForecast.of(signer.resource(), state, now))
-        .flatMap(forecast -> state.status().nodes().stream().flatMap(node -> forecast.findObstacle(node.name()).stream()))
+    return signers.stream()
+        .map(signer -> HandoverForecast.of(signer.resource(), state, now))
+        .flatMap(
+            forecast ->
+                state.status().nodes().stream()
+                    .flatMap(node -> forecast.findObstacle(node.name()).stream()))
         .toList();
   }
 }

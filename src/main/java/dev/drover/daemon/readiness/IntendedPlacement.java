@@ -1,6 +1,5 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.simulator.chain.ChainSource;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
@@ -12,6 +11,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.simulator.chain.ChainSource;
 import dev.drover.simulator.exploration.FaultRehearsal;
 import dev.drover.simulator.exploration.RehearsalResult;
 import dev.drover.simulator.scenario.ConfigurationChange;
@@ -82,7 +82,7 @@ final class IntendedPlacement {
     Map<String, String> attributes =
         new TreeMap<>(status.findNode(model).map(NodeState::attributes).orElse(Map.of()));
     attributes.keySet().removeIf(RememberedAttributes::isClusterAttribute);
-ChainSource.allOf(present).forEach(chain -> attributes.remove(chain.attribute()));
+    ChainSource.allOf(present).forEach(chain -> attributes.remove(chain.attribute()));
     // Some agents store their scores permanently. These describe a node's health too.
     present.findNode(model).stream()
         .flatMap(node -> SettingSet.combine(node.attributes()).entrySet().stream())

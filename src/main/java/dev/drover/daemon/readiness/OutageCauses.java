@@ -1,6 +1,5 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.simulator.exploration.StalledHandover;
 import dev.drover.daemon.readiness.DeviceResults.BrokenDevice;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.StateReferenceCommands;
@@ -17,6 +16,7 @@ import dev.drover.model.status.FaultPrediction.Obstacle;
 import dev.drover.model.status.FaultPrediction.Trigger;
 import dev.drover.simulator.exploration.Effect;
 import dev.drover.simulator.exploration.RehearsalResult;
+import dev.drover.simulator.exploration.StalledHandover;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,8 +93,11 @@ final class OutageCauses {
   /** Explains an effect by which a service stays down. */
   Obstacle explain(Effect effect, RehearsalResult result) {
     String service = effect.service();
-    Optional<StalledHandover> handover = result.findStalledHandover(service); if (handover.isPresent()) { return explain(handover.get()); }
-String cause = causeOf(effect, result);
+    Optional<StalledHandover> handover = result.findStalledHandover(service);
+    if (handover.isPresent()) {
+      return explain(handover.get());
+    }
+    String cause = causeOf(effect, result);
     String fallback = "drover why " + ShellCommand.quote(service);
     List<String> key = List.of(service, cause);
     if (!commands.containsKey(key) && commands.size() < MAX_SEARCHES) {
@@ -108,11 +111,15 @@ String cause = causeOf(effect, result);
   }
 
   private static Obstacle explain(StalledHandover handover) {
-String remedy = handover.isChainHalted() ? "Leave the signer on its node until the chain resumes." : "Let %s catch up, or repair its follower or the check of its block time.".formatted(handover.node());
-return new Obstacle(handover.cause(), remedy, "drover status --full");
-}
+    String remedy =
+        handover.isChainHalted()
+            ? "Leave the signer on its node until the chain resumes."
+            : "Let %s catch up, or repair its follower or the check of its block time."
+                .formatted(handover.node());
+    return new Obstacle(handover.cause(), remedy, "drover status --full");
+  }
 
-/** Returns why a service stays down, as a clause. */
+  /** Returns why a service stays down, as a clause. */
   static String causeOf(Effect effect, RehearsalResult result) {
     String reason = Objects.requireNonNullElse(effect.reason(), "the cluster does not recover it");
     return explanationOf(result).stoppedResources().stream()

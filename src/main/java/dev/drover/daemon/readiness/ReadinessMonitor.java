@@ -55,11 +55,16 @@ public final class ReadinessMonitor {
    * @param token identifies the leader's latest decision
    */
   private record Basis(
-      ActiveLeader leader, LiveCluster cluster, List<Object> rulesVersion, List<String> chainObstacles, LeaderToken token) {
+      ActiveLeader leader,
+      LiveCluster cluster,
+      List<Object> rulesVersion,
+      List<String> chainObstacles,
+      LeaderToken token) {
     boolean differsFrom(@Nullable Basis earlier) {
       return earlier == null
           || leader != earlier.leader
-          || !rulesVersion.equals(earlier.rulesVersion) || !chainObstacles.equals(earlier.chainObstacles)
+          || !rulesVersion.equals(earlier.rulesVersion)
+          || !chainObstacles.equals(earlier.chainObstacles)
           || ClusterChanges.isSignificant(earlier.cluster, cluster);
     }
   }
@@ -70,7 +75,8 @@ public final class ReadinessMonitor {
   private final NodeContext context;
   private final LeadershipManager leadership;
   private final LiveClusterReader reader;
-  private final ReadinessEvents events = new ReadinessEvents(); private final ChainWatcher chains = new ChainWatcher();
+  private final ReadinessEvents events = new ReadinessEvents();
+  private final ChainWatcher chains = new ChainWatcher();
 
   /** Null unless this monitor was started. */
   private @Nullable ExecutorService thread;
@@ -159,7 +165,12 @@ public final class ReadinessMonitor {
       return earlier;
     }
     Basis present =
-        new Basis(leader, reader.read(leader), reader.rulesVersion(), chains.findObstacles(controller.state(), context.clock().instant()), controller.token());
+        new Basis(
+            leader,
+            reader.read(leader),
+            reader.rulesVersion(),
+            chains.findObstacles(controller.state(), context.clock().instant()),
+            controller.token());
     if (!isIdle || present.differsFrom(earlier)) {
       outdate();
     }

@@ -1,6 +1,5 @@
 package dev.drover.daemon.rules;
 
-import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.format.SpellingSuggestion;
@@ -14,6 +13,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
+import dev.drover.simulator.preview.HandoverPreview;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,7 +43,8 @@ public final class RulesComparison {
   private static final String NOW = "now";
 
   private final Set<String> fencingDevices;
-  private final List<String> lines = new ArrayList<>(); private final List<String> notes = new ArrayList<>();
+  private final List<String> lines = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
   private final Set<String> changesNow = new HashSet<>();
   private final Set<String> unknownDevices = new TreeSet<>();
   private boolean isHarmful;
@@ -71,8 +72,7 @@ public final class RulesComparison {
             NodeLossRehearsal.TIME_FOR_WORKER_NODES,
             (node, stateAfterLoss) ->
                 comparison.compare(
-                    "if " + node + " fails",
-                    presentRules, newRules, stateAfterLoss, now));
+                    "if " + node + " fails", presentRules, newRules, stateAfterLoss, now));
     return comparison.changes(omittedNodes);
   }
 
@@ -89,17 +89,27 @@ public final class RulesComparison {
     return new RulesChanges(text + String.join("", notes) + omission, isHarmful);
   }
 
-  private void compare(String situation, TransitionPlanner presentRules, TransitionPlanner newRules, ClusterState state, Instant now) {
-SettledOutcome present = SettledOutcome.of(presentRules, state, now);
-SettledOutcome proposed = SettledOutcome.of(newRules, state, now);
-compare(situation, present, proposed);
-List<String> known = HandoverPreview.findObstacles(state, present.first(), now);
-for (String obstacle : HandoverPreview.findObstacles(state, proposed.first(), now)) {
-if (known.isEmpty()) { isHarmful = true; add(situation, obstacle); } else { notes.add("\nWith any rules, %s: %s".formatted(situation, obstacle)); }
-}
-}
+  private void compare(
+      String situation,
+      TransitionPlanner presentRules,
+      TransitionPlanner newRules,
+      ClusterState state,
+      Instant now) {
+    SettledOutcome present = SettledOutcome.of(presentRules, state, now);
+    SettledOutcome proposed = SettledOutcome.of(newRules, state, now);
+    compare(situation, present, proposed);
+    List<String> known = HandoverPreview.findObstacles(state, present.first(), now);
+    for (String obstacle : HandoverPreview.findObstacles(state, proposed.first(), now)) {
+      if (known.isEmpty()) {
+        isHarmful = true;
+        add(situation, obstacle);
+      } else {
+        notes.add("\nWith any rules, %s: %s".formatted(situation, obstacle));
+      }
+    }
+  }
 
-private void compare(String situation, SettledOutcome present, SettledOutcome proposed) {
+  private void compare(String situation, SettledOutcome present, SettledOutcome proposed) {
     Set<String> reported = compare(situation, present.first(), proposed.first());
     addWaits(situation, proposed, present, "waits");
     addWaits(situation, present, proposed, "no longer waits");

@@ -1,6 +1,5 @@
 package dev.drover.daemon.rules;
 
-import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.Role;
@@ -11,6 +10,7 @@ import dev.drover.model.plan.TimedWaits.Wait;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.TrackedCondition;
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.preview.TransitionPreview;
 import dev.drover.state.StatusDraft;
 import java.time.Instant;
@@ -20,7 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What rules decide about a state, and when all that follows has succeeded. No time passes, but each handover ends.
+ * What rules decide about a state, and when all that follows has succeeded. No time passes, but
+ * each handover ends.
  *
  * @param isSettled false if the last decision still changes services
  */
@@ -63,7 +64,8 @@ record SettledOutcome(Decision first, Decision last, boolean isSettled) {
     }
     return decision.transition().executedActions().stream()
             .anyMatch(action -> action.kind() == ExecutorKind.RESOURCE)
-        ? TransitionPreview.create(state, decision, List.of(), now).stateAfter() : HandoverPreview.afterWaits(state, decision);
+        ? TransitionPreview.create(state, decision, List.of(), now).stateAfter()
+        : HandoverPreview.afterWaits(state, decision);
   }
 
   /** Returns the role of each primitive by node. Instances count together. */

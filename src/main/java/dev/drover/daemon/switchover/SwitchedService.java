@@ -1,7 +1,5 @@
 package dev.drover.daemon.switchover;
 
-import dev.drover.simulator.preview.HandoverPreview;
-import dev.drover.model.plan.HandoverWait;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.format.report.StateReferenceCommands;
@@ -9,11 +7,13 @@ import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.task.Task;
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.state.ConfigurationOverride;
 import java.util.HashSet;
 import java.util.List;
@@ -109,12 +109,17 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
                     && (own.nextRole() == Role.PROMOTED || !isPromotable()));
   }
 
-  /** Returns the handover that the service waits for on a node: its own, or another that blocks it. */
-Optional<HandoverWait> findHandover(String node) {
-return HandoverPreview.waitsOf(decision).stream().filter(wait -> wait.node().equals(node)).filter(wait -> primitiveNames().contains(wait.resource()) || isBlocked()).findFirst();
-}
+  /**
+   * Returns the handover that the service waits for on a node: its own, or another that blocks it.
+   */
+  Optional<HandoverWait> findHandover(String node) {
+    return HandoverPreview.waitsOf(decision).stream()
+        .filter(wait -> wait.node().equals(node))
+        .filter(wait -> primitiveNames().contains(wait.resource()) || isBlocked())
+        .findFirst();
+  }
 
-/** Whether a rule lets a part of the service wait for a time before it may use a node. */
+  /** Whether a rule lets a part of the service wait for a time before it may use a node. */
   boolean isHeldBackFrom(String node) {
     return decision.executionPolicy().timedWaits().waits().stream()
         .filter(wait -> wait.node() == null || node.equals(wait.node()))

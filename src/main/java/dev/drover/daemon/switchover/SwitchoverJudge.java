@@ -1,9 +1,9 @@
 package dev.drover.daemon.switchover;
 
-import dev.drover.model.plan.HandoverWait;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
@@ -99,9 +99,14 @@ public final class SwitchoverJudge {
     if (obstacle.isPresent()) {
       return failed(id, failure.orElse(obstacle.get()));
     }
-    Optional<HandoverWait> handover = held.findHandover(id.node()).filter(wait -> wait.endedAt() != null);
-if (handover.isPresent()) { return handover.get().isOverdue(now) ? failed(id, describeOverdue(handover.get())) : moving(id); }
-if (isUnderWay(free, held)) {
+    Optional<HandoverWait> handover =
+        held.findHandover(id.node()).filter(wait -> wait.endedAt() != null);
+    if (handover.isPresent()) {
+      return handover.get().isOverdue(now)
+          ? failed(id, describeOverdue(handover.get()))
+          : moving(id);
+    }
+    if (isUnderWay(free, held)) {
       return moving(id);
     }
     if (!held.presentNodes().equals(target)) {
@@ -225,11 +230,17 @@ if (isUnderWay(free, held)) {
   }
 
   private static String describeOverdue(HandoverWait wait) {
-String lastSigner = wait.lastSigner();
-return "%s has reported no new block within %d s after the margin%s%nhint: check that the chain advances, and that %1$s follows it".formatted(wait.node(), HandoverWait.LIMIT.toSeconds(), lastSigner == null ? "" : ", so %s may return to %s".formatted(wait.resource(), lastSigner));
-}
+    String lastSigner = wait.lastSigner();
+    return "%s has reported no new block within %d s after the margin%s%nhint: check that the chain advances, and that %1$s follows it"
+        .formatted(
+            wait.node(),
+            HandoverWait.LIMIT.toSeconds(),
+            lastSigner == null
+                ? ""
+                : ", so %s may return to %s".formatted(wait.resource(), lastSigner));
+  }
 
-private static String describeFailure(String primitive, SwitchoverId id) {
+  private static String describeFailure(String primitive, SwitchoverId id) {
     return "%s has failed on %s".formatted(primitive, id.node());
   }
 

@@ -1,22 +1,17 @@
 package dev.drover.daemon.switchover;
 
 import dev.drover.change.ChangeEffect;
-import java.util.Comparator;
-import java.time.Duration;
-import dev.drover.format.DurationFormat;
-import dev.drover.simulator.chain.HandoverForecast;
-import dev.drover.simulator.preview.HandoverPreview;
-import dev.drover.model.plan.HandoverWait;
 import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.OutagePredictor;
 import dev.drover.daemon.readiness.OutagePredictor.Outage;
 import dev.drover.daemon.readiness.OutagePredictor.Prediction;
+import dev.drover.format.DurationFormat;
 import dev.drover.format.ShellCommand;
-import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
@@ -26,9 +21,13 @@ import dev.drover.protocol.SwitchoverProgress;
 import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.protocol.SwitchoverReport;
 import dev.drover.simulator.StepReport.PartitionView;
+import dev.drover.simulator.chain.HandoverForecast;
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.state.ConfigurationOverride;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -69,9 +68,10 @@ public final class SwitchoverPlanner {
    * A switchover that may begin.
    *
    * @param overrides empty if it has begun already, or if the service is on that node
- * @param handovers the waits of signers that it causes
+   * @param handovers the waits of signers that it causes
    */
-  public record Accepted(SwitchoverReport report, List<ConfigurationOverride> overrides, List<HandoverWait> handovers)
+  public record Accepted(
+      SwitchoverReport report, List<ConfigurationOverride> overrides, List<HandoverWait> handovers)
       implements Verdict {}
 
   /** A switchover that must not begin. The reason may end with a hint. */
@@ -139,7 +139,8 @@ public final class SwitchoverPlanner {
       SwitchedService service, SwitchoverId id, SwitchoverProgress progress) {
     return new Accepted(
         new SwitchoverReport(id, service.isPromotable(), progress, "", NO_ACTIONS, List.of()),
-        List.of(), List.of());
+        List.of(),
+        List.of());
   }
 
   /**
@@ -205,9 +206,14 @@ public final class SwitchoverPlanner {
                   ShellCommand.quote(replaced.get().name())));
     }
     List<HandoverWait> handovers = findNewHandovers(service.decision(), first.decision());
-Optional<String> tooLong = handovers.stream().flatMap(wait -> findObstacleToHandover(wait, request.timeout()).stream()).findFirst();
-if (tooLong.isPresent()) { return new Rejected(tooLong.get()); }
-Prediction prediction = predictor.simulateChange(effective.apply(overrides));
+    Optional<String> tooLong =
+        handovers.stream()
+            .flatMap(wait -> findObstacleToHandover(wait, request.timeout()).stream())
+            .findFirst();
+    if (tooLong.isPresent()) {
+      return new Rejected(tooLong.get());
+    }
+    Prediction prediction = predictor.simulateChange(effective.apply(overrides));
     List<String> warnings = prediction.outages().stream().map(SwitchoverPlanner::describe).toList();
     Optional<String> obstacle = findObstacle(service, target, overrides, prediction);
     if (obstacle.isPresent()) {
@@ -216,40 +222,64 @@ Prediction prediction = predictor.simulateChange(effective.apply(overrides));
     if (request.isSafe() && !warnings.isEmpty()) {
       return new Rejected(warnings.get(0) + "\nhint: omit `--safe` to accept that");
     }
-    ChangeEffect effect = ChangeEffect.of((state, time) -> cluster.planner().plan(state, time).decision(), cluster.withConfiguration(effective.apply(overrides)).state(), now);
-String subject = (service.isPromotable() ? "the promoted role of " : "") + service.name();
+    ChangeEffect effect =
+        ChangeEffect.of(
+            (state, time) -> cluster.planner().plan(state, time).decision(),
+            cluster.withConfiguration(effective.apply(overrides)).state(),
+            now);
+    String subject = (service.isPromotable() ? "the promoted role of " : "") + service.name();
     return new Accepted(
         new SwitchoverReport(
             SwitchoverId.of(overrides.get(0)),
             service.isPromotable(),
             new SwitchoverProgress(
-                Stage.MOVING, "%s moves from %s to %s".formatted(subject, source, target) + describeWait(handovers)),
-            effect.text(), effect.toPreview(warnings), warnings), overrides, handovers); }
+                Stage.MOVING,
+                "%s moves from %s to %s".formatted(subject, source, target)
+                    + describeWait(handovers)),
+            effect.text(),
+            effect.toPreview(warnings),
+            warnings),
+        overrides,
+        handovers);
+  }
 
-private static List<HandoverWait> findNewHandovers(Decision before, Decision after) {
-List<HandoverWait> waits = new ArrayList<>(HandoverPreview.waitsOf(after));
-waits.removeAll(HandoverPreview.waitsOf(before));
-return waits;
-}
+  private static List<HandoverWait> findNewHandovers(Decision before, Decision after) {
+    List<HandoverWait> waits = new ArrayList<>(HandoverPreview.waitsOf(after));
+    waits.removeAll(HandoverPreview.waitsOf(before));
+    return waits;
+  }
 
-/** Returns why a signer would be stopped in vain, because the switchover ends before its wait. */
-private Optional<String> findObstacleToHandover(HandoverWait wait, Duration timeout) {
-HandoverForecast forecast = HandoverForecast.of(wait.resource(), cluster.state(), now);
-Optional<String> obstacle = forecast.findObstacle(wait.node());
-if (obstacle.isPresent()) {
-return Optional.of("%s%nhint: try again when %s receives new blocks".formatted(obstacle.get(), wait.node()));
-}
-Duration delay = forecast.delayOn(wait.node());
-if (delay.compareTo(HandoverWait.LIMIT) > 0) {
-return Optional.of("%s needs up to %d s to report a new block, but a switchover waits only %d s for it%nhint: let %1$s catch up, or shorten the interval of the check of its block time".formatted(wait.node(), delay.toSeconds(), HandoverWait.LIMIT.toSeconds()));
-}
-Duration needed = wait.margin().plus(delay);
-return needed.compareTo(timeout) < 0 ? Optional.empty() : Optional.of("the handover of %s takes up to %d s, but the timeout is %d s%nhint: raise `--timeout`".formatted(wait.resource(), needed.toSeconds(), timeout.toSeconds()));
-}
+  /** Returns why a signer would be stopped in vain, because the switchover ends before its wait. */
+  private Optional<String> findObstacleToHandover(HandoverWait wait, Duration timeout) {
+    HandoverForecast forecast = HandoverForecast.of(wait.resource(), cluster.state(), now);
+    Optional<String> obstacle = forecast.findObstacle(wait.node());
+    if (obstacle.isPresent()) {
+      return Optional.of(
+          "%s%nhint: try again when %s receives new blocks".formatted(obstacle.get(), wait.node()));
+    }
+    Duration delay = forecast.delayOn(wait.node());
+    if (delay.compareTo(HandoverWait.LIMIT) > 0) {
+      return Optional.of(
+          "%s needs up to %d s to report a new block, but a switchover waits only %d s for it%nhint: let %1$s catch up, or shorten the interval of the check of its block time"
+              .formatted(wait.node(), delay.toSeconds(), HandoverWait.LIMIT.toSeconds()));
+    }
+    Duration needed = wait.margin().plus(delay);
+    return needed.compareTo(timeout) < 0
+        ? Optional.empty()
+        : Optional.of(
+            "the handover of %s takes up to %d s, but the timeout is %d s%nhint: raise `--timeout`"
+                .formatted(wait.resource(), needed.toSeconds(), timeout.toSeconds()));
+  }
 
-private static String describeWait(List<HandoverWait> handovers) {
-return handovers.stream().map(HandoverWait::margin).max(Comparator.naturalOrder()).map(margin -> ", after a margin of %s and a new block".formatted(DurationFormat.format(margin))).orElse("");
-}
+  private static String describeWait(List<HandoverWait> handovers) {
+    return handovers.stream()
+        .map(HandoverWait::margin)
+        .max(Comparator.naturalOrder())
+        .map(
+            margin ->
+                ", after a margin of %s and a new block".formatted(DurationFormat.format(margin)))
+        .orElse("");
+  }
 
   /** Returns why the service would not end on the target, or would not remain there. */
   private Optional<String> findObstacle(

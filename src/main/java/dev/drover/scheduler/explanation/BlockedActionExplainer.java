@@ -49,10 +49,10 @@ import java.util.stream.Stream;
  * the causes that the rules about order have concluded.
  */
 final class BlockedActionExplainer {
-  private final ExplanationContext context;
+  private final ExplanationContext context; private final HandoverExplainer handovers;
 
   BlockedActionExplainer(ExplanationContext context) {
-    this.context = context;
+    this.context = context; this.handovers = new HandoverExplainer(context);
   }
 
   /**
@@ -89,7 +89,9 @@ final class BlockedActionExplainer {
     }
     Optional<Refusal> refusal = context.findRefusal(start);
     if (refusal.isPresent()) {
-      return new About(Topic.REFUSED_BY_GATE, refusal.get().holders());
+      return refusal.get().awaitsHandover()
+          ? Topic.HANDOVER_REFUSED.of(String.valueOf(start.node()))
+          : new About(Topic.REFUSED_BY_GATE, refusal.get().holders());
     }
     for (Action first : before) {
       if (first.resource() != null && !baseNameOf(first).equals(baseNameOf(start))) {
@@ -127,15 +129,23 @@ final class BlockedActionExplainer {
         .orElseGet(() -> StopReason.stopped(explainDirectly(primitive, role)));
   }
 
-  /** Returns what keeps a primitive from a role. A lasting obstacle matters more than a handover. */
-Optional<StopReason> findBlocker(ResourceAssessment primitive, Role role, Set<String> explained) {
-Optional<StopReason> handover = new HandoverExplainer(context).findWait(primitive, role);
-if (handover.isEmpty()) { return findOtherBlocker(primitive, role, explained); }
-return findOtherBlocker(primitive, role, explained).filter(other -> !other.isStarting() && other.reason().find(Reason.AwaitsBlock.class).isEmpty()).or(() -> handover);
-}
+  /**
+   * Returns what keeps a primitive from a role. A lasting obstacle matters more than a handover.
+   */
+  Optional<StopReason> findBlocker(ResourceAssessment primitive, Role role, Set<String> explained) {
+    Optional<StopReason> handover = handovers.findWait(primitive, role);
+    if (handover.isEmpty()) {
+      return findOtherBlocker(primitive, role, explained);
+    }
+    return findOtherBlocker(primitive, role, explained)
+        .filter(
+            other -> !other.isStarting() && other.reason().find(Reason.AwaitsBlock.class).isEmpty())
+        .or(() -> handover);
+  }
 
-/** Returns the rule or other resource that keeps a primitive from a role. */
-private Optional<StopReason> findOtherBlocker(ResourceAssessment primitive, Role role, Set<String> explained) {
+  /** Returns the rule or other resource that keeps a primitive from a role. */
+  private Optional<StopReason> findOtherBlocker(
+      ResourceAssessment primitive, Role role, Set<String> explained) {
     ConclusionIndex facts = context.conclusions;
     String id = primitive.id();
     return Stream.of(
@@ -147,7 +157,7 @@ private Optional<StopReason> findOtherBlocker(ResourceAssessment primitive, Role
                         context.facts.isTimed(fact)
                             || facts.conclusionsOf(fact).stream().anyMatch(context::isFromPolicy)),
             context.applyingTo(id, Frozen.class, Frozen::resource))
-        .<Object>flatMap(each -> each)
+        .<Object>flatMap(each -> each).filter(fact -> !handovers.isCausedByHandover(fact))
         .min(Comparator.comparing(context.facts::isTimed))
         .map(
             fact -> new StopReason(context.facts.explain(fact), context.facts.isTimed(fact), false))

@@ -1,28 +1,40 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.fact.Signer;
+import dev.drover.model.fact.StartNotAllowed;
+import dev.drover.model.fact.WaitsForRole;
+import dev.drover.model.Role;
 import dev.drover.model.fact.AwaitsHandover;
-import java.util.Comparator;
-import dev.drover.model.fact.DeferredDisplacement;
+import dev.drover.model.fact.Cause;
+import dev.drover.model.fact.RoleBlocked;
 import dev.drover.model.plan.HandoverWait;
-import java.util.Optional;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Remedy;
-import dev.drover.model.plan.ResourceAssessment;
-import dev.drover.model.Role;
-import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds the handover that a primitive waits for: its own, or that of a signer that it runs with. */
+/**
+ * Finds the handover that a primitive waits for: its own, or that of a signer that it runs with.
+ */
 final class HandoverExplainer {
 
   private final ExplanationContext context;
 
-  HandoverExplainer(ExplanationContext context) { this.context = context; }
+  HandoverExplainer(ExplanationContext context) {
+    this.context = context;
+  }
 
   /** Returns the handover that keeps a primitive from a role. An overdue one may never end. */
   Optional<StopReason> findWait(ResourceAssessment primitive, Role role) {
     return context.decision.executionPolicy().timedWaits().handovers().stream()
         .filter(wait -> context.isPlacedOn(primitive.id(), wait.node()))
-        .filter(wait -> isSigner(primitive, wait) ? wait.role() == role : startsWith(primitive, wait))
+        .filter(
+            wait -> isSigner(primitive, wait) ? wait.role() == role : startsWith(primitive, wait))
         .max(Comparator.comparing(wait -> isSigner(primitive, wait)))
         .map(wait -> explain(primitive, wait));
   }
@@ -33,14 +45,24 @@ final class HandoverExplainer {
 
   /** Whether a primitive waits as well, so that the signer's follower can keep its node. */
   private boolean startsWith(ResourceAssessment primitive, HandoverWait wait) {
-    return context.applyingTo(primitive.id(), DeferredDisplacement.class, DeferredDisplacement::resource)
-        .flatMap(deferred -> context.conclusions.sources(deferred, AwaitsHandover.class))
-        .anyMatch(awaited -> awaited.resource().equals(wait.resource()));
-  }
+return Stream.concat(context.applyingTo(primitive.id(), StartNotAllowed.class, StartNotAllowed::resource), context.factsAbout(primitive.id(), RoleBlocked.class, RoleBlocked::resource)).flatMap(this::findSignersBehind).anyMatch(wait.resource()::equals);
+}
+
+/** Whether a fact withholds a role only for as long as a signer waits. */
+boolean isCausedByHandover(Object hold) { return findSignersBehind(hold).findAny().isPresent(); }
+
+private Stream<String> findSignersBehind(Object hold) {
+return Stream.concat(context.conclusions.sources(hold, AwaitsHandover.class).map(AwaitsHandover::resource),
+context.conclusions.sources(hold, WaitsForRole.class).flatMap(wait -> context.conclusions.sources(wait, Signer.class)).map(Signer::resource));
+}
 
   private StopReason explain(ResourceAssessment primitive, HandoverWait wait) {
-    Reason reason = new Reason.AwaitsBlock(wait, isSigner(primitive, wait))
-        .citing(context.factsAbout(wait.resource(), AwaitsHandover.class, AwaitsHandover::resource).toList());
+    Reason reason =
+        new Reason.AwaitsBlock(wait, isSigner(primitive, wait))
+            .citing(
+                context
+                    .factsAbout(wait.resource(), AwaitsHandover.class, AwaitsHandover::resource)
+                    .toList());
     return wait.isOverdue(context.trace.now())
         ? StopReason.stopped(reason.advising(Remedy.Kind.AWAIT_BLOCK, wait.resource(), wait.node()))
         : StopReason.starting(reason);

@@ -1,12 +1,12 @@
 package dev.drover.simulator.chain;
 
-import dev.drover.model.config.SignerConfig;
 import dev.drover.format.configuration.CheckMistake;
 import dev.drover.model.config.BlockTimeFormat;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.SignerConfig;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -49,13 +49,22 @@ public record ChainSource(String attribute, Set<String> followers, List<CheckCon
     return List.copyOf(sources.values());
   }
 
-  /** Returns the chain on which a primitive signs, even without a handover; empty if no check reads it. */
-public static Optional<ChainSource> ofSigner(String primitive, Configuration configuration) {
-Optional<String> attribute = SignerConfig.in(configuration).stream().filter(signer -> signer.resource().equals(primitive)).map(SignerConfig::attribute).findFirst();
-return allOf(configuration).stream().filter(source -> attribute.map(source.attribute::equals).orElse(true)).max(Comparator.comparing(source -> source.followers.contains(primitive)));
-}
+  /**
+   * Returns the chain on which a primitive signs, even without a handover; empty if no check reads
+   * it.
+   */
+  public static Optional<ChainSource> ofSigner(String primitive, Configuration configuration) {
+    Optional<String> attribute =
+        SignerConfig.in(configuration).stream()
+            .filter(signer -> signer.resource().equals(primitive))
+            .map(SignerConfig::attribute)
+            .findFirst();
+    return allOf(configuration).stream()
+        .filter(source -> attribute.map(source.attribute::equals).orElse(true))
+        .max(Comparator.comparing(source -> source.followers.contains(primitive)));
+  }
 
-private ChainSource plus(ChainSource other) {
+  private ChainSource plus(ChainSource other) {
     return new ChainSource(
         attribute,
         Stream.concat(followers.stream(), other.followers.stream()).collect(Collectors.toSet()),

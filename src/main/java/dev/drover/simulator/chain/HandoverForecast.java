@@ -1,14 +1,15 @@
 package dev.drover.simulator.chain;
 
-import dev.drover.model.config.CheckConfig;
-import dev.drover.model.status.ClusterState;
-import java.util.Collections;
-import dev.drover.model.config.Configuration;
-import java.time.Duration;
 import dev.drover.format.DurationFormat;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterState;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+
 /** Tells when the block that a signer waits for will reach its node, or why it will not. */
 public final class HandoverForecast {
 
@@ -28,10 +29,14 @@ public final class HandoverForecast {
   }
 
   /** Creates the forecast for a chain that continues as a cluster's status shows. */
-public static HandoverForecast of(String signer, ClusterState state, Instant now) {
-return new HandoverForecast(signer, state.configuration(), SimulatedChains.of(state, now)); }
+  public static HandoverForecast of(String signer, ClusterState state, Instant now) {
+    return new HandoverForecast(signer, state.configuration(), SimulatedChains.of(state, now));
+  }
 
-/** Returns how long after the margin a node reports a new block at the latest, if it has no obstacle. */
+  /**
+   * Returns how long after the margin a node reports a new block at the latest, if it has no
+   * obstacle.
+   */
   public Duration delayOn(String node) {
     return chain.lagOf(node).orElse(Duration.ZERO).plus(chain.interval()).plus(reportDelay);
   }
@@ -39,23 +44,39 @@ return new HandoverForecast(signer, state.configuration(), SimulatedChains.of(st
   /** Returns by when a node reports a block made after a time; empty if it does not do so soon. */
   public Optional<Instant> findReportTime(String node, Instant awaited, Instant now) {
     Instant latest = Collections.max(List.of(awaited, now)).plus(delayOn(node));
-    return Optional.of(latest).filter(time -> !isFarBehind(node) && chain.newestBlockOf(node, time).isAfter(awaited));
+    return Optional.of(latest)
+        .filter(time -> !isFarBehind(node) && chain.newestBlockOf(node, time).isAfter(awaited));
   }
 
   private boolean isFarBehind(String node) {
     return chain.lagOf(node).orElse(Duration.ZERO).compareTo(MAX_LAG) > 0;
   }
 
-  public boolean isHalted() { return chain.isHalted(); }
+  public boolean isHalted() {
+    return chain.isHalted();
+  }
 
-  /** Returns why the signer cannot take a node over, as a clause that stays the same while that lasts. */
+  /**
+   * Returns why the signer cannot take a node over, as a clause that stays the same while that
+   * lasts.
+   */
   public Optional<String> findObstacle(String node) {
-    return findCause(node).map(cause -> "%s, and %s may sign on %s only after a new block".formatted(cause, signer, node));
+    return findCause(node)
+        .map(
+            cause ->
+                "%s, and %s may sign on %s only after a new block".formatted(cause, signer, node));
   }
 
   private Optional<String> findCause(String node) {
-    if (chain.isHalted()) { return Optional.of("the chain is halted"); }
-    if (chain.lagOf(node).isEmpty()) { return Optional.of(node + " does not follow the chain"); }
-    return isFarBehind(node) ? Optional.of("%s is more than %s behind the chain".formatted(node, DurationFormat.format(MAX_LAG))) : Optional.empty();
+    if (chain.isHalted()) {
+      return Optional.of("the chain is halted");
+    }
+    if (chain.lagOf(node).isEmpty()) {
+      return Optional.of(node + " does not follow the chain");
+    }
+    return isFarBehind(node)
+        ? Optional.of(
+            "%s is more than %d minutes behind the chain".formatted(node, MAX_LAG.toMinutes()))
+        : Optional.empty();
   }
 }

@@ -70,17 +70,24 @@ public final class ObservedChain {
    * Returns the chain's last block if it is halted. A node that still catches up proves no
    * progress.
    */
-private Optional<Instant> haltedAt() { return findNewest().filter(this::hasStalled).map(Report::block); }
+  private Optional<Instant> haltedAt() {
+    return findNewest().filter(this::hasStalled).map(Report::block);
+  }
 
-/** Whether the next block should have been reported by now, so that a halt may have just begun. */
-public boolean isBlockLate() {
-Instant earliest = now.minus(source.blockInterval()).minus(source.reportDelay());
-return findNewest().filter(report -> report.since.isBefore(earliest)).isPresent();
-}
+  /**
+   * Whether the next block should have been reported by now, so that a halt may have just begun.
+   */
+  public boolean isBlockLate() {
+    Instant earliest = now.minus(source.blockInterval()).minus(source.reportDelay());
+    return findNewest().filter(report -> report.since.isBefore(earliest)).isPresent();
+  }
 
-private Optional<Report> findNewest() {
-return reports.values().stream().max(Comparator.comparing(Report::block).thenComparing(Report::since, Comparator.reverseOrder()));
-}
+  private Optional<Report> findNewest() {
+    return reports.values().stream()
+        .max(
+            Comparator.comparing(Report::block)
+                .thenComparing(Report::since, Comparator.reverseOrder()));
+  }
 
   private boolean hasStalled(Report report) {
     return report.since.plus(source.longestPause()).isBefore(now);

@@ -1,10 +1,11 @@
 package dev.drover.simulator.chain;
 
-import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.scenario.ChainEvent;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+
 /** The chains of a simulation. Each continues from the initial status, and gets all events. */
 public final class SimulatedChains {
 
@@ -35,5 +36,7 @@ public final class SimulatedChains {
   }
 
   /** Returns the chain whose block time a node attribute holds. */
-  public Chain get(String attribute) { return byAttribute.getOrDefault(attribute, assumed); }
+  public Chain get(String attribute) {
+    return byAttribute.getOrDefault(attribute, assumed);
+  }
 }

@@ -1,17 +1,18 @@
 package dev.drover.simulator.cluster;
 
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import java.util.Comparator;
-import dev.drover.simulator.chain.HandoverForecast;
+import dev.drover.controller.gate.SignerRecords;
 import dev.drover.model.plan.HandoverWait;
+import dev.drover.simulator.chain.HandoverForecast;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import dev.drover.controller.gate.SignerRecords;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+
 /** Lets time pass while signers wait for blocks that will arrive. */
 public final class SimulatedHandovers {
 
@@ -23,23 +24,33 @@ public final class SimulatedHandovers {
 
   private final SimulatedWorld world;
 
-  public SimulatedHandovers(SimulatedWorld world) { this.world = world; }
+  public SimulatedHandovers(SimulatedWorld world) {
+    this.world = world;
+  }
 
-  /** Continues an idle cluster until no wait is left that can end, and notes why the others cannot. */
+  /**
+   * Continues an idle cluster until no wait is left that can end, and notes why the others cannot.
+   */
   public void awaitAll() {
     for (int i = 0; i < MAX_WAITS; i++) {
-      if (!awaitNext()) { break; }
+      if (!awaitNext()) {
+        break;
+      }
     }
-    findAwaitedBlocks().forEach(block -> forecast(block).findObstacle(block.node).ifPresent(world.log()::addNote));
+    findAwaitedBlocks()
+        .forEach(block -> forecast(block).findObstacle(block.node).ifPresent(world.log()::addNote));
   }
 
   /** Returns whether a wait has ended. */
   private boolean awaitNext() {
     List<AwaitedBlock> blocks = findAwaitedBlocks();
-    Optional<Instant> limit = blocks.stream().flatMap(this::findReportTimes).max(Comparator.naturalOrder());
+    Optional<Instant> limit =
+        blocks.stream().flatMap(this::findReportTimes).max(Comparator.naturalOrder());
     BooleanSupplier hasChanged = () -> !findAwaitedBlocks().equals(blocks);
     // A check that is due exactly at the limit must still run.
-    return limit.isPresent() && world.passUntil(limit.get().plusSeconds(1), hasChanged) && hasChanged.getAsBoolean();
+    return limit.isPresent()
+        && world.passUntil(limit.get().plusSeconds(1), hasChanged)
+        && hasChanged.getAsBoolean();
   }
 
   /** The signer may also go to another node that gets the block first. */
@@ -47,25 +58,38 @@ public final class SimulatedHandovers {
     HandoverForecast forecast = forecast(block);
     return world.checks().activeChecks().stream()
         .filter(active -> active.check().readsBlockTime())
-        .flatMap(active -> forecast.findReportTime(active.node(), block.after, world.machines().clock()).stream());
+        .flatMap(
+            active ->
+                forecast
+                    .findReportTime(active.node(), block.after, world.machines().clock())
+                    .stream());
   }
 
   private HandoverForecast forecast(AwaitedBlock block) {
-    return new HandoverForecast(block.signer, block.partition.state().configuration(), world.chains());
+    return new HandoverForecast(
+        block.signer, block.partition.state().configuration(), world.chains());
   }
 
   private List<AwaitedBlock> findAwaitedBlocks() {
     List<AwaitedBlock> blocks = new ArrayList<>();
     for (Partition partition : world.membership().partitions()) {
       for (HandoverWait wait : waitsOf(partition)) {
-        blocks.add(new AwaitedBlock(partition, wait.resource(), wait.node(), Objects.requireNonNull(wait.awaitedTime())));
+        blocks.add(
+            new AwaitedBlock(
+                partition,
+                wait.resource(),
+                wait.node(),
+                Objects.requireNonNull(wait.awaitedTime())));
       }
     }
     return blocks;
   }
 
   private static List<HandoverWait> waitsOf(Partition partition) {
-    return partition.controller().executionPolicy().stream().flatMap(policy -> policy.timedWaits().handovers().stream()).filter(wait -> wait.endedAt() != null).toList();
+    return partition.controller().executionPolicy().stream()
+        .flatMap(policy -> policy.timedWaits().handovers().stream())
+        .filter(wait -> wait.endedAt() != null)
+        .toList();
   }
 
   /**

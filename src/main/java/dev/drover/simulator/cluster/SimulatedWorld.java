@@ -1,6 +1,5 @@
 package dev.drover.simulator.cluster;
 
-import java.util.function.BooleanSupplier;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Connects the cluster controllers of a simulation with simulated machines, agents and fencing
@@ -129,7 +129,9 @@ public final class SimulatedWorld {
           "the cluster decided only every %d s, to limit the simulation; pass less time at once to see every decision"
               .formatted(minimumRecheckInterval.toSeconds()));
     }
-if (isStable) { passUntil(until, () -> false); }
+    if (isStable) {
+      passUntil(until, () -> false);
+    }
     minimumRecheckInterval = Duration.ZERO;
     if (isStretched) {
       membership.partitions().forEach(partition -> partition.leader().scheduleRecheck());
@@ -137,13 +139,15 @@ if (isStable) { passUntil(until, () -> false); }
   }
 
   /**
- * Lets time pass in an idle cluster, until a time or a condition is reached.
- *
- * @return false if the cluster does not come to rest
- */
-boolean passUntil(Instant until, BooleanSupplier isReached) {
-boolean isStable = true;
-    for (int events = 0; isStable && machines.clock().isBefore(until) && !isReached.getAsBoolean(); events++) {
+   * Lets time pass in an idle cluster, until a time or a condition is reached.
+   *
+   * @return false if the cluster does not come to rest
+   */
+  boolean passUntil(Instant until, BooleanSupplier isReached) {
+    boolean isStable = true;
+    for (int events = 0;
+        isStable && machines.clock().isBefore(until) && !isReached.getAsBoolean();
+        events++) {
       if (events == MAX_TIMED_EVENTS) {
         log.addError("the cluster still changes after " + events + " timed events; pass less time");
         return false;
@@ -158,9 +162,10 @@ boolean isStable = true;
         isStable = runUntilIdle();
       }
     }
-return isStable; }
+    return isStable;
+  }
 
-/** Returns the delay of a periodic task, which is longer if very much time passes. */
+  /** Returns the delay of a periodic task, which is longer if very much time passes. */
   Duration stretch(Duration interval) {
     return interval.compareTo(minimumRecheckInterval) < 0 ? minimumRecheckInterval : interval;
   }

@@ -285,8 +285,11 @@ final class EffectFinder {
     if (unnoticed.isPresent()) {
       return unnoticed.get().sentence();
     }
-    Optional<StalledHandover> handover = StalledHandover.find(service.id(), last); if (handover.isPresent()) { return handover.get().cause(); }
-DecisionExplanation explanation = view.decision().explanation();
+    Optional<StalledHandover> handover = StalledHandover.find(service.id(), last);
+    if (handover.isPresent()) {
+      return handover.get().cause();
+    }
+    DecisionExplanation explanation = view.decision().explanation();
     Optional<String> stopped =
         promoted.isEmpty()
             ? explanation.stoppedPartsOf(service.id()).stream()

@@ -117,9 +117,11 @@ public final class RehearsalResult {
   }
 
   /** Returns the handover of a service that has not ended. */
-public Optional<StalledHandover> findStalledHandover(String service) { return StalledHandover.find(service, summary); }
+  public Optional<StalledHandover> findStalledHandover(String service) {
+    return StalledHandover.find(service, summary);
+  }
 
-public List<String> fencedNodes() {
+  public List<String> fencedNodes() {
     return actions.stream()
         .map(PerformedAction::action)
         .filter(

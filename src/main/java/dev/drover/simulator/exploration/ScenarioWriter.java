@@ -1,8 +1,8 @@
 package dev.drover.simulator.exploration;
 
-import dev.drover.model.config.SignerConfig;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.simulator.scenario.ChainEvent;
@@ -56,8 +56,12 @@ public record ScenarioWriter(
     if (!start.startTime().equals(ScenarioReader.DEFAULT_START_TIME)) {
       settings = YamlNodes.with(settings, "clock", YamlNodes.text(start.startTime().toString()));
     }
-    List<YamlNode> invariants = SignerConfig.in(start.cluster().configuration()).stream().<YamlNode>map(signer -> map("never-signed-twice", signer.resource())).toList();
-return new ScenarioWriter(settings, invariants, start.steps().stream().map(ScenarioWriter::toYaml).toList());
+    List<YamlNode> invariants =
+        SignerConfig.in(start.cluster().configuration()).stream()
+            .<YamlNode>map(signer -> map("never-signed-twice", signer.resource()))
+            .toList();
+    return new ScenarioWriter(
+        settings, invariants, start.steps().stream().map(ScenarioWriter::toYaml).toList());
   }
 
   /** Returns a writer whose scenarios name this file as their cluster. */

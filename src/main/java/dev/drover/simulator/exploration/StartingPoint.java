@@ -1,11 +1,11 @@
 package dev.drover.simulator.exploration;
 
-import dev.drover.model.config.SignerConfig;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.model.Grouping;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.plan.ResourceAssessment;
@@ -50,7 +50,8 @@ public record StartingPoint(
 
   /**
    * Starts when a cluster has settled. Without a status, all members are online at first. If agents
-   * have set no promotion scores yet, they do so when they start. A signer with a handover must never sign twice.
+   * have set no promotion scores yet, they do so when they start. A signer with a handover must
+   * never sign twice.
    */
   public static StartingPoint of(
       String name, ClusterState cluster, Instant time, TransitionPlanner planner) {
@@ -91,8 +92,12 @@ public record StartingPoint(
     }
     QuorumRule quorum = QuorumRule.defaultFor(state.configuration());
     List<Step> steps = List.of(new Step("the cluster settles", events, List.of()));
-    List<Expectation> invariants = SignerConfig.in(state.configuration()).stream().<Expectation>map(signer -> new Expectation.NeverSignedTwice(signer.resource())).toList();
-Scenario scenario = new Scenario(name, "", state, quorum, time, invariants, steps, Scenario.Origin.NONE);
+    List<Expectation> invariants =
+        SignerConfig.in(state.configuration()).stream()
+            .<Expectation>map(signer -> new Expectation.NeverSignedTwice(signer.resource()))
+            .toList();
+    Scenario scenario =
+        new Scenario(name, "", state, quorum, time, invariants, steps, Scenario.Origin.NONE);
     return new StartingPoint(scenario, assumptions, List.of(), Map.of());
   }
 

@@ -176,8 +176,22 @@ final class ScenarioTimeline {
         }
       }
     }
-    for (WaitPeriod wait : WaitPeriod.allIn(step)) { found.add(new Occurrence(period, millis(wait.from()), millis(wait.to()), Timeline.OccurrenceKind.ACTION, wait.handover().node(), wait.handover().resource(), wait.text(), wait.reason(start), false, false, null)); }
-found.sort(Comparator.comparingLong(Occurrence::from));
+    for (WaitPeriod wait : WaitPeriod.allIn(step)) {
+      found.add(
+          new Occurrence(
+              period,
+              millis(wait.from()),
+              millis(wait.to()),
+              Timeline.OccurrenceKind.ACTION,
+              wait.handover().node(),
+              wait.handover().resource(),
+              wait.text(),
+              wait.reason(start),
+              false,
+              false,
+              null));
+    }
+    found.sort(Comparator.comparingLong(Occurrence::from));
     occurrences.addAll(found);
   }
 }

@@ -68,8 +68,14 @@ public final class TextTimeline {
           .filter(this::isShown)
           .forEach(performed -> rows.add(toRow(performed, round.decision())));
     }
-    for (WaitPeriod wait : WaitPeriod.allIn(step)) { rows.add(new Row(wait.from(), wait.from(), List.of("  " + wait.text(), wait.handover().node(), wait.reason(start)))); }
-rows.sort(Comparator.comparing(Row::end).thenComparing(Row::start));
+    for (WaitPeriod wait : WaitPeriod.allIn(step)) {
+      rows.add(
+          new Row(
+              wait.from(),
+              wait.from(),
+              List.of("  " + wait.text(), wait.handover().node(), wait.reason(start))));
+    }
+    rows.sort(Comparator.comparing(Row::end).thenComparing(Row::start));
     int repetitions = 0;
     for (int i = 0; i < rows.size(); i++) {
       Row row = rows.get(i);

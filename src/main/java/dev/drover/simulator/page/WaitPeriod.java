@@ -1,15 +1,16 @@
 package dev.drover.simulator.page;
 
+import dev.drover.format.DurationFormat;
+import dev.drover.model.plan.HandoverWait;
+import dev.drover.simulator.ElapsedTimes;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.preview.HandoverPreview;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import dev.drover.format.DurationFormat;
-import dev.drover.simulator.ElapsedTimes;
-import dev.drover.simulator.preview.HandoverPreview;
-import dev.drover.model.plan.HandoverWait;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import dev.drover.simulator.StepReport;
+
 /**
  * A time in which a signer waits on a node for a block.
  *
@@ -23,7 +24,10 @@ record WaitPeriod(HandoverWait handover, Instant awaited, Instant from, Instant 
     for (StepReport.DecisionRound round : step.rounds()) {
       for (HandoverWait wait : HandoverPreview.waitsOf(round.decision())) {
         Instant awaited = wait.awaitedTime();
-        if (awaited != null && periods.stream().noneMatch(known -> isSame(known.handover, wait) && !known.to.isBefore(round.time()))) {
+        if (awaited != null
+            && periods.stream()
+                .noneMatch(
+                    known -> isSame(known.handover, wait) && !known.to.isBefore(round.time()))) {
           periods.add(new WaitPeriod(wait, awaited, round.time(), findEnd(step, round, wait)));
         }
       }
@@ -31,23 +35,35 @@ record WaitPeriod(HandoverWait handover, Instant awaited, Instant from, Instant 
     return periods;
   }
 
-  private static Instant findEnd(StepReport step, StepReport.DecisionRound first, HandoverWait wait) {
+  private static Instant findEnd(
+      StepReport step, StepReport.DecisionRound first, HandoverWait wait) {
     return step.rounds().stream()
         .filter(round -> round.time().isAfter(first.time()))
         .filter(round -> !Collections.disjoint(round.members(), first.members()))
-        .filter(round -> HandoverPreview.waitsOf(round.decision()).stream().noneMatch(other -> isSame(wait, other)))
-        .map(StepReport.DecisionRound::time).findFirst().orElse(step.endTime());
+        .filter(
+            round ->
+                HandoverPreview.waitsOf(round.decision()).stream()
+                    .noneMatch(other -> isSame(wait, other)))
+        .map(StepReport.DecisionRound::time)
+        .findFirst()
+        .orElse(step.endTime());
   }
 
   private static boolean isSame(HandoverWait one, HandoverWait other) {
-    return one.resource().equals(other.resource()) && one.node().equals(other.node()) && Objects.equals(one.awaitedTime(), other.awaitedTime());
+    return one.resource().equals(other.resource())
+        && one.node().equals(other.node())
+        && Objects.equals(one.awaitedTime(), other.awaitedTime());
   }
 
-  String text() { return handover.resource() + " waits"; }
+  String text() {
+    return handover.resource() + " waits";
+  }
 
   /** Returns the reason, with its time counted from the start of the scenario. */
   String reason(Instant start) {
-    String time = awaited.isBefore(start) ? awaited.toString() : ElapsedTimes.format(start, awaited);
-    return "the handover needs a block made after %s (margin %s)".formatted(time, DurationFormat.format(handover.margin()));
+    String time =
+        awaited.isBefore(start) ? awaited.toString() : ElapsedTimes.format(start, awaited);
+    return "the handover needs a block made after %s (margin %s)"
+        .formatted(time, DurationFormat.format(handover.margin()));
   }
 }

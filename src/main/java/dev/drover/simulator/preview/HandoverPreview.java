@@ -1,17 +1,18 @@
 package dev.drover.simulator.preview;
 
+import dev.drover.controller.gate.SignerRecords;
+import dev.drover.model.config.SignerConfig;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.plan.Decision;
+import dev.drover.model.status.SignerRecord;
 import dev.drover.simulator.chain.HandoverForecast;
-import dev.drover.model.plan.HandoverWait;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import dev.drover.model.config.SignerConfig;
-import dev.drover.model.status.SignerRecord;
-import dev.drover.controller.gate.SignerRecords;
 import java.util.TreeMap;
+
 /**
  * Shows what follows a handover, for previews in which no time passes. They look past the wait even
  * if the chain is halted, because the rest of the change takes effect when it resumes.
@@ -22,22 +23,32 @@ public final class HandoverPreview {
 
   /** Returns the state as a leader would have it, in which each signer has a record. */
   public static ClusterState withRecords(ClusterState state, Instant now) {
-    return SignerConfig.in(state.configuration()).isEmpty() ? state : SignerRecords.turnedOn(state, now);
+    return SignerConfig.in(state.configuration()).isEmpty()
+        ? state
+        : SignerRecords.turnedOn(state, now);
   }
 
-  /** Returns the state in which the waits of a decision are over; the same object if it has none. */
+  /**
+   * Returns the state in which the waits of a decision are over; the same object if it has none.
+   */
   public static ClusterState afterWaits(ClusterState state, Decision decision) {
     ClusterMemory memory = state.status().memory();
     Map<String, SignerRecord> records = new TreeMap<>(memory.signerRecords());
     for (HandoverWait wait : waitsOf(decision)) {
       records.put(wait.resource(), SignerRecord.unknownBefore(0).takenOverBy(wait.node()));
     }
-    return records.equals(memory.signerRecords()) ? state : state.withMemory(memory.withSigners(records));
+    return records.equals(memory.signerRecords())
+        ? state
+        : state.withMemory(memory.withSigners(records));
   }
 
   /** Returns why waits of a decision would not end, as clauses. */
   public static List<String> findObstacles(ClusterState state, Decision decision, Instant now) {
-    return waitsOf(decision).stream().flatMap(wait -> HandoverForecast.of(wait.resource(), state, now).findObstacle(wait.node()).stream()).toList();
+    return waitsOf(decision).stream()
+        .flatMap(
+            wait ->
+                HandoverForecast.of(wait.resource(), state, now).findObstacle(wait.node()).stream())
+        .toList();
   }
 
   /** Returns the signers that wait in a decision. */

@@ -54,7 +54,9 @@ final class ScenarioEventReader {
           "check",
           "chain",
           "lags",
-          "catches-up", "wait-skipped", "fence-device-fails",
+          "catches-up",
+          "wait-skipped",
+          "fence-device-fails",
           "fence-device-hangs",
           "fence-device-repaired",
           "quorum",
@@ -82,7 +84,9 @@ final class ScenarioEventReader {
           "started-manually",
           "agent-sets",
           "check",
-          "lags", "wait-skipped", "cleaned-up",
+          "lags",
+          "wait-skipped",
+          "cleaned-up",
           "resource-options",
           "remove-constraint",
           "remove-resource");
@@ -156,7 +160,10 @@ final class ScenarioEventReader {
       case "catches-up" ->
           readNodeEvents(
               mapReader, eventName, name -> new ChainEvent.NodeLags(name, Duration.ZERO));
-      case "wait-skipped" -> List.of(new ScenarioEvent.HandoverSkipped(mapReader.name(eventName, names::checkResource))); case "ticket" -> List.of(readTicket(mapReader.requiredNode(eventName)));
+      case "wait-skipped" ->
+          List.of(
+              new ScenarioEvent.HandoverSkipped(mapReader.name(eventName, names::checkResource)));
+      case "ticket" -> List.of(readTicket(mapReader.requiredNode(eventName)));
       case "cleaned-up" -> List.of(readCleanup(mapReader, eventName));
       case "time-passes" ->
           List.of(

@@ -22,7 +22,8 @@ public sealed interface ScenarioEvent
         ScenarioEvent.QuorumChanged,
         ScenarioEvent.NetworkSplits,
         ScenarioEvent.NetworkHeals,
-        ScenarioEvent.TicketChanged, ScenarioEvent.HandoverSkipped,
+        ScenarioEvent.TicketChanged,
+        ScenarioEvent.HandoverSkipped,
         ScenarioEvent.FailuresCleanedUp {
 
   /** Describes the event in a sentence without a full stop. */
@@ -132,11 +133,14 @@ public sealed interface ScenarioEvent
   }
 
   /** An operator lets a signer begin without the block for which it waits. */
-record HandoverSkipped(String resource) implements ScenarioEvent {
-@Override public String description() { return "an operator ends the wait of " + resource; }
-}
+  record HandoverSkipped(String resource) implements ScenarioEvent {
+    @Override
+    public String description() {
+      return "an operator ends the wait of " + resource;
+    }
+  }
 
-/** A ticket is granted, revoked or put in standby. */
+  /** A ticket is granted, revoked or put in standby. */
   record TicketChanged(String ticket, boolean granted, boolean standby) implements ScenarioEvent {
     @Override
     public String description() {

@@ -1,24 +1,22 @@
 package dev.drover.daemon.rules;
 
-import dev.drover.format.yaml.ClusterFileReader;
-import dev.drover.model.status.ClusterState;
-import dev.drover.model.config.Configuration;
-import dev.drover.format.InputException;
-import java.util.List;
-import dev.drover.daemon.core.LostNodeMarker;
-import java.util.Map;
-import dev.drover.model.Role;
-import dev.drover.simulator.StepReport;
-import org.junit.jupiter.api.Test;
-import dev.drover.controller.TransitionPlanner;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static dev.drover.simulator.TestValidators.PLANNER;
 import static dev.drover.simulator.TestValidators.run;
-import static dev.drover.simulator.TestValidators.scenario;
-import dev.drover.simulator.TestValidators.Form;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
+import dev.drover.format.InputException;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.Role;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.TestValidators.Form;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /** Tests the preview of other rules for a validator with a handover. */
 class HandoverComparisonTest {
@@ -27,16 +25,23 @@ class HandoverComparisonTest {
   private static final String ADVANCING = "time-passes: 5s";
   private static final String HALTED = "chain: halts, time-passes: 1min";
 
-  private static RulesChanges compare(TransitionPlanner newRules, String events) throws InputException {
+  private static RulesChanges compare(TransitionPlanner newRules, String events)
+      throws InputException {
     StepReport step = run(PAIR, events);
-    return RulesComparison.compare(PLANNER, newRules, step.views().get(0).state(), new NodeLossRehearsal(List.of("a", "b"), List.of()), step.endTime());
+    return RulesComparison.compare(
+        PLANNER,
+        newRules,
+        step.views().get(0).state(),
+        new NodeLossRehearsal(List.of("a", "b"), List.of()),
+        step.endTime());
   }
 
   @Test
   void outcomeOfALossIncludesTheStartAfterTheWait() throws InputException {
     StepReport step = run(PAIR, ADVANCING);
     ClusterState lost = LostNodeMarker.withMemberLost(step.views().get(0).state(), "a");
-    assertThat(SettledOutcome.of(PLANNER, lost, step.endTime()).roles()).containsEntry("signer", Map.of("b", Role.STARTED));
+    assertThat(SettledOutcome.of(PLANNER, lost, step.endTime()).roles())
+        .containsEntry("signer", Map.of("b", Role.STARTED));
   }
 
   @Test
@@ -48,8 +53,12 @@ class HandoverComparisonTest {
 
   @Test
   void rulesThatMoveTheSignerAreHarmfulOnlyDuringAHalt() throws InputException {
-    Configuration moved = ClusterFileReader.read(PAIR + "  - {locate: Peer, on: b, score: INFINITY}\n", "cluster.yaml").configuration();
-    TransitionPlanner moving = (state, now) -> PLANNER.plan(new ClusterState(moved, state.status()), now);
+    Configuration moved =
+        ClusterFileReader.read(
+                PAIR + "  - {locate: Peer, on: b, score: INFINITY}\n", "cluster.yaml")
+            .configuration();
+    TransitionPlanner moving =
+        (state, now) -> PLANNER.plan(new ClusterState(moved, state.status()), now);
     RulesChanges advancing = compare(moving, ADVANCING);
     assertThat(advancing.isHarmful()).as(advancing.text()).isFalse();
     RulesChanges halted = compare(moving, HALTED);

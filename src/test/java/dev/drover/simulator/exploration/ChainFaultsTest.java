@@ -1,62 +1,78 @@
 package dev.drover.simulator.exploration;
 
-import dev.drover.simulator.scenario.ChainEvent;
-import dev.drover.format.yaml.ClusterFileReader;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import dev.drover.simulator.scenario.Expectation;
-import java.nio.file.Files;
-import java.io.IOException;
+import static dev.drover.simulator.TestValidators.PLANNER;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.drover.format.InputException;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.YamlNodes;
+import dev.drover.simulator.ScenarioSimulator;
+import dev.drover.simulator.TestValidators.Form;
+import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.scenario.ChainEvent;
+import dev.drover.simulator.scenario.Expectation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import dev.drover.simulator.reader.ScenarioReader;
-import dev.drover.simulator.ScenarioSimulator;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import dev.drover.format.yaml.YamlNodes;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import static dev.drover.simulator.TestValidators.PLANNER;
-import static dev.drover.simulator.TestValidators.run;
-import static dev.drover.simulator.TestValidators.scenario;
-import dev.drover.simulator.TestValidators.Form;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the search tries a halt and a lagging backup. */
 class ChainFaultsTest {
 
   private static StartingPoint start(int margin) throws InputException {
-    return StartingPoint.of("test", ClusterFileReader.read(Form.FOLLOWERS.file(margin, 10), "test"), ScenarioReader.DEFAULT_START_TIME, PLANNER);
+    return StartingPoint.of(
+        "test",
+        ClusterFileReader.read(Form.FOLLOWERS.file(margin, 10), "test"),
+        ScenarioReader.DEFAULT_START_TIME,
+        PLANNER);
   }
 
   private static Exploration explore(StartingPoint start) {
-    return Explorer.explore(PLANNER, start, new Explorer.Limits(1, 100, Duration.ofHours(1), 1), (faults, done, total, findings) -> {},
-        fault -> fault.name().equals("a loses power") || fault.events().get(0) instanceof ChainEvent);
+    return Explorer.explore(
+        PLANNER,
+        start,
+        new Explorer.Limits(1, 100, Duration.ofHours(1), 1),
+        (faults, done, total, findings) -> {},
+        fault ->
+            fault.name().equals("a loses power") || fault.events().get(0) instanceof ChainEvent);
   }
 
   @Test
   void tableShowsAHaltAndALagAloneAndWithATakeover() throws InputException {
     StartingPoint start = start(5);
-    assertThat(start.scenario().permanentExpectations()).containsExactly(new Expectation.NeverSignedTwice("signer"));
+    assertThat(start.scenario().permanentExpectations())
+        .containsExactly(new Expectation.NeverSignedTwice("signer"));
     Exploration result = explore(start);
-    Map<String, Effect> effects = result.table().rows().stream().collect(Collectors.toMap(FaultTable.Row::title, row -> row.effects().get(0)));
+    Map<String, Effect> effects =
+        result.table().rows().stream()
+            .collect(Collectors.toMap(FaultTable.Row::title, row -> row.effects().get(0)));
     assertThat(result.findings()).isEmpty();
     assertThat(effects.get("the chain halts").kind()).isEqualTo(Effect.Kind.UNAFFECTED);
     assertThat(effects.get("b lags 20s behind the chain").kind()).isEqualTo(Effect.Kind.UNAFFECTED);
-    assertThat(effects.get("a loses power, the chain halts").reason()).startsWith("the chain is halted");
-    assertThat(effects.get("a loses power, b lags 20s behind the chain").downtime()).isEqualTo(effects.get("a loses power").downtime().plusSeconds(20));
+    assertThat(effects.get("a loses power, the chain halts").reason())
+        .startsWith("the chain is halted");
+    assertThat(effects.get("a loses power, b lags 20s behind the chain").downtime())
+        .isEqualTo(effects.get("a loses power").downtime().plusSeconds(20));
   }
 
   @Test
-  void withoutTheHandoverASavedScenarioSignsTwice(@TempDir Path folder) throws IOException, InputException {
-    StartingPoint start = start(0).withInvariants(List.of(new Expectation.NeverSignedTwice("signer")));
+  void withoutTheHandoverASavedScenarioSignsTwice(@TempDir Path folder)
+      throws IOException, InputException {
+    StartingPoint start =
+        start(0).withInvariants(List.of(new Expectation.NeverSignedTwice("signer")));
     Files.writeString(folder.resolve("cluster.yaml"), Form.FOLLOWERS.file(0, 10));
-    String saved = ScenarioWriter.forCluster(start.scenario(), true).withClusterFile("cluster.yaml")
-        .withInvariants(List.of(YamlNodes.texts(Map.of("never-signed-twice", "signer"))))
-        .write("found", explore(start).findings().get(0));
+    String saved =
+        ScenarioWriter.forCluster(start.scenario(), true)
+            .withClusterFile("cluster.yaml")
+            .withInvariants(List.of(YamlNodes.texts(Map.of("never-signed-twice", "signer"))))
+            .write("found", explore(start).findings().get(0));
     assertThat(saved).contains("chain: halts", "signer voted on both a and b");
-    assertThat(ScenarioSimulator.run(PLANNER, ScenarioReader.read(saved, "found.yaml", folder))).anyMatch(step -> !step.holds());
+    assertThat(ScenarioSimulator.run(PLANNER, ScenarioReader.read(saved, "found.yaml", folder)))
+        .anyMatch(step -> !step.holds());
   }
 }

@@ -1,9 +1,9 @@
 package dev.drover.scheduler.explanation.reason;
 
 import dev.drover.model.plan.HandoverWait;
-import java.time.Instant;
 import dev.drover.scheduler.explanation.reason.Reason.CheckFailed;
 import dev.drover.scheduler.explanation.reason.Reason.RestartedByCheck;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
@@ -39,16 +39,25 @@ final class CheckWording {
   }
 
   String of(Reason.AwaitsBlock reason) {
-HandoverWait wait = reason.handover();
-String subject = reason.isOwn() ? "its handover" : "the handover of " + wait.resource();
-Instant awaited = wait.awaitedTime();
-if (awaited == null) { return "%s to %s waits until it has ended elsewhere, and then for a new block".formatted(subject, wait.node()); }
-Instant newest = wait.blockTime();
-String present = newest == null ? "no valid block time reported" : "newest: " + Wording.date(newest.toEpochMilli());
-return Wording.note("%s waits until %s has a block made after %s".formatted(subject, wait.node(), Wording.date(awaited.toEpochMilli())), wording.is(Wording.Length.SHORTER) ? "" : present);
-}
+    HandoverWait wait = reason.handover();
+    String subject = reason.isOwn() ? "its handover" : "the handover of " + wait.resource();
+    Instant awaited = wait.awaitedTime();
+    if (awaited == null) {
+      return "%s to %s waits until it has ended elsewhere, and then for a new block"
+          .formatted(subject, wait.node());
+    }
+    Instant newest = wait.blockTime();
+    String present =
+        newest == null
+            ? "no valid block time reported"
+            : "newest: " + Wording.date(newest.toEpochMilli());
+    return Wording.note(
+        "%s waits until %s has a block made after %s"
+            .formatted(subject, wait.node(), Wording.date(awaited.toEpochMilli())),
+        wording.is(Wording.Length.SHORTER) ? "" : present);
+  }
 
-private String checks(CheckFailed failure, String article) {
+  private String checks(CheckFailed failure, String article) {
     List<String> names = failure.checks().stream().map(name -> "`" + name + "`").toList();
     return (names.size() == 1 ? "%s check %s" : "one of %s checks %s")
         .formatted(article, wording.list(names));

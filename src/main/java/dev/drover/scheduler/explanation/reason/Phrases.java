@@ -125,6 +125,8 @@ final class Phrases {
       case UNFENCED -> "%s is unfenced again";
       case LEFT_RUNNING -> "it was left running on %s, which has not returned";
       case REFUSED_BY_GATE -> "the safety gate refuses to start it, because it may be active on %s";
+      case HANDOVER_REFUSED ->
+          "the safety gate refuses to start it until its handover to %s is complete";
       case MULTIPLY_ACTIVE -> "it is active on %s, and may run only once (`multiple-active`)";
       case GUEST_RECOVERY -> "that recovers its guest node %s";
       case FAILURE_INSIDE -> "%s, which runs inside it, has failed";

@@ -1,10 +1,10 @@
 package dev.drover.scheduler.explanation.reason;
 
-import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.Score;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Move;
@@ -216,6 +216,7 @@ public sealed interface Reason {
     UNFENCED,
     LEFT_RUNNING,
     REFUSED_BY_GATE,
+    HANDOVER_REFUSED,
     MULTIPLY_ACTIVE,
     GUEST_RECOVERY,
     FAILURE_INSIDE,
@@ -423,15 +424,18 @@ public sealed interface Reason {
   }
 
   /**
- * A signer waits for its handover.
- *
- * @param isOwn whether the signer is the resource that is being explained
- */
-record AwaitsBlock(HandoverWait handover, boolean isOwn) implements Reason {
-@Override public String clause(Wording wording) { return wording.checks().of(this); }
-}
+   * A signer waits for its handover.
+   *
+   * @param isOwn whether the signer is the resource that is being explained
+   */
+  record AwaitsBlock(HandoverWait handover, boolean isOwn) implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.checks().of(this);
+    }
+  }
 
-/** A reason that ends at a colocation, and the user's rule that has placed its other resource. */
+  /** A reason that ends at a colocation, and the user's rule that has placed its other resource. */
   record RelatedRule(Reason reason, String other, String rule) implements Derived {
     @Override
     public String clause(Wording wording) {
