@@ -77,9 +77,10 @@ write_chain_units() {
 
 write_cluster_file() {
   sed -e "s/genesis-time: .*/genesis-time: $GENESIS/" -e "s/slot-length: .*/slot-length: ${SLOT}s/" \
+    -e '/^options:/a\  x-suppress-handover-margin-too-short: An epoch of this chain has only eight slots.' \
     -e "s/advances-within: .*/advances-within: $((10 * SLOT))s/" \
     -e "s/x-drover-handover-margin: .*/x-drover-handover-margin: ${MARGIN}s/" "$SHIPPED/cluster.yaml" >"$CONFIGURATION"
-  [ -n "$HANDOVER" ] || sed -i '/x-drover-handover-margin:/d' "$CONFIGURATION"
+  [ -n "$HANDOVER" ] || sed -i '/handover-margin/d' "$CONFIGURATION"
 }
 
 set_up() {
