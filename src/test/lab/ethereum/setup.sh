@@ -43,7 +43,7 @@ start_chain() {
   set_lag pcmk1 0
   set_lag pcmk2 0
   # The other validators must be ready in the first epoch: after eight empty slots, the chain stalls for good.
-  GENESIS=$(($(date +%s) + 60))
+  GENESIS=$(($(date +%s) + 120))
   "$LAB/ethereum/proxy" "$CHAIN" "$POWER_ADDRESS" pcmk1 pcmk2 2>"$CHAIN/proxy.log" &
   start_beacon_node 1 --startValidators "$OUR_KEYS..$((KEYS - 1))" --beaconNodes "http://$POWER_ADDRESS:9500"
   start_beacon_node 2
@@ -83,8 +83,12 @@ write_cluster_file() {
   [ -n "$HANDOVER" ] || sed -i '/handover-margin/d' "$CONFIGURATION"
 }
 
+has_joined() { grep -q "^$1: joined" "$LAB_RUN"/nodes/*/disk/upper/var/log/drover.log; }
+
 set_up() {
   local node
+  # Only the client's network is needed here, and its attempts to connect would cost as much as a beacon node.
+  kill -STOP "$(<"$LAB_RUN/client")"
   mount_programs
   start_chain
   stack prepare
@@ -96,8 +100,7 @@ set_up() {
   done
   write_cluster_file
   all_on
-  for node in $(node_names); do await in_node "$node" grep -qE ' (leads|follows)' /var/log/drover.log; done
   await test -s "$SIGNATURES"
-  await pair status
+  for node in $(node_names); do await has_joined "$node"; done
   pair config apply "$CONFIGURATION"
 }
