@@ -115,6 +115,7 @@ class VerificationTest {
   @ValueSource(
       strings = {
         "validator-pair",
+        "ethereum-validator",
         "postgresql",
         "postgresql-pair",
         "redis",
