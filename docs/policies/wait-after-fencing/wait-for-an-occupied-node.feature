@@ -13,6 +13,8 @@ Feature: A signer that waits keeps its claim to the node of its follower
         - {colocate: follower, with: signer, score: -INFINITY}
       """
     When node "ash" loses power
-    And 5 minutes pass
+    And 1 minute passes
+    Then "follower" runs on "elm"
+    When 4 minutes pass
     Then "signer" was started on "elm" at least 2 minutes after node "ash" was fenced
     And "signer" was started within 123 seconds after node "ash" was fenced

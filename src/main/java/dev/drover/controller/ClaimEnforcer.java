@@ -295,7 +295,10 @@ public final class ClaimEnforcer {
    */
   private void addObstacles(HandoverWait wait) {
     SignerRecord record = current.state().status().memory().signerRecords().get(wait.resource());
-    for (String holder : Objects.requireNonNull(record).holdersBesides(wait.node())) {
+    if (record == null) {
+      return; // the handover was turned off during the transition
+    }
+    for (String holder : record.holdersBesides(wait.node())) {
       current
           .state()
           .status()

@@ -49,15 +49,22 @@ public class ControllerFixture implements ActionDispatcher {
   public final ClusterController controller;
   ClusterState replicatedState;
 
+  /** The time at which results arrive. */
+  Instant now = NOW;
+
   public ControllerFixture(String cluster) throws Exception {
     this(ClusterFiles.read(Path.of(cluster)), new LeaderToken(1, 1, 0));
   }
 
   public ControllerFixture(ClusterState state, LeaderToken token) {
+    this(state, token, SCHEDULER);
+  }
+
+  ControllerFixture(ClusterState state, LeaderToken token, Scheduler scheduler) {
     replicatedState = state;
     controller =
         new ClusterController(
-            SCHEDULER::decideWithAgentCalls, this, TransitionListener.NONE, token, state);
+            scheduler::decideWithAgentCalls, this, TransitionListener.NONE, token, state);
   }
 
   @Override
@@ -138,7 +145,7 @@ public class ControllerFixture implements ActionDispatcher {
   /** Reports the result of an operation. */
   void sendResult(boolean isMonitorChange, OperationAssignment assignment, OperationResult result) {
     OperationReport operationReport = nextReport(isMonitorChange, assignment, result);
-    controller.resultReceived(operationReport, NOW);
+    controller.resultReceived(operationReport, now);
   }
 
   /** Creates the node's next report of a result. */

@@ -34,6 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests each built-in check with a mistake that it reports, and a similar cluster that it accepts.
  */
 class BuiltInChecksTest {
+  private static final String WEB_SIGNS = ofWeb("x-drover-handover-margin: 5s");
+  private static final String DB_SIGNS =
+      "promotable: true => promotable: true, x-drover-handover-margin: 5s";
   private static final String NO_FENCING = "option: fencing-enabled: false";
   private static final String NO_FAILOVER = "pair-never-fails-over";
   private static final String MARK_WEB =
@@ -389,6 +392,41 @@ class BuiltInChecksTest {
                   NO_EXPIRY,
                   "resource: {clone: node-checks, of: {primitive: p, agent: \"lsb:p\", operations: {monitor: 5s}}}")
               .butNot(NO_EXPIRY, NODE_CHECK),
+          reports("handover-margin-invalid", "web", ofWeb("x-drover-handover-margin: 0s"))
+              .butNot(WEB_SIGNS),
+          reports("handover-without-follower", "web", WEB_SIGNS, checkOfWeb("block-time: icon"))
+              .unless(checkOfDb("block-time: icon")),
+          reports(
+                  "handover-without-follower",
+                  "db",
+                  DB_SIGNS,
+                  checkOfDb("block-time: icon, role: Promoted"))
+              .butNot(DB_SIGNS, checkOfDb("block-time: icon")),
+          reports(
+                  "handover-without-follower",
+                  "ip",
+                  "192.0.2.1} => 192.0.2.1}, options: {x-drover-handover-margin: 5s}",
+                  checkOfWeb("block-time: icon"))
+              .unless(checkOfDb("block-time: icon")),
+          reports(
+                  "handover-in-clone",
+                  "db",
+                  DB_SIGNS,
+                  "promotable: true => promotable: true, promoted-max: 2")
+              .butNot(DB_SIGNS),
+          reports(
+                  "handover-attribute-shared",
+                  "db",
+                  DB_SIGNS,
+                  checkOfDb("block-time: icon"),
+                  checkOfWeb("block-time: cometbft"))
+              .unless("cometbft => cometbft, attribute: other"),
+          reports(
+                  "handover-margin-too-short",
+                  "web",
+                  WEB_SIGNS,
+                  checkOfDb("block-time: ethereum, genesis-time: 1606824023, slot-length: 12s"))
+              .unless("margin: 5s => margin: 396s"),
           reports("check-never-runs", "web", checkOfWeb("role: Promoted"))
               .butNot(checkOfWeb("role: Unpromoted")),
           reports(

@@ -104,6 +104,11 @@ public final class SignerRecords {
     for (NodeState node : state.status().nodes()) {
       record = record.withBlockTime(node.name(), findBlockTime(record, signer, node, reports));
     }
+    for (String name : record.ends().keySet()) {
+      if (isRemoved(name, state)) {
+        record = record.withoutNode(name);
+      }
+    }
     // A signer that has kept running beside a foreign copy passes the handover without a restart.
     String owner = record.owner();
     return owner != null
@@ -111,6 +116,11 @@ public final class SignerRecords {
             && record.hasNewBlock(owner, signer.marginMs())
         ? record.takenOverBy(owner)
         : record;
+  }
+
+  private static boolean isRemoved(String name, ClusterState state) {
+    return state.configuration().findNode(name).isEmpty()
+        && state.status().findNode(name).filter(NodeState::belongsToCluster).isEmpty();
   }
 
   private static @Nullable Presence findPresence(
@@ -122,7 +132,11 @@ public final class SignerRecords {
     if (claims.stream().anyMatch(claim -> claim.isPromoted() || claim.evidence().isObserved())) {
       return Presence.CLAIMED;
     }
-    if (!claims.isEmpty() || mayBePromotedByHand(signer, name, state)) {
+    if (claims.stream().anyMatch(claim -> claim.evidence().isManual())
+        || mayBePromotedByHand(signer, name, state)) {
+      return earlier == Presence.CLAIMED ? earlier : Presence.UNOBSERVED;
+    }
+    if (!claims.isEmpty()) {
       return earlier == null ? Presence.SUSPECTED : earlier;
     }
     return earlier == Presence.UNACCOUNTED && !isAccounted(name, state) ? earlier : null;

@@ -5,9 +5,11 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SignerConfig;
+import dev.drover.model.fact.AwaitsHandover;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.NodeState;
+import dev.drover.rules.source.StoredRules;
 import java.time.Instant;
 import java.util.List;
 
@@ -35,6 +37,23 @@ public final class HandoverProblems extends ProblemSearch {
                     member,
                     text.formatted(member, ClusterObservation.join(signers)),
                     ShellCommand.onNode(member, "drover --version")))
+        .toList();
+  }
+
+  /** Returns a problem for each signer, if the stored rules are a copy from before the handover. */
+  public static List<ClusterProblem> findMissingRules(
+      Configuration configuration, StoredRules rules) {
+    String fact = AwaitsHandover.class.getSimpleName();
+    if (rules.isBuiltIn()
+        || rules.isPolicy()
+        || rules.entries().values().stream().anyMatch(file -> file.contains(fact))) {
+      return List.of();
+    }
+    String text =
+        "The cluster's copy of the rules lacks the handover. The safety gate still enforces it, but %s may then stay down after a move.";
+    return SignerConfig.in(configuration).stream()
+        .map(SignerConfig::resource)
+        .map(name -> ClusterProblem.warning(name, text.formatted(name), "drover policy upgrade"))
         .toList();
   }
 

@@ -1,8 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
-import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**

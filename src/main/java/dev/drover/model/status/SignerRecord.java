@@ -33,6 +33,10 @@ public record SignerRecord(
     CLAIMED,
     /** It has a claim without such evidence. A probe that finds nothing leaves no end. */
     SUSPECTED,
+    /**
+     * It has a claim because it could run there while the node is away. No probe disproves that.
+     */
+    UNOBSERVED,
     /** The node has neither reported nor been fenced since the record was created. */
     UNACCOUNTED
   }
@@ -106,6 +110,20 @@ public record SignerRecord(
         with(ends, node, latest),
         blockTimes,
         null);
+  }
+
+  /**
+   * Returns the record after a node was removed. Another machine may get its name, but not its
+   * disk.
+   */
+  public SignerRecord withoutNode(String node) {
+    return new SignerRecord(
+        Math.max(unknownUntil, ends.getOrDefault(node, 0L)),
+        node.equals(owner) ? null : owner,
+        presences,
+        with(ends, node, null),
+        with(blockTimes, node, null),
+        skippedOn);
   }
 
   /** Returns a copy with another block time of a node; null removes it. */

@@ -1,0 +1,234 @@
+package dev.drover.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.controller.gate.LostChanges;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.model.status.SignerRecord;
+import dev.drover.protocol.FencingAssignment;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.NodeReport;
+import dev.drover.rules.RuleEngine;
+import dev.drover.rules.TestRuleEngines;
+import dev.drover.scheduler.Scheduler;
+import dev.drover.state.MemoryPatch;
+import dev.drover.state.StatusDraft;
+import dev.drover.state.StatusPatch;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests which reports and ends count for a handover. The margin is 5 s, and node1 signs at first.
+ */
+class HandoverEnforcerTest {
+  private static final String START = "start peer node2";
+  private static final String MAKE_ROOM = "stop citizen node2";
+
+  private ControllerFixture fixture;
+
+  @BeforeEach
+  void startSigner() throws Exception {
+    fixture = new ControllerFixture("scenarios/handover/cluster.yaml");
+    fixture.startNodes("node1", "node2");
+    fixture.finishOperations();
+    reportAt(6, "node1", 6);
+    fixture.finishOperations();
+    assertThat(record().hasSignedLast("node1")).isTrue();
+    fixture.now = at(100);
+  }
+
+  private static Instant at(int second) {
+    return ControllerFixture.NOW.plusSeconds(second);
+  }
+
+  private SignerRecord record() {
+    return fixture.replicatedState.status().memory().signerRecords().get("peer");
+  }
+
+  private void change(Consumer<StatusDraft> edit) {
+    fixture.controller.changeStatus(edit, "", fixture.now);
+  }
+
+  private void reportAt(int second, String node, int blockSecond) {
+    fixture.now = at(second);
+    change(
+        status ->
+            status.node(node).attributes().put("block-time", "" + at(blockSecond).toEpochMilli()));
+  }
+
+  private void setStandby(String node, boolean isOn) {
+    change(status -> status.node(node).attributes().put("standby", "" + isOn));
+    fixture.finishOperations();
+  }
+
+  private void lead(ClusterState state, Scheduler scheduler) {
+    Instant now = fixture.now;
+    fixture = new ControllerFixture(state, new LeaderToken(1, 2, 0), scheduler);
+    fixture.now = now;
+    fixture.controller.start(now);
+  }
+
+  private void assertStarts(boolean isExpected) {
+    fixture.finishOperationsExcept(START);
+    assertThat(fixture.pendingOperationNames().contains(START))
+        .as("%s", fixture.events)
+        .isEqualTo(isExpected);
+  }
+
+  @Test
+  void blockMustBeLaterThanEndPlusMargin() {
+    setStandby("node1", true);
+    reportAt(200, "node2", 105);
+    assertStarts(false);
+    reportAt(200, "node2", 106);
+    assertStarts(true);
+  }
+
+  @Test
+  void endIsNotBeforeTheLastBlockOfAFencedNode() {
+    reportAt(100, "node1", 104);
+    fixture.controller.nodeLost("node1", fixture.now);
+    FencingAssignment fencing = fixture.pendingFencings.values().iterator().next();
+    fixture.controller.fencingFinished(fencing, true, "", at(101));
+    assertThat(record().endBesides("node2")).isEqualTo(at(104).toEpochMilli());
+  }
+
+  @Test
+  void futureBlockDoesNotBecomeValidAsTimePasses() {
+    reportAt(100, "node2", 160);
+    setStandby("node1", true);
+    assertThat(record().endBesides("node2")).isEqualTo(at(100).toEpochMilli());
+    reportAt(200, "node2", 160);
+    assertStarts(false);
+  }
+
+  @Test
+  void permissionSurvivesTheFollowersStopAndAnElection() {
+    setStandby("node1", true);
+    reportAt(110, "node2", 110);
+    change(status -> status.node("node2").attributes().remove("block-time"));
+    fixture.controller.pausePlanning();
+    fixture.finishOperations();
+    lead(fixture.replicatedState, ControllerFixture.SCHEDULER);
+    assertStarts(true);
+  }
+
+  @Test
+  void reportFromBeforeARestartOfTheFollowerDoesNotCount() {
+    setStandby("node1", true);
+    reportAt(110, "node2", 110);
+    assertThat(fixture.pendingOperationNames()).containsExactly(MAKE_ROOM);
+    // The node's request to remove its attribute is lost.
+    setStandby("node2", true);
+    setStandby("node2", false);
+    assertThat(record().owner()).isEqualTo("node1");
+    reportAt(120, "node2", 110);
+    assertStarts(true);
+  }
+
+  @Test
+  void permissionEndsWithARebootOfItsNode() {
+    setStandby("node1", true);
+    reportAt(110, "node2", 110);
+    fixture.pendingOperations.clear();
+    fixture.controller.nodeReported(
+        new NodeReport("node2", "node2-2", List.of(), List.of()), fixture.now);
+    assertStarts(false);
+  }
+
+  @Test
+  void probeThatFindsNothingIsNoClaim() {
+    change(status -> status.node("node2").removeHistory("peer"));
+    assertThat(fixture.pendingOperationNames()).contains("monitor peer node2");
+    fixture.finishOperations();
+    assertThat(record().hasSignedLast("node1")).isTrue();
+  }
+
+  @Test
+  void nodeThatCouldRestartTheSignerUnseenEndsItOnlyWithItsProbe() {
+    fixture.sendResult(
+        true,
+        fixture.lastAssignment("monitor peer node1"),
+        OperationResult.exited(OcfExitCode.NOT_RUNNING));
+    fixture.pendingOperations.clear();
+    fixture.controller.nodeLost("node1", fixture.now);
+    fixture.now = at(200);
+    change(status -> status.node("node1").markOnline());
+    fixture.controller.pausePlanning();
+    fixture.sendResult(
+        true,
+        fixture.lastAssignment("monitor peer node1"),
+        OperationResult.exited(OcfExitCode.NOT_RUNNING));
+    assertThat(record().endBesides("node2")).isEqualTo(at(200).toEpochMilli());
+  }
+
+  @Test
+  void afterLostChangesTheSignerEndsWhenTheLastNodeIsAccountedFor() {
+    lead(
+        LostChanges.discardOutdatedNodes(fixture.replicatedState, 1, true, Set.of()),
+        ControllerFixture.SCHEDULER);
+    assertThat(record().owner()).isNull();
+    fixture.controller.nodeReported(
+        new NodeReport("node1", "node1-2", List.of(), List.of()), at(130));
+    fixture.now = at(300);
+    lead(
+        LostChanges.discardOutdatedNodes(fixture.replicatedState, 1, false, Set.of()),
+        ControllerFixture.SCHEDULER);
+    assertThat(record().endBesides("node2")).isEqualTo(at(130).toEpochMilli());
+  }
+
+  @Test
+  void changeByAnOlderLeaderErasesTheRecord() {
+    ReportedClusterStatus status = fixture.replicatedState.status();
+    MemoryPatch unchanged =
+        new MemoryPatch(null, null, null, null, null, null, null, null, null, null);
+    StatusPatch older = new StatusPatch(true, List.of(), List.of(), null, unchanged, null);
+    assertThat(StatusPatch.between(status, status).applyTo(status).memory())
+        .isEqualTo(status.memory());
+
+    lead(
+        new ClusterState(fixture.replicatedState.configuration(), older.applyTo(status)),
+        ControllerFixture.SCHEDULER);
+    assertThat(record().hasSignedLast("node1")).isFalse();
+    assertThat(fixture.pendingOperationNames()).isEmpty();
+  }
+
+  @Test
+  void nameOfARemovedNodeHasNotSignedLast() throws Exception {
+    setStandby("node1", true);
+    StatusDraft status = new StatusDraft(fixture.replicatedState);
+    status.removeNode("node1");
+    String file =
+        Files.readString(Path.of("scenarios/handover/cluster.yaml")).replace("node1", "node3");
+    lead(
+        new ClusterState(
+            ClusterFileReader.read(file, "c.yaml").configuration(), status.toState().status()),
+        ControllerFixture.SCHEDULER);
+    assertThat(record().hasSignedLast("node1")).isFalse();
+    assertThat(record().endBesides("node1")).isEqualTo(at(100).toEpochMilli());
+  }
+
+  @Test
+  void gateRefusesWhatRulesWithoutTheHandoverPlan() {
+    RuleEngine rules =
+        TestRuleEngines.withoutRule(
+            RuleEngine.load(Path.of("rules")),
+            "A signer waits until its node holds a block that is newer than all it may have signed elsewhere");
+    lead(fixture.replicatedState, new Scheduler(rules, DefaultScheduler.optionDefaults()));
+    setStandby("node1", true);
+    assertThat(record().owner()).isEqualTo("node1");
+    assertThat(fixture.events)
+        .contains("peer on node2: start refused by the safety gate (its handover is not complete)");
+  }
+}

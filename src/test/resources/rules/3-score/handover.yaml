@@ -1,0 +1,101 @@
+"A signer may sign at once on the node that signed last":
+  fires:
+    given:
+      - HandoverState: {resource: peer, node: n1, signedLast: true}
+    concludes:
+      - MaySign: [peer, n1]
+  silent:
+    - changed: {HandoverState: {signedLast: false}}
+
+"A signer may sign on a node that holds a block made after its end on all other nodes, plus the margin":
+  fires:
+    given:
+      - Signer: [peer, Peer, STARTED, 5000]
+      - HandoverState: {resource: peer, node: n1, awaitedTimeMs: 9000, blockTimeMs: 9001}
+    concludes:
+      - MaySign: [peer, n1]
+  silent:
+    - changed: {HandoverState: {blockTimeMs: 9000}}
+    - changed: {HandoverState: {claimedElsewhere: true}}
+    - changed: {Signer: {marginMs: 0}}
+
+"A signer may sign on the node for which an operator has ended its wait":
+  fires:
+    given:
+      - HandoverState: {resource: peer, node: n1, skipped: true}
+    concludes:
+      - MaySign: [peer, n1]
+  silent:
+    - changed: {HandoverState: {skipped: false}}
+
+"A signer prefers the node that signed last":
+  fires:
+    given:
+      - Signer: [peer, Peer, STARTED, 5000]
+      - HandoverState: {resource: peer, node: n1, signedLast: true}
+    concludes:
+      - PrefersNode: [Peer, n1, 100000, its last signatures]
+  silent:
+    - changed: {HandoverState: {signedLast: false}}
+
+"A signer prefers the node on which it signs":
+  fires:
+    given:
+      - Signer: [peer, Peer, PROMOTED, 5000]
+      - Resource: peer
+      - Active: [peer, n1, PROMOTED]
+    concludes:
+      - PrefersNode: [Peer, n1, 100000, its last signatures]
+  silent:
+    - changed: {Active: {role: UNPROMOTED}}
+
+"A signer prefers the nodes on which it need not wait":
+  fires:
+    given:
+      - Signer: [peer, Peer, STARTED, 5000]
+      - MaySign: [peer, n1]
+    concludes:
+      - PrefersNode: [Peer, n1, 40000, a completed handover]
+  silent:
+    - changed: {MaySign: {resource: other}}
+
+"A signer that must wait prefers the nodes on which its follower runs":
+  fires:
+    given:
+      - Signer: [peer, Peer, STARTED, 5000]
+      - ChainFollower: [peer, citizen, citizen]
+      - Resource: citizen
+      - Active: [citizen, n1, STARTED]
+    concludes:
+      - PrefersNode: [Peer, n1, 20000, its follower]
+  silent:
+    - with: {MaySign: [peer, n1]}
+    - changed: {Signer: {outermost: citizen}}
+
+"A follower that avoids its signer does not push it to another node":
+  fires:
+    given:
+      - Signer: [peer, Peer, STARTED, 5000]
+      - ChainFollower: [peer, citizen, citizen]
+      - Resource: citizen
+      - ColocationPair: {id: c, dependent: citizen, primary: Peer, score: -INFINITY, influence: false}
+    concludes:
+      - Colocation: {id: c, dependent: citizen, primary: Peer, score: -INFINITY, pull: 0, primaryMakesWay: false}
+  silent:
+    - changed: {ColocationPair: {score: INFINITY}}
+    - changed: {ColocationPair: {primary: other}}
+
+"An instance whose handover is overdue is no readier for promotion than one whose checks have not passed":
+  fires:
+    given:
+      - Signer: [peer, Peer, PROMOTED, 5000]
+      - CurrentTime: 69
+      - HandoverState: {resource: peer, node: n1, awaitedTimeMs: 9000}
+      - MaySign: [peer, n2]
+    concludes:
+      - LimitedReadiness: [peer, n1, UNCHECKED, an overdue handover]
+  silent:
+    - changed: {CurrentTime: 68}
+    - with: {MaySign: [peer, n1]}
+    - with: {PromotionScoreOnNode: [Peer, n1, INFINITY]}
+    - changed: {HandoverState: {claimedElsewhere: true}}
