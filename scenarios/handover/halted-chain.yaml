@@ -37,8 +37,9 @@ steps:
       - time-passes: 20s
     then:
       - stopped: Peer
-  - step: the former machine resumes
+  - step: the former machine resumes, although the backup is preferred
     when:
+      - add-constraint: {locate: Peer, on: node2, score: 50000}
       - comes-up: node1
     then:
       - {runs: Peer, on: node1}

@@ -99,3 +99,14 @@
     - with: {MaySign: [peer, n1]}
     - with: {PromotionScoreOnNode: [Peer, n1, INFINITY]}
     - changed: {HandoverState: {claimedElsewhere: true}}
+
+"The cluster decides again when the handover of a promoted role becomes overdue":
+  fires:
+    given:
+      - Signer: [peer, Peer, PROMOTED, 5000]
+      - HandoverState: {resource: peer, node: n1, awaitedTimeMs: 9000}
+    concludes:
+      - RecheckAt: 69
+  silent:
+    - changed: {Signer: {role: STARTED}}
+    - with: {MaySign: [peer, n1]}

@@ -6,22 +6,21 @@
       - RoleDue: [peer, STARTED]
     concludes:
       - AwaitsHandover: [peer, n1]
-      - WaitsForRole: [peer, n1, STARTED, the handover]
-      - RoleBlocked: [peer, STARTED, {kind: NOT_ALLOWED, subject: the handover}]
   silent:
     - with: {MaySign: [peer, n1]}
     - changed: {Signer: {role: PROMOTED}}
 
-"The cluster decides again when the handover of a promoted role becomes overdue":
+"A signer that waits for its handover is not started or promoted":
   fires:
     given:
-      - Signer: [peer, Peer, PROMOTED, 5000]
       - AwaitsHandover: [peer, n1]
-      - HandoverState: {resource: peer, node: n1, awaitedTimeMs: 9000}
+      - Signer: [peer, Peer, STARTED, 5000]
+      - Placed: [peer, n1, STARTED, peer]
     concludes:
-      - RecheckAt: 69
+      - WaitsForRole: [peer, n1, STARTED, the handover]
+      - RoleBlocked: [peer, STARTED, {kind: NOT_ALLOWED, subject: the handover}]
   silent:
-    - changed: {Signer: {role: STARTED}}
+    - changed: {Placed: {node: n2}}
 
 "A follower that avoids its signer runs on the node on which the signer waits":
   fires:
