@@ -14,6 +14,17 @@ fail() {
 }
 ask_chain() { curl --fail --silent --max-time 30 "http://$POWER_ADDRESS:9500/eth/v1/$1"; }
 
+# operate ARGUMENT…: runs a command of Drover. It is repeated only if no member has responded in time.
+operate() {
+  local code
+  for _ in 1 2 3; do
+    code=0
+    pair "$@" >>"$LAB_RUN/commands.log" || code=$?
+    [ "$code" = 69 ] || break
+  done
+  return "$code"
+}
+
 # set_lag NODE BLOCKS: keeps the node's beacon node that far behind.
 set_lag() {
   echo "$2" >"$CHAIN/next-lag"
@@ -73,6 +84,9 @@ write_chain_units() {
   [ -n "$WATERMARK" ] || sed -i '/^ExecStartPre=/d' "$units/validator.service"
   mkdir "$units/validator.service.d"
   printf '%s\n' '[Service]' User=nobody StandardOutput=append:/var/log/validator.log >"$units/validator.service.d/lab.conf"
+  # On a busy machine, systemd would otherwise kill a daemon that is still starting.
+  mkdir -p "$units/drover.service.d"
+  printf '%s\n' '[Service]' TimeoutStartSec=10min WatchdogSec=3min >"$units/drover.service.d/timeouts.conf"
 }
 
 write_cluster_file() {
@@ -87,8 +101,6 @@ has_joined() { grep -q "^$1: joined" "$LAB_RUN"/nodes/*/disk/upper/var/log/drove
 
 set_up() {
   local node
-  # Only the client's network is needed here, and its attempts to connect would cost as much as a beacon node.
-  kill -STOP "$(<"$LAB_RUN/client")"
   mount_programs
   start_chain
   stack prepare
@@ -102,5 +114,5 @@ set_up() {
   all_on
   await test -s "$SIGNATURES"
   for node in $(node_names); do await has_joined "$node"; done
-  pair config apply "$CONFIGURATION"
+  operate config apply "$CONFIGURATION"
 }
