@@ -20,7 +20,7 @@ operate() {
   for _ in 1 2 3; do
     code=0
     pair "$@" >>"$LAB_RUN/commands.log" || code=$?
-    [ "$code" = 69 ] || break
+    [ "$code" = 74 ] || break
   done
   return "$code"
 }
