@@ -29,7 +29,7 @@ resources:
       members:
         - primitive: execution
           agent: systemd:execution
-          operations: &operations {start: {timeout: 5min}, stop: {timeout: 5min}, monitor: {interval: 30s, timeout: 100s}}
+          operations: &operations {start: {timeout: 5min}, stop: {timeout: 5min}, monitor: {interval: 10s, timeout: 100s}}
         - primitive: beacon
           agent: systemd:beacon
           operations: *operations
