@@ -49,10 +49,10 @@ import java.util.stream.Stream;
  * the causes that the rules about order have concluded.
  */
 final class BlockedActionExplainer {
-  private final ExplanationContext context; private final HandoverExplainer handovers;
+  private final ExplanationContext context; 
 
   BlockedActionExplainer(ExplanationContext context) {
-    this.context = context; this.handovers = new HandoverExplainer(context);
+    this.context = context; 
   }
 
   /**
@@ -133,7 +133,7 @@ final class BlockedActionExplainer {
    * Returns what keeps a primitive from a role. A lasting obstacle matters more than a handover.
    */
   Optional<StopReason> findBlocker(ResourceAssessment primitive, Role role, Set<String> explained) {
-    Optional<StopReason> handover = handovers.findWait(primitive, role);
+    Optional<StopReason> handover = context.handovers.findWait(primitive, role);
     if (handover.isEmpty()) {
       return findOtherBlocker(primitive, role, explained);
     }
@@ -157,7 +157,7 @@ final class BlockedActionExplainer {
                         context.facts.isTimed(fact)
                             || facts.conclusionsOf(fact).stream().anyMatch(context::isFromPolicy)),
             context.applyingTo(id, Frozen.class, Frozen::resource))
-        .<Object>flatMap(each -> each).filter(fact -> !handovers.isCausedByHandover(fact))
+        .<Object>flatMap(each -> each).filter(fact -> !context.handovers.isCausedByHandover(fact))
         .min(Comparator.comparing(context.facts::isTimed))
         .map(
             fact -> new StopReason(context.facts.explain(fact), context.facts.isTimed(fact), false))

@@ -156,18 +156,19 @@ final class PromotionExplainer {
     }
     StopReason missing = explainMissing(clone, new HashSet<>());
     List<String> current = findPromotedNodes(clone, context.onlineNodes);
-    boolean isDemoted =
-        clone.primitives().anyMatch(each -> context.findAction(each.id(), Task.DEMOTE).isPresent());
+    
     State state;
     if (current.isEmpty()) {
       state = missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED;
     } else {
-      state = isDemoted ? State.BEING_DEMOTED : State.HAS_TO_BE_DEMOTED;
+      state = isDemoted(clone) ? State.BEING_DEMOTED : State.HAS_TO_BE_DEMOTED;
     }
     return new Answer(name, state, List.of(current), missing.reason(), !missing.isStarting());
   }
 
-  private Reason explainWithPast(ResourceAssessment clone, Candidate chosen) {
+  private boolean isDemoted(ResourceAssessment clone) { return clone.primitives().anyMatch(each -> context.findAction(each.id(), Task.DEMOTE).isPresent()); }
+
+private Reason explainWithPast(ResourceAssessment clone, Candidate chosen) {
     return context.past.addArrival(
         explainChoice(clone, chosen),
         instance(chosen).primitives().findFirst().orElseThrow(),
@@ -354,7 +355,10 @@ final class PromotionExplainer {
       }
     }
     if (!chosen.isEmpty()) {
-      return explainBlocked(chosen.get(0), explained);
+      StopReason blocked = explainBlocked(chosen.get(0), explained);
+// A handover delays the promotion, but is not the reason for the demotion.
+boolean isHandedOver = blocked.reason().find(Reason.AwaitsBlock.class).isPresent() && isDemoted(clone) && !findPromotedNodes(clone, context.onlineNodes).isEmpty();
+return isHandedOver ? StopReason.starting(explainPlanned(clone, chosen.get(0))) : blocked;
     }
     if (promotedMax(clone) == 0) {
       return StopReason.stopped(explainLimit(clone));
