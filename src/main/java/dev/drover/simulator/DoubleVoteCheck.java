@@ -3,6 +3,7 @@ package dev.drover.simulator;
 import dev.drover.model.Role;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.SignerConfig;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.chain.Chain;
 import dev.drover.simulator.chain.ChainSource;
@@ -41,6 +42,7 @@ final class DoubleVoteCheck {
   private final String signer;
   private final Chain chain;
   private final List<String> followers;
+  private final Task signingTask;
 
   private DoubleVoteCheck(StepReport step, String signer) {
     history = step.chainHistory();
@@ -49,6 +51,24 @@ final class DoubleVoteCheck {
     Optional<ChainSource> source = ChainSource.ofSigner(signer, step.configuration());
     chain = history.chains().get(source.map(ChainSource::attribute).orElse(CheckConfig.BLOCK_TIME));
     followers = source.stream().flatMap(each -> each.followers().stream()).toList();
+    boolean isPromotable =
+        Stream.concat(
+                step.rounds().stream().map(StepReport.DecisionRound::decision),
+                step.views().stream().map(StepReport.PartitionView::decision))
+            .flatMap(decision -> decision.assessment().allResources())
+            .filter(ResourceAssessment::promotable)
+            .flatMap(ResourceAssessment::primitives)
+            .anyMatch(each -> each.baseName().equals(signer));
+    signingTask = isPromotable || hasRunUnpromoted(history, signer) ? Task.PROMOTE : Task.START;
+  }
+
+  /**
+   * A step in which no member is up has no decision that tells whether a resource is promotable.
+   */
+  private static boolean hasRunUnpromoted(ChainHistory history, String signer) {
+    return history.states().stream()
+        .map(state -> SimulatedMachines.rolesByMachine(state.runningServices(), signer))
+        .anyMatch(roles -> roles.containsValue(Role.UNPROMOTED));
   }
 
   /**
@@ -118,7 +138,7 @@ final class DoubleVoteCheck {
     for (PerformedAction attempt : history.activations()) {
       String service = attempt.service();
       String node = attempt.action().node();
-      Task signingTask = attempt.meta().containsKey("promoted-max") ? Task.PROMOTE : Task.START;
+
       if (service != null
           && node != null
           && ServiceNames.isInstanceOf(service, signer)

@@ -59,7 +59,7 @@ final class EventApplier {
     this.faults = world.faults();
     this.monitors = world.monitors();
     this.interruptions = new PendingInterruptions(world);
-    this.handovers = new SimulatedHandovers(world);
+    this.handovers = world.handovers();
     this.configuration = configuration;
   }
 

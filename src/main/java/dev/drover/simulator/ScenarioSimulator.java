@@ -201,6 +201,11 @@ public final class ScenarioSimulator {
     world.quorum().overrideVotes(votes);
   }
 
+  /** Saves time: while a signer waits, earlier blocks than the awaited one cause no decision. */
+  public void decideOnlyAtAwaitedBlocks() {
+    world.handovers().decideOnlyAtAwaitedBlocks();
+  }
+
   /** Sets what learns of each action that starts from now on. */
   public void observeActions(ActionObserver observer) {
     eventApplier.observeActions(observer);

@@ -94,14 +94,18 @@ class HandoverSimulationTest {
         .contains("the handover of signer waits until b has a block");
   }
 
-  @ParameterizedTest @EnumSource
-void handoverIsNotGivenAsTheReasonForLeaving(Form form) throws InputException {
-Scenario scenario = scenario(form.file(5, 2), "standby: a");
-String timeline = TextTimeline.of(scenario, ScenarioSimulator.run(PLANNER, scenario));
-assertThat(timeline.lines()).filteredOn(line -> line.contains("stop signer") || line.contains("demote signer")).isNotEmpty().noneMatch(line -> line.contains("handover"));
-}
+  @ParameterizedTest
+  @EnumSource
+  void handoverIsNotGivenAsTheReasonForLeaving(Form form) throws InputException {
+    Scenario scenario = scenario(form.file(5, 2), "standby: a");
+    String timeline = TextTimeline.of(scenario, ScenarioSimulator.run(PLANNER, scenario));
+    assertThat(timeline.lines())
+        .filteredOn(line -> line.contains("stop signer") || line.contains("demote signer"))
+        .isNotEmpty()
+        .noneMatch(line -> line.contains("handover"));
+  }
 
-@Test
+  @Test
   void timelineShowsEachWaitOnce() throws InputException {
     Scenario scenario = scenario(PAIR, "loses-power: a");
     String timeline = TextTimeline.of(scenario, ScenarioSimulator.run(PLANNER, scenario));

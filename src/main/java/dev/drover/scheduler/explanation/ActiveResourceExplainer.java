@@ -1,6 +1,5 @@
 package dev.drover.scheduler.explanation;
 
-import java.util.HashSet;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Cause;
 import dev.drover.model.fact.Interrupted;
@@ -38,6 +37,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import dev.drover.scheduler.explanation.reason.Reason.Via;
 import dev.drover.scheduler.explanation.reason.Remedy;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,10 +90,10 @@ final class ActiveResourceExplainer {
               context.placements.explainWithPast(primitive, next.orElseThrow()));
     }
     if (next.isPresent() && stop.isPresent() && awaitsHandover(primitive)) {
-// The handover delays the start, but is not the reason for the stop.
-return explainRestartOrMove(primitive, next.get());
-}
-if (next.isEmpty() || start.isEmpty()) {
+      // The handover delays the start, but is not the reason for the stop.
+      return explainRestartOrMove(primitive, next.get());
+    }
+    if (next.isEmpty() || start.isEmpty()) {
       return stop.filter(action -> context.deadlocks.find(action).isEmpty()).isPresent()
           ? explainStop(primitive, stop.get())
           : explainImpossibleStop(primitive, next);
@@ -110,18 +110,26 @@ if (next.isEmpty() || start.isEmpty()) {
       Reason reason = context.fencing.explain(fenced, false);
       return new Answer(id, state, List.of(List.of(fenced.name()), target), reason, false);
     }
-    return explainRestartOrMove(primitive, next.get()); }
+    return explainRestartOrMove(primitive, next.get());
+  }
 
-private boolean awaitsHandover(ResourceAssessment primitive) {
-return !context.decision.executionPolicy().timedWaits().handovers().isEmpty() && context.blocked.findBlocker(primitive, Role.STARTED, new HashSet<>()).flatMap(blocker -> blocker.reason().find(Reason.AwaitsBlock.class)).isPresent();
-}
+  private boolean awaitsHandover(ResourceAssessment primitive) {
+    return !context.decision.executionPolicy().timedWaits().handovers().isEmpty()
+        && context
+            .blocked
+            .findBlocker(primitive, Role.STARTED, new HashSet<>())
+            .flatMap(blocker -> blocker.reason().find(Reason.AwaitsBlock.class))
+            .isPresent();
+  }
 
-private Answer explainRestartOrMove(ResourceAssessment primitive, String next) {
-List<List<String>> nodes = List.of(primitive.activeOn(), List.of(next));
-return primitive.activeOn().contains(next)
-? new Answer(primitive.id(), State.RESTARTS, nodes, explainRestart(primitive, Role.STARTED), false)
-: new Answer(primitive.id(), State.MOVES, nodes, context.placements.explain(primitive, next), false);
-}
+  private Answer explainRestartOrMove(ResourceAssessment primitive, String next) {
+    List<List<String>> nodes = List.of(primitive.activeOn(), List.of(next));
+    return primitive.activeOn().contains(next)
+        ? new Answer(
+            primitive.id(), State.RESTARTS, nodes, explainRestart(primitive, Role.STARTED), false)
+        : new Answer(
+            primitive.id(), State.MOVES, nodes, context.placements.explain(primitive, next), false);
+  }
 
   private Answer explainStop(ResourceAssessment primitive, Action stop) {
     List<String> fenced =

@@ -49,10 +49,10 @@ import java.util.stream.Stream;
  * the causes that the rules about order have concluded.
  */
 final class BlockedActionExplainer {
-  private final ExplanationContext context; 
+  private final ExplanationContext context;
 
   BlockedActionExplainer(ExplanationContext context) {
-    this.context = context; 
+    this.context = context;
   }
 
   /**
@@ -157,7 +157,8 @@ final class BlockedActionExplainer {
                         context.facts.isTimed(fact)
                             || facts.conclusionsOf(fact).stream().anyMatch(context::isFromPolicy)),
             context.applyingTo(id, Frozen.class, Frozen::resource))
-        .<Object>flatMap(each -> each).filter(fact -> !context.handovers.isCausedByHandover(fact))
+        .<Object>flatMap(each -> each)
+        .filter(fact -> !context.handovers.isCausedByHandover(fact))
         .min(Comparator.comparing(context.facts::isTimed))
         .map(
             fact -> new StopReason(context.facts.explain(fact), context.facts.isTimed(fact), false))

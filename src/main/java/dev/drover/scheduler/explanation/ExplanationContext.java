@@ -73,7 +73,8 @@ final class ExplanationContext {
   final BlockedActionExplainer blocked = new BlockedActionExplainer(this);
   final StoppedResourceExplainer stopped = new StoppedResourceExplainer(this);
   final ActiveResourceExplainer active = new ActiveResourceExplainer(this);
-  final CheckFailureFinder checks = new CheckFailureFinder(this); final HandoverExplainer handovers = new HandoverExplainer(this);
+  final CheckFailureFinder checks = new CheckFailureFinder(this);
+  final HandoverExplainer handovers = new HandoverExplainer(this);
   final RelatedRuleFinder relatedRules = new RelatedRuleFinder(this);
   final DeadlockFinder deadlocks;
 

@@ -1,12 +1,11 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.Role;
+import dev.drover.model.fact.AwaitsHandover;
+import dev.drover.model.fact.RoleBlocked;
 import dev.drover.model.fact.Signer;
 import dev.drover.model.fact.StartNotAllowed;
 import dev.drover.model.fact.WaitsForRole;
-import dev.drover.model.Role;
-import dev.drover.model.fact.AwaitsHandover;
-import dev.drover.model.fact.Cause;
-import dev.drover.model.fact.RoleBlocked;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
@@ -14,8 +13,6 @@ import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Remedy;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,16 +42,27 @@ final class HandoverExplainer {
 
   /** Whether a primitive waits as well, so that the signer's follower can keep its node. */
   private boolean startsWith(ResourceAssessment primitive, HandoverWait wait) {
-return Stream.concat(context.applyingTo(primitive.id(), StartNotAllowed.class, StartNotAllowed::resource), context.factsAbout(primitive.id(), RoleBlocked.class, RoleBlocked::resource)).flatMap(this::findSignersBehind).anyMatch(wait.resource()::equals);
-}
+    return Stream.concat(
+            context.applyingTo(primitive.id(), StartNotAllowed.class, StartNotAllowed::resource),
+            context.factsAbout(primitive.id(), RoleBlocked.class, RoleBlocked::resource))
+        .flatMap(this::findSignersBehind)
+        .anyMatch(wait.resource()::equals);
+  }
 
-/** Whether a fact withholds a role only for as long as a signer waits. */
-boolean isCausedByHandover(Object hold) { return findSignersBehind(hold).findAny().isPresent(); }
+  /** Whether a fact withholds a role only for as long as a signer waits. */
+  boolean isCausedByHandover(Object hold) {
+    return findSignersBehind(hold).findAny().isPresent();
+  }
 
-private Stream<String> findSignersBehind(Object hold) {
-return Stream.concat(context.conclusions.sources(hold, AwaitsHandover.class).map(AwaitsHandover::resource),
-context.conclusions.sources(hold, WaitsForRole.class).flatMap(wait -> context.conclusions.sources(wait, Signer.class)).map(Signer::resource));
-}
+  private Stream<String> findSignersBehind(Object hold) {
+    return Stream.concat(
+        context.conclusions.sources(hold, AwaitsHandover.class).map(AwaitsHandover::resource),
+        context
+            .conclusions
+            .sources(hold, WaitsForRole.class)
+            .flatMap(wait -> context.conclusions.sources(wait, Signer.class))
+            .map(Signer::resource));
+  }
 
   private StopReason explain(ResourceAssessment primitive, HandoverWait wait) {
     Reason reason =

@@ -156,7 +156,7 @@ final class PromotionExplainer {
     }
     StopReason missing = explainMissing(clone, new HashSet<>());
     List<String> current = findPromotedNodes(clone, context.onlineNodes);
-    
+
     State state;
     if (current.isEmpty()) {
       state = missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED;
@@ -166,9 +166,13 @@ final class PromotionExplainer {
     return new Answer(name, state, List.of(current), missing.reason(), !missing.isStarting());
   }
 
-  private boolean isDemoted(ResourceAssessment clone) { return clone.primitives().anyMatch(each -> context.findAction(each.id(), Task.DEMOTE).isPresent()); }
+  private boolean isDemoted(ResourceAssessment clone) {
+    return clone
+        .primitives()
+        .anyMatch(each -> context.findAction(each.id(), Task.DEMOTE).isPresent());
+  }
 
-private Reason explainWithPast(ResourceAssessment clone, Candidate chosen) {
+  private Reason explainWithPast(ResourceAssessment clone, Candidate chosen) {
     return context.past.addArrival(
         explainChoice(clone, chosen),
         instance(chosen).primitives().findFirst().orElseThrow(),
@@ -356,9 +360,12 @@ private Reason explainWithPast(ResourceAssessment clone, Candidate chosen) {
     }
     if (!chosen.isEmpty()) {
       StopReason blocked = explainBlocked(chosen.get(0), explained);
-// A handover delays the promotion, but is not the reason for the demotion.
-boolean isHandedOver = blocked.reason().find(Reason.AwaitsBlock.class).isPresent() && isDemoted(clone) && !findPromotedNodes(clone, context.onlineNodes).isEmpty();
-return isHandedOver ? StopReason.starting(explainPlanned(clone, chosen.get(0))) : blocked;
+      // A handover delays the promotion, but is not the reason for the demotion.
+      boolean isHandedOver =
+          blocked.reason().find(Reason.AwaitsBlock.class).isPresent()
+              && isDemoted(clone)
+              && !findPromotedNodes(clone, context.onlineNodes).isEmpty();
+      return isHandedOver ? StopReason.starting(explainPlanned(clone, chosen.get(0))) : blocked;
     }
     if (promotedMax(clone) == 0) {
       return StopReason.stopped(explainLimit(clone));

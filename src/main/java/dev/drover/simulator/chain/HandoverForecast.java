@@ -1,6 +1,5 @@
 package dev.drover.simulator.chain;
 
-import dev.drover.format.DurationFormat;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;

@@ -9,6 +9,7 @@ import dev.drover.executor.check.ResourceChecks;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.simulator.cluster.SimulatedMonitors.DueMonitor;
@@ -128,8 +129,26 @@ final class SimulatedChecks implements CheckHost, TaskTimer {
   public void publish(String attribute, String value, Runnable then) {
     published.add(attribute);
     confirmed.put(attribute, value);
-    world.membership().setAttribute(monitor.node(), attribute, value);
+    if (needsDecision(attribute, value)) {
+      world.membership().setAttribute(monitor.node(), attribute, value);
+    } else {
+      monitor
+          .partition()
+          .controller()
+          .changeStatusWithoutPlanning(
+              status -> status.node(monitor.node()).attributes().put(attribute, value),
+              world.machines().clock());
+    }
     then.run();
+  }
+
+  private boolean needsDecision(String attribute, String value) {
+    boolean isBlockTime =
+        !value.isEmpty()
+            && CheckConfig.in(options).stream()
+                .anyMatch(check -> check.readsBlockTime() && attribute.equals(check.attribute()));
+    return !isBlockTime
+        || world.handovers().needsDecision(Instant.ofEpochMilli(ValueParser.parseLong(value, 0)));
   }
 
   @Override

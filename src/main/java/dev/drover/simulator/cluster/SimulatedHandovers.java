@@ -23,8 +23,9 @@ public final class SimulatedHandovers {
   private record AwaitedBlock(Partition partition, String signer, String node, Instant after) {}
 
   private final SimulatedWorld world;
+  private boolean decidesAtEachBlock = true;
 
-  public SimulatedHandovers(SimulatedWorld world) {
+  SimulatedHandovers(SimulatedWorld world) {
     this.world = world;
   }
 
@@ -39,6 +40,19 @@ public final class SimulatedHandovers {
     }
     findAwaitedBlocks()
         .forEach(block -> forecast(block).findObstacle(block.node).ifPresent(world.log()::addNote));
+  }
+
+  /** Omits the decisions about blocks that end no wait, of which a long margin has hundreds. */
+  public void decideOnlyAtAwaitedBlocks() {
+    decidesAtEachBlock = false;
+  }
+
+  /** Whether the report of a block must cause a decision. */
+  boolean needsDecision(Instant block) {
+    List<AwaitedBlock> awaited = findAwaitedBlocks();
+    return decidesAtEachBlock
+        || awaited.isEmpty()
+        || awaited.stream().anyMatch(each -> block.isAfter(each.after));
   }
 
   /** Returns whether a wait has ended. */

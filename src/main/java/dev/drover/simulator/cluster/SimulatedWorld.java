@@ -40,6 +40,7 @@ public final class SimulatedWorld {
   private final SimulatedMembership membership;
   private final SimulatedMonitors monitors;
   private final SimulatedCheckRunner checks = new SimulatedCheckRunner(this);
+  private final SimulatedHandovers handovers = new SimulatedHandovers(this);
   private final SimulatedPair pair;
   private Duration minimumRecheckInterval = Duration.ZERO;
   private final List<ChainEvent> chainEvents = new ArrayList<>();
@@ -218,6 +219,10 @@ public final class SimulatedWorld {
   /** Returns all that has happened to the chains, in order. */
   public List<ChainEvent> chainEvents() {
     return List.copyOf(chainEvents);
+  }
+
+  public SimulatedHandovers handovers() {
+    return handovers;
   }
 
   public SimulatedPair pair() {

@@ -84,6 +84,7 @@ public final class FaultRehearsal {
   public RehearsalResult run(List<ScenarioEvent> events, Collection<String> lostNodes) {
     ScenarioSimulator simulator = new ScenarioSimulator(planner, start);
     simulator.overrideVotes(votes);
+    simulator.decideOnlyAtAwaitedBlocks();
     List<StepReport> steps = new ArrayList<>();
     steps.add(simulator.runUnchecked(new Step(null, events, List.of())));
     while (steps.size() <= MAX_WAITS) {
