@@ -2,7 +2,7 @@
 #
 # Two machines run one validator. The peer signs on the active machine, and a citizen node follows the chain on the
 # other one. Two peers that sign at the same time do more harm than none, so Peer must never run twice.
-# Health checks read the block height of both. Apply this file together with the policy in this directory.
+# Health checks read the block height of both. Apply the policy in this directory first, and then this file.
 cluster: validator
 
 options:
@@ -38,7 +38,7 @@ resources:
         # More than the blocks of 15 s, because the nodes publish their heights at different times.
         options: {x-max-lag: 30, x-drover-refuse-foreign-starts: true}
         checks:
-          height: &height
+          height:
             http: http://127.0.0.1:8545
             post: '{"jsonrpc": "2.0", "id": 1, "method": "eth_blockNumber", "params": []}'
             value: /result
@@ -46,6 +46,8 @@ resources:
             advances-within: 30s
             interval: 5s
             startup: 1min
+            # A peer that stays so many blocks behind the citizen gives way. The citizen has no limit, so that it can catch up.
+            max-behind: 100
 
   - group: Ctz
     members:
@@ -55,7 +57,15 @@ resources:
         operations: {monitor: 10s}
       - primitive: ctzservice
         agent: systemd:ctz
-        checks: {height: *height}
+        checks:
+          height:
+            http: http://127.0.0.1:8545
+            post: '{"jsonrpc": "2.0", "id": 1, "method": "eth_blockNumber", "params": []}'
+            value: /result
+            attribute: block-height
+            advances-within: 30s
+            interval: 5s
+            startup: 1min
 
   # The monitors show a dead device before it is needed. A device that has failed is tried again after two minutes.
   - primitive: fence-pcmk1

@@ -26,6 +26,23 @@ Feature: The validator fails over by its block height
     Then "Peer" runs on "pcmk2"
     And node "pcmk1" was not fenced
 
+  Scenario: A peer that advances too slowly gives way to the backup
+    When check "height" returns "5000" on "pcmk1" and rises by 6 per minute
+    And check "height" returns "5000" on "pcmk2" and rises by 30 per minute
+    And 4 minutes pass
+    Then nothing was done
+    When 3 minutes pass
+    Then "Peer" runs on "pcmk2"
+    When 15 minutes pass
+    Then "Peer" was not stopped
+    And "Ctz" was not stopped
+
+  Scenario: A peer does not give way to a backup whose high value stands still
+    When check "height" returns "5000" on "pcmk1" and rises by 30 per minute
+    And check "height" returns "90000" on "pcmk2"
+    And 5 minutes pass
+    Then "Peer" was not stopped
+
   Scenario: A halted chain moves nothing
     When check "height" returns "5000" on "pcmk1" and "pcmk2"
     And 10 minutes pass

@@ -44,8 +44,8 @@ install_units() {
 }
 
 validator_starts() {
-  await pair config apply "$POLICY/cluster.yaml"
   await pair policy apply "$POLICY"
+  await pair config apply "$POLICY/cluster.yaml"
   await find_active peer
   both_follow
 }

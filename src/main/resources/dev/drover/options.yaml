@@ -78,6 +78,7 @@ resource:
   requires: {type: choice, values: [nothing, quorum, fencing, unfencing], meaning: "What the resource needs before it may start; by default fencing if fencing is enabled, and quorum otherwise and for fencing devices."}
   migration-threshold: {type: score, default: INFINITY, meaning: "After how many failures on a node the resource may no longer run there; 0 for never."}
   failure-timeout: {type: duration, default: "0", meaning: "After how long a failure is forgotten; 0 for never."}
+  x-drover-other-signer-exit-codes: {type: text, meaning: "For a systemd unit: the exit codes, separated by commas, with which its process says that it has detected another signer; it then signs nowhere until a cleanup."}
   multiple-active: {type: choice, values: [block, stop_only, stop_start, stop_unexpected], default: stop_start, meaning: "What to do with a resource that is found active on more than one node."}
   x-drover-handover-margin: {type: duration, meaning: "For a signer: it starts, or is promoted, on a node only when that node holds a block that was made this long after its end on all other nodes."}
   x-drover-handover-attribute: {type: text, meaning: "For a signer: the node attribute with the time of a node's newest block; that of its own block-time check, or block-time, unless it is set."}

@@ -26,3 +26,15 @@
     - changed: {RunningInstance: {holdsRole: true}}
     - changed: {Resource: {options: {}}}
     - with: {PromotionScoreOnNode: [dbs, n1, 1000000]}
+
+"An instance whose promotion has failed twice leaves the role to a healthy one, even if it is pinned there":
+  fires:
+    given:
+      - RunningInstance: ["db:0", n1, false]
+      - Resource: {id: "db:0", failCountName: db}
+      - CurrentFailCount: [db, n1, 2]
+      - NodeAttribute: [n1, "fail-count-db#promote_0", "2"]
+    concludes: [{LimitedReadiness: ["db:0", n1, CANNOT_BE_PROMOTED, failed promotions]}]
+  silent:
+    - changed: {NodeAttribute: {value: "1"}}
+    - changed: {RunningInstance: {holdsRole: true}}

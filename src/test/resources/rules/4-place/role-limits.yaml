@@ -44,3 +44,10 @@
   silent:
     - changed: {QuorumPolicy: {policy: freeze}}
     - changed: {Resource: {promotable: false}}
+
+"A signer that has detected another signer is neither started nor promoted until a cleanup":
+  fires:
+    given: [{OtherSignerDetected: [signer, n1]}, {Resource: signer}]
+    concludes: [{RoleLimit: [signer, STOPPED, the detection of another signer]}]
+  silent:
+    - changed: {OtherSignerDetected: {resource: other}}

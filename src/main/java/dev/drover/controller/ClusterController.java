@@ -26,6 +26,7 @@ import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
@@ -625,6 +626,9 @@ public final class ClusterController {
       latest.guestsFencedByStopOf(operation.entry().resource()).stream()
           .filter(guest -> actionStarter.isGuestOff(latest, guest, now))
           .forEach(guest -> actionStarter.recordGuestFencing(latest, guest, now));
+    }
+    if (result.equals(SignerConflict.FOUND_BY_STOP)) {
+      planning.requestPlan(); // the start that was to follow must not begin
     }
     // As in Pacemaker, an agent cannot stop a transition by failing a notification.
     boolean isAsExpected =

@@ -3,6 +3,7 @@ package dev.drover.executor;
 import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -71,6 +72,7 @@ public record AgentCall(
   public AgentCall withoutChecks() {
     Map<String, String> own = new LinkedHashMap<>(parameters);
     own.keySet().removeIf(CheckConfig::isCheckOrRoleOption);
+    own.remove(OtherSignerCodes.OPTION);
     return withParameters(own);
   }
 

@@ -56,6 +56,12 @@ final class CheckRunner implements ConfigurationChecks {
     return new Result(findings, checks, checksOfReports);
   }
 
+  @Override
+  public boolean isIgnoredByRules(String option) {
+    String literal = "\"" + option + "\"";
+    return rules.catalogue().rules().stream().noneMatch(rule -> rule.text().contains(literal));
+  }
+
   /** Finds the ids of the checks that read facts which nodes report. */
   private static Set<String> findChecksOfReports(RuleEngine engine) {
     Set<String> checksOfReports = new TreeSet<>();

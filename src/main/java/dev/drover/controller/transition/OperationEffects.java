@@ -3,10 +3,12 @@ package dev.drover.controller.transition;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.FailureTimes;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.state.NodeDraft;
@@ -47,6 +49,7 @@ public final class OperationEffects {
           plannedOperation.oneFailureIsFinal(),
           now);
     }
+    recordSignerConflict(status, node.name(), entry, result, now);
     boolean wasProbeRequested =
         entry.intervalMs() == 0
             && REVEALS_STATE.contains(entry.task())
@@ -84,6 +87,19 @@ public final class OperationEffects {
       node.removeOperations(entry.historyName(), OperationEffects::isRecurring);
       node.removeOperations(
           entry.historyName(), operation -> isCompletedMigration(status, operation));
+    }
+  }
+
+  /** Remembers a result which says that a signer has detected another one. */
+  public static void recordSignerConflict(
+      StatusDraft status,
+      String node,
+      OperationHistoryWriter.HistoryEntry entry,
+      OperationResult result,
+      Instant now) {
+    if (SignerConflict.isReportedBy(entry.agent(), result)) {
+      String signer = InstanceName.primitiveOf(entry.resource());
+      status.updateMemory(new SignerConflict(signer, node, now.toEpochMilli())::addTo);
     }
   }
 

@@ -5,11 +5,13 @@ import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
 import dev.drover.state.NodeDraft;
 import dev.drover.state.StatusDraft;
@@ -17,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -64,8 +67,16 @@ public final class ResourceCleanup {
           .forEach(history -> kept.add(new Instance(history.resource(), node.name())));
     }
     Set<String> migrating = MigrationTargets.migrating(state);
-    return status ->
-        nodes.forEach(node -> forget(status.node(node), historyNames, migrating, kept));
+    Predicate<SignerConflict> isResolved =
+        conflict ->
+            historyNames.stream()
+                    .map(InstanceName::primitiveOf)
+                    .anyMatch(conflict.resource()::equals)
+                && (onlyNode == null || onlyNode.equals(conflict.node()));
+    return status -> {
+      nodes.forEach(node -> forget(status.node(node), historyNames, migrating, kept));
+      status.updateMemory(memory -> SignerConflict.removeFrom(memory, isResolved));
+    };
   }
 
   private static boolean wasRemoved(ResourceHistory history, NodeState node, ClusterState state) {

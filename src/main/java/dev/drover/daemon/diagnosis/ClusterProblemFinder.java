@@ -35,6 +35,7 @@ public final class ClusterProblemFinder {
             new HandoverProblems(observation).find(),
             new ResourceProblems(observation).find(),
             new LocationProblems(observation).find(),
+            new RecipeProblems(observation).find(),
             Instability.findAll(observation.state().status(), observation.now()).stream()
                 .map(ClusterProblemFinder::toProblem)
                 .toList(),

@@ -20,6 +20,7 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.state.PlannedOperation;
@@ -62,6 +63,7 @@ final class ResourceProblems extends ProblemSearch {
   }
 
   List<ClusterProblem> find() {
+    SignerConflict.allIn(observation.state().status().memory()).forEach(this::addSignerConflict);
     FailedOperation.of(observation.state().status()).stream()
         .filter(failed -> !waitsForItsNode(failed.resource()))
         .collect(Grouping.by(ResourceProblems::failureKey))
@@ -98,6 +100,21 @@ final class ResourceProblems extends ProblemSearch {
         .filter(wait -> wait.endedAt() != null)
         .anyMatch(
             wait -> root.primitives().anyMatch(each -> each.baseName().equals(wait.resource())));
+  }
+
+  private void addSignerConflict(SignerConflict conflict) {
+    String name = conflict.resource();
+    if (!primitivesNamed(name).allMatch(ResourceAssessment::removed)) {
+      failedResources.add(name);
+      error(
+          name,
+          "%s detected another signer with its key, and exited on %s at %s. It signs nowhere until you clean it up. Find and stop the other signer first."
+              .formatted(
+                  name,
+                  conflict.node(),
+                  AssessmentReport.date(Instant.ofEpochMilli(conflict.time()))),
+          "drover resource cleanup " + ShellCommand.quote(name));
+    }
   }
 
   /** Whether a resource is the connection to a remote node that is reported as missing. */

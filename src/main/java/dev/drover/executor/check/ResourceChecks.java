@@ -4,6 +4,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.format.configuration.CheckMistake;
 import dev.drover.model.AgentId;
+import dev.drover.model.RoleCommand;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.CheckState;
 import dev.drover.model.status.CheckState.Verdict;
@@ -46,6 +47,9 @@ public final class ResourceChecks {
   private @Nullable String failingAt;
   private boolean isCancelled;
 
+  /** Whether this is an unpromoted instance, which has to keep running to catch up. */
+  private boolean isSpare;
+
   private record Published(String value, Duration time) {}
 
   private record LatestRun(Verdict verdict, @Nullable BigDecimal value, @Nullable String problem) {
@@ -67,6 +71,7 @@ public final class ResourceChecks {
 
   /** Starts the checks among a resource's options that apply to its role. */
   public void start(Map<String, String> options, boolean isPromoted, Duration delay) {
+    isSpare = !isPromoted && options.containsKey(RoleCommand.QUERY.option());
     for (CheckConfig check : CheckConfig.in(options)) {
       if (!CheckMistake.findAll(check).isEmpty()) {
         failure = "check `%s` is invalid".formatted(check.name());
@@ -148,6 +153,7 @@ public final class ResourceChecks {
     private @Nullable BigDecimal lastValue;
     private Duration advancedAt = startTime;
     private Stall stall;
+    private final Lag lag;
     private int failures;
     private int failuresInStartup;
     private int successes;
@@ -163,6 +169,7 @@ public final class ResourceChecks {
     RepeatedCheck(CheckConfig check) {
       this.check = check;
       this.stall = new Stall(check);
+      this.lag = new Lag(host, check);
       this.journal = new CheckJournal(host, resource, check.name());
     }
 
@@ -190,8 +197,9 @@ public final class ResourceChecks {
         stall = new Stall(check);
       }
       lastValue = value;
+      lag.update(() -> Objects.requireNonNull(lastValue));
       if (passes || !hasElapsed(advancedAt, check.advancesWithin())) {
-        finishRun(null, passes);
+        finishRun(describeLag(), passes && !lag.isBehind());
         return;
       }
       String problem = "the value has stopped at " + value.toPlainString();
@@ -205,6 +213,13 @@ public final class ResourceChecks {
               finishRun(isOwn ? problem : null, false);
             });
       }
+    }
+
+    private @Nullable String describeLag() {
+      return lag.isBehindAdvancingNode() && !isSpare
+          ? "the value is more than %s behind that of another node"
+              .formatted(check.settings().get(CheckConfig.MAX_BEHIND))
+          : null;
     }
 
     private boolean hasFailed() {

@@ -8,6 +8,7 @@ import dev.drover.executor.process.TaskTimer;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.Locale;
@@ -111,6 +112,8 @@ public final class RoleOperation {
         monitor -> {
           if (hasExited(monitor)) {
             reportExit(monitor);
+          } else if (SignerConflict.isReportedBy(call.agent(), monitor.operationResult())) {
+            whenEnded.accept(monitor);
           } else {
             reportRole(answer);
           }
@@ -171,6 +174,8 @@ public final class RoleOperation {
         && result.status() == OperationResult.DONE
         && result.exitCode() == OcfExitCode.NOT_RUNNING) {
       reportExit(state);
+    } else if (SignerConflict.isReportedBy(call.agent(), result)) {
+      whenEnded.accept(state);
     } else {
       timer.schedule(QUERY_INTERVAL, () -> awaitRole(role));
     }

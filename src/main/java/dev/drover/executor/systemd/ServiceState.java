@@ -173,6 +173,13 @@ record ServiceState(
             || isSetupError(number("ExecMainStatus")));
   }
 
+  /** Returns the code with which the main process has exited; empty if it runs or was killed. */
+  Optional<Integer> mainExitCode() {
+    return number("ExecMainCode") == EXITED
+        ? Optional.of((int) number("ExecMainStatus"))
+        : Optional.empty();
+  }
+
   /** Checks whether the main process exited by itself after systemd had begun to stop it. */
   boolean hasEndedAsAsked() {
     long askedAt = number("ActiveExitTimestampMonotonic");

@@ -222,7 +222,10 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
     }
 
     private void handleService(SystemdConnection connection, ServiceState service) {
-      if (service.status().isRunning()) {
+      Optional<AgentResult> conflict = findSignerConflict(service);
+      if (conflict.isPresent()) {
+        finish(conflict.get());
+      } else if (service.status().isRunning()) {
         shared.runs().observe(unit, service);
         handleRunningUnit(connection);
       } else if (service.status().awaitsStart() && !service.isStartRefusedByGuard()) {

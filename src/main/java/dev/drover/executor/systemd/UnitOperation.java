@@ -3,8 +3,11 @@ package dev.drover.executor.systemd;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.StopWaiver;
+import dev.drover.model.status.OcfExitCode;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -92,6 +95,19 @@ abstract class UnitOperation {
 
   final boolean isWaived(StopWaiver waiver) {
     return waiver.isGrantedBy(call.metaAttributes());
+  }
+
+  /**
+   * Returns the failure of a service that has exited because it detected another signer. systemd
+   * keeps the exit code until the next start, so it counts only until a stop is confirmed.
+   */
+  final Optional<AgentResult> findSignerConflict(ServiceState service) {
+    return service
+        .mainExitCode()
+        .filter(code -> OtherSignerCodes.include(call.metaAttributes(), code))
+        .filter(code -> !shared.runs().observe(unit, service).isStopped())
+        .map(code -> "`%s` has detected another signer (exit code %d)".formatted(unit, code))
+        .map(reason -> AgentResult.completed(OcfExitCode.OTHER_SIGNER, reason, elapsed()));
   }
 
   final void requestStatus(SystemdConnection connection) {

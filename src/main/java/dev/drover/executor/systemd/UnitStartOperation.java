@@ -59,6 +59,7 @@ final class UnitStartOperation extends UnitJobOperation {
     return service
         .findFailedCondition()
         .map(condition -> AgentResult.error(describeSkip(condition), elapsed()))
+        .or(() -> findSignerConflict(service))
         .orElse(result);
   }
 
@@ -82,7 +83,8 @@ final class UnitStartOperation extends UnitJobOperation {
           status.isInactive() && service.isService()
               ? "; hint: set `RemainAfterExit=yes` if its process exits after the start"
               : "";
-      finish(AgentResult.error(status.describe() + " after its start" + hint, elapsed()));
+      String reason = status.describe() + " after its start" + hint;
+      finish(findSignerConflict(service).orElse(AgentResult.error(reason, elapsed())));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
 import dev.drover.executor.systemd.UnitContainers.Answer;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.SignerConflict;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -51,6 +52,9 @@ final class UnitStopOperation extends UnitJobOperation {
 
   private boolean hasSeenContainer;
 
+  /** Whether the service had exited before the stop, because it detected another signer. */
+  private boolean hasFoundSignerConflict;
+
   /** What this operation waits for after the unit has stopped. */
   private @Nullable String obstacle;
 
@@ -70,6 +74,7 @@ final class UnitStopOperation extends UnitJobOperation {
   private void queueJob(SystemdConnection connection, ServiceState service) {
     UnitStatus status = service.status();
     recordStateBeforeJob(service);
+    hasFoundSignerConflict |= findSignerConflict(service).isPresent();
     if (!wasInactive && service.forgetsFailure() && shared.dropIns().writeServiceSettings(unit)) {
       handleResponse(
           connection,
@@ -287,7 +292,8 @@ final class UnitStopOperation extends UnitJobOperation {
       if (shared.dropIns().removeServiceSettings(unit)) {
         connection.reloadUnitFiles().exceptionally(ignored -> null);
       }
-      finishWithExitCode(OcfExitCode.OK, "");
+      finishWithExitCode(
+          OcfExitCode.OK, hasFoundSignerConflict ? SignerConflict.FOUND_BY_STOP.reason() : "");
     } else {
       fail(service.describeUnconfirmedStop());
     }

@@ -64,6 +64,7 @@ public record CheckMistake(String key, String found, String expected) {
               : "a duration of at least 100ms, such as 500ms or 2s";
       case "failures", "passes" ->
           value.matches("[1-9]\\d{0,3}") ? null : "an integer from 1 to 9999";
+      case CheckConfig.MAX_BEHIND -> findUnmetExpectationOfLag(check, value);
       case "role" -> value.matches("Promoted|Unpromoted") ? null : "Promoted or Unpromoted";
       case "value" -> value.startsWith("/") ? null : "a JSON pointer such as /result/height";
       case "attribute" -> value.matches(ATTRIBUTE) ? null : "a name of your own, such as height";
@@ -82,6 +83,17 @@ public record CheckMistake(String key, String found, String expected) {
     return readsSlot(check) && !check.settings().containsKey("genesis-time")
         ? "also `genesis-time`, which a beacon node reports at /eth/v1/beacon/genesis"
         : null;
+  }
+
+  private static @Nullable String findUnmetExpectationOfLag(CheckConfig check, String value) {
+    if (check.attribute() == null || check.advancesWithin().isZero()) {
+      return "that key only with `attribute` and `advances-within`";
+    } else if (check.readsBlockTime()) {
+      return value.matches("[1-9]\\d{0,5}(s|min|h)")
+          ? null
+          : "a duration in s, min or h, such as 2min";
+    }
+    return value.matches("[1-9]\\d{0,14}") ? null : "a positive integer, such as 100";
   }
 
   private static boolean readsSlot(CheckConfig check) {

@@ -61,10 +61,13 @@ public record CheckConfig(String name, Map<String, String> settings) {
   public static final List<String> BLOCK_TIME_KEYS =
       List.of(BLOCK_TIME, "genesis-time", "slot-length");
 
+  /** The key that limits how far the value may be behind that of another node. */
+  public static final String MAX_BEHIND = "max-behind";
+
   private static final List<String> RUN_KEYS =
       List.of("interval", "timeout", "startup", "failures", "passes", "role");
   private static final List<String> VALUE_KEYS =
-      List.of("value", "expect", "attribute", "advances-within", "publish-interval");
+      List.of("value", "expect", "attribute", "advances-within", MAX_BEHIND, "publish-interval");
   public static final List<String> KEYS =
       Stream.of(KINDS, HTTP_KEYS, RUN_KEYS, VALUE_KEYS, BLOCK_TIME_KEYS)
           .flatMap(List::stream)
@@ -184,6 +187,14 @@ public record CheckConfig(String name, Map<String, String> settings) {
   /** Returns the time in which the value must rise; zero if it need not. */
   public Duration advancesWithin() {
     return duration("advances-within", 0);
+  }
+
+  /** Returns how far the value may be behind; for a block time, in milliseconds. */
+  public Optional<Long> maxBehind() {
+    return Optional.ofNullable(settings.get(MAX_BEHIND))
+        .map(
+            text ->
+                readsBlockTime() ? DurationParser.parseMillisOrZero(text) : Long.parseLong(text));
   }
 
   public int failures() {

@@ -12,6 +12,9 @@ public enum Readiness {
   PROMOTED_WITHOUT_SERVING,
   /** The health checks of the instance have not passed yet, or no longer pass. */
   UNCHECKED,
+
+  /** The promotion of the instance has failed repeatedly on its node. */
+  CANNOT_BE_PROMOTED,
   /** The instance has to start before it can be promoted. */
   NOT_RUNNING
 }

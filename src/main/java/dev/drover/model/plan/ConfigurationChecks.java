@@ -17,6 +17,11 @@ public interface ConfigurationChecks {
    */
   Result run(List<Object> reportedFacts);
 
+  /** Whether it is known that none of the rules of the decision names an option. */
+  default boolean isIgnoredByRules(String option) {
+    return false;
+  }
+
   /**
    * What the checks have found.
    *

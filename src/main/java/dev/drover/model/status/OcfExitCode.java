@@ -31,6 +31,9 @@ public final class OcfExitCode {
   /** The resource has failed in the promoted role. */
   public static final int FAILED_PROMOTED = 9;
 
+  /** Drover's own code for a unit whose process has exited because it detected another signer. */
+  public static final int OTHER_SIGNER = 180;
+
   /** The resource runs, but may fail soon. */
   public static final int DEGRADED = 190;
 

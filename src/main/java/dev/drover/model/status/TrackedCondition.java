@@ -34,7 +34,8 @@ public record TrackedCondition(String name, String subject, boolean isTrue, List
     known.forEach(old -> all.put(old.toFact(), old.update(holding.contains(old.toFact()), now)));
     return all.values().stream()
         .sorted(
-            Comparator.comparing(TrackedCondition::isTrue)
+            Comparator.comparing(TrackedCondition::isSignerConflict)
+                .thenComparing(TrackedCondition::isTrue)
                 .thenComparing(each -> each.starts.get(0))
                 .thenComparing(TrackedCondition::key)
                 .reversed())
@@ -43,9 +44,17 @@ public record TrackedCondition(String name, String subject, boolean isTrue, List
   }
 
   private TrackedCondition update(boolean holds, long now) {
+    if (isSignerConflict()) {
+      return this;
+    }
     Stream<Long> start = holds && !isTrue ? Stream.of(now) : Stream.empty();
     return new TrackedCondition(
         name, subject, holds, Stream.concat(start, starts.stream()).limit(MAX_STARTS).toList());
+  }
+
+  /** Whether this stands for a {@link SignerConflict}, which no decision ends. */
+  boolean isSignerConflict() {
+    return isTrue && name.startsWith(SignerConflict.CONDITION_PREFIX);
   }
 
   String key() {

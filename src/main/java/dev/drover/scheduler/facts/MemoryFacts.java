@@ -6,6 +6,7 @@ import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.LastNodeAttribute;
 import dev.drover.model.fact.LastStart;
 import dev.drover.model.fact.LastUnexpectedReboot;
+import dev.drover.model.fact.OtherSignerDetected;
 import dev.drover.model.fact.PassedChecks;
 import dev.drover.model.fact.PastMove;
 import dev.drover.model.fact.TrueSince;
@@ -18,6 +19,7 @@ import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.RememberedStart;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.status.TrackedCondition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,6 +82,9 @@ public final class MemoryFacts {
     }
     if (isRead.test(LastNodeAttribute.class)) {
       nodes.entries().forEach(node -> addAttributes(facts, memory, node, now));
+    }
+    for (SignerConflict conflict : SignerConflict.allIn(memory)) {
+      facts.add(new OtherSignerDetected(conflict.resource(), id(nodes, conflict.node())));
     }
     for (TrackedCondition condition : memory.trackedConditions()) {
       int number = 0;

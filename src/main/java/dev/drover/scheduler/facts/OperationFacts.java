@@ -4,6 +4,7 @@ import dev.drover.model.DurationParser;
 import dev.drover.model.Role;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.DuplicateOperation;
@@ -92,8 +93,9 @@ public final class OperationFacts {
   }
 
   /**
-   * Adds checks and role commands to the parameters of a monitor, so that a change restarts the
-   * monitor, and not the service. Only the first enabled monitor of each role runs the checks.
+   * Adds checks, role commands and exit codes to the parameters of a monitor, so that a change
+   * restarts the monitor, and not the service. Only the first enabled monitor of each role runs the
+   * checks.
    */
   Map<String, String> withChecks(
       PrimitiveDefinition primitive, Operation operation, Map<String, String> parameters) {
@@ -103,6 +105,7 @@ public final class OperationFacts {
         .forEach(
             (name, value) -> {
               if (name.startsWith(RoleCommand.PREFIX)
+                  || name.equals(OtherSignerCodes.OPTION)
                   || (name.startsWith(CheckConfig.PREFIX) && runsChecks(primitive, operation))) {
                 all.put(name, value);
               }

@@ -1,6 +1,7 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.controller.gate.ClaimRecorder;
+import dev.drover.controller.transition.OperationEffects;
 import dev.drover.controller.transition.OperationEffects.FailureCounter;
 import dev.drover.model.Role;
 import dev.drover.model.status.NodeState;
@@ -174,6 +175,7 @@ public final class SimulatedMonitors {
               false,
               machines.clock());
           OperationHistoryWriter.recordResult(node, entry, result, machines.clock());
+          OperationEffects.recordSignerConflict(status, due.node, entry, result, machines.clock());
           ClaimRecorder.monitorEnded(node, entry, result);
         });
   }

@@ -239,7 +239,8 @@ public final class ClusterFile {
 
   public String text() {
     if (setup.file() != null) {
-      return hasExtraResource ? setup.file().textWithExtraResource() : setup.file().text();
+      String given = hasExtraResource ? setup.file().textWithExtraResource() : setup.file().text();
+      return setup.has(Feature.NO_HANDOVER) ? SignerSettings.withoutHandover(given) : given;
     }
     if (text.isEmpty()) {
       text = write() + (setup.has(Feature.WATCHDOG_LEVEL) ? levels() : "");

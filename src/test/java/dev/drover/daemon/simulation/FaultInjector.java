@@ -242,7 +242,9 @@ public final class FaultInjector {
           once(() -> cluster.machines().forEach(each -> each.services.kill(argument)));
       case HANG_SERVICE -> once(() -> machine.services.hang(argument));
       case HALT_CHAIN -> add(cluster.chain.halts, argument.isEmpty() ? "" : node);
-      case LAG -> add(cluster.chain.laggingMachines, node);
+      case LAG ->
+          cluster.chain.lag(
+              node, argument.isEmpty() ? SimulatedChain.LAG_BLOCKS : Long.parseLong(argument));
       case LOSE_DATABASE -> add(cluster.chain.emptyMachines, node);
       case REBOOT -> once(machine::reboot);
       case MOVE_AND_CLEAR -> operator.moveForNow(argument, node);

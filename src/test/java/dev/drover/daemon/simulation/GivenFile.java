@@ -3,6 +3,7 @@ package dev.drover.daemon.simulation;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.DurationParser;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.config.CheckConfig;
@@ -18,10 +19,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +56,7 @@ public final class GivenFile {
   private final Map<String, Task> roleCommands = new HashMap<>();
   private final List<String> chainServices = new ArrayList<>();
   private final List<String> markedServices = new ArrayList<>();
+  private @Nullable SignerSettings signer;
   private @Nullable Scheduler scheduler;
   private @Nullable String textWithExtraResource;
 
@@ -121,6 +125,18 @@ public final class GivenFile {
       roleCommands.put(options.get(RoleCommand.DEMOTE.option()), Task.DEMOTE);
       roleCommands.put(options.get(RoleCommand.QUERY.option()), Task.MONITOR);
     }
+    if (options.containsKey(SignerSettings.OPTION)) {
+      signer =
+          new SignerSettings(
+              primitive.id(),
+              maxPromoted(primitive.id()) > 0,
+              Duration.ofMillis(
+                  DurationParser.parseMillisOrZero(options.get(SignerSettings.OPTION))),
+              CheckConfig.in(configuration)
+                  .filter(CheckConfig::readsBlockTime)
+                  .findFirst()
+                  .orElseThrow());
+    }
     if (!isNodeCheck(primitive.id())
         && CheckConfig.in(options).stream().anyMatch(CheckConfig::needsNumber)) {
       chainServices.add(primitive.id());
@@ -184,6 +200,16 @@ public final class GivenFile {
   /** Returns the services that follow a chain, and report its height to their checks. */
   public List<String> chainServices() {
     return chainServices;
+  }
+
+  /** Returns the primitive that has a handover. */
+  public Optional<SignerSettings> signer() {
+    return Optional.ofNullable(signer);
+  }
+
+  /** Returns the time that a handover may add to a start; zero if the file has none. */
+  public Duration handoverTime() {
+    return signer().map(SignerSettings::maxWait).orElse(Duration.ZERO);
   }
 
   /** Returns the services that are marked as safe to run twice. */

@@ -18,6 +18,8 @@ public enum Mix {
   FOREIGN(Set.of(Setup.Feature.UNIT, Setup.Feature.GUARDED_UNIT)),
   /** Pairs that take over without fencing: see {@link TwiceMix}. */
   TWICE(Set.of(Setup.Feature.SAFE_TWICE)),
+  /** Validators with a handover, halts, lag and wrong clocks: see {@link SignerMix}. */
+  SIGNER(Set.of(Setup.Feature.ANY_FAULTS, Setup.Feature.NO_HANDOVER)),
   /** The warm-up of decisions and commits. */
   WARM(Set.of(Setup.Feature.WARM_UP)),
   /** A node timeout of 20 s. */

@@ -62,6 +62,7 @@ public final class Search implements Callable<Integer> {
           "Add to the stories: `remote` for remote and guest nodes, `members` for changes of nodes,"
               + " `checks` for health checks and role commands, `twice` for pairs without fencing,"
               + " `fencing` for faults of devices, `foreign` for starts from outside the cluster,"
+              + " `signer` for validators whose votes are compared,"
               + " `warm` for the warm-up, `patience` for a long node timeout.")
   Set<Mix> mixes = EnumSet.noneOf(Mix.class);
 
@@ -88,6 +89,11 @@ public final class Search implements Callable<Integer> {
       description =
           "Disable the safety rules for ordering, and in two of three seeds those for fencing. Check only `active-once`.")
   boolean lacksSafetyRules;
+
+  @Option(
+      names = "--without-handover",
+      description = "Turn the handover of validators off, so that they sign twice.")
+  boolean lacksHandover;
 
   @Option(
       names = "--story",
@@ -197,6 +203,9 @@ public final class Search implements Callable<Integer> {
 
   private Setup withOptions(Setup given) {
     Setup setup = checksRecordings ? given.with(Setup.Feature.RECORDINGS) : given;
+    if (lacksHandover) {
+      setup = setup.with(Setup.Feature.NO_HANDOVER);
+    }
     if (lacksSafetyRules) {
       setup = setup.with(Setup.Feature.NO_ORDERING_RULES);
       // With the rules for fencing, starts race with the device; without them, nobody is fenced.

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -97,7 +98,11 @@ public record Setup(
     /** There is no fencing, and every service has the option {@code x-drover-safe-to-run-twice}. */
     SAFE_TWICE,
     /** Members rehearse failovers and commit empty entries, which takes many decisions. */
-    WARM_UP
+    WARM_UP,
+    /** The faults of a file's story are no ordinary events: see {@link SigningCheck}. */
+    ANY_FAULTS,
+    /** The file is applied without its handover, so that its signer can sign twice. */
+    NO_HANDOVER
   }
 
   /** Members whose names come before and after those of the others, a witness and a worker node. */
@@ -132,6 +137,11 @@ public record Setup(
 
   public boolean has(Feature feature) {
     return features.contains(feature);
+  }
+
+  /** Returns the signer whose votes are simulated. */
+  public Optional<SignerSettings> signer() {
+    return file == null ? Optional.empty() : file.signer();
   }
 
   int links() {

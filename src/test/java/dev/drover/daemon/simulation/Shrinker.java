@@ -13,7 +13,7 @@ public final class Shrinker {
 
   /** The features that steps or checks depend on. */
   private static final Set<Setup.Feature> KEPT_FEATURES =
-      Set.of(Setup.Feature.WITNESS, Setup.Feature.SPARE_MACHINES);
+      Set.of(Setup.Feature.WITNESS, Setup.Feature.SPARE_MACHINES, Setup.Feature.ANY_FAULTS);
 
   /** The features without which a healthy service may rightly be disturbed. */
   private static final Set<Setup.Feature> PROTECTING_FEATURES =

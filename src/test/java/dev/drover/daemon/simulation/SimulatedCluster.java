@@ -70,6 +70,7 @@ public final class SimulatedCluster implements AutoCloseable {
   final Expectations expectations = new Expectations(this);
   public final Hypervisor hypervisor = new Hypervisor(this);
   public final SimulatedChain chain = new SimulatedChain(this);
+  public final VoteCheck votes = new VoteCheck(this);
   private final MemoryCheck memoryCheck = new MemoryCheck(this);
 
   /** Decides for daemons that start from now on, unless the cluster has rules of its own. */

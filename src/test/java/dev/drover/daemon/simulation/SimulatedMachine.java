@@ -70,6 +70,7 @@ public final class SimulatedMachine implements Closeable {
   public final PeerIdentity identity;
   public final SimulatedServices services;
   public final SimulatedUnits units;
+  public final SimulatedSigner signer;
   final SimulatedWatchdog watchdog;
   int boot;
   long bootMillis;
@@ -108,6 +109,7 @@ public final class SimulatedMachine implements Closeable {
     this.identity = site.identity();
     this.services = new SimulatedServices(cluster, this);
     this.units = new SimulatedUnits(cluster, this);
+    this.signer = new SimulatedSigner(cluster, this);
     this.watchdog =
         new SimulatedWatchdog(
             time,

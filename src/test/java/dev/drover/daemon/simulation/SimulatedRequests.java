@@ -4,13 +4,18 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.check.RequestAgent;
+import dev.drover.model.config.BlockTimeFormat;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -47,11 +52,13 @@ public final class SimulatedRequests {
   public final Map<String, Runnable> beforeNextCheck = new HashMap<>();
 
   private final SimulatedServices services;
+  private final SimulatedChain chain;
 
   private final @Nullable GivenFile file;
 
   SimulatedRequests(SimulatedServices services, SimulatedCluster cluster, String machine) {
     this.services = services;
+    this.chain = cluster.chain;
     this.file = cluster.setup.file();
     this.height =
         file == null
@@ -87,7 +94,7 @@ public final class SimulatedRequests {
               && services.state(service) != SimulatedServices.State.BROKEN;
       return ResourceAgent.completeWithoutRunning(
           answers
-              ? output(heightAt(service, call.parameters().getOrDefault("value", "/result")))
+              ? output(respond(service, new CheckConfig("", call.parameters())))
               : AgentResult.error("Connection refused", Duration.ZERO),
           whenEnded);
     }
@@ -113,15 +120,28 @@ public final class SimulatedRequests {
     return output("0");
   }
 
-  /** Returns a response that has the height where a JSON pointer looks for it. */
-  private String heightAt(String service, String pointer) {
+  /** Returns a response that has the height or the block time where a check looks for it. */
+  private String respond(String service, CheckConfig check) {
     long value = stalledHeights.getOrDefault(service, height.getAsLong());
-    String json = "\"0x" + Long.toHexString(value) + "\"";
-    String[] keys = pointer.split("/", -1);
+    String json =
+        check
+            .blockTimeFormat()
+            .map(format -> toJson(chain.timeOf(value), format, check))
+            .orElse("\"0x" + Long.toHexString(value) + "\"");
+    String[] keys = Objects.requireNonNullElse(check.valuePointer(), "/result").split("/", -1);
     for (int index = keys.length - 1; index > 0; index--) {
       json = "{\"" + keys[index] + "\": " + json + "}";
     }
     return json;
+  }
+
+  private static String toJson(Instant time, BlockTimeFormat format, CheckConfig check) {
+    return switch (format) {
+      case ICON -> Long.toString(ChronoUnit.MICROS.between(Instant.EPOCH, time));
+      case COMETBFT -> "\"" + time + "\"";
+      case ETHEREUM ->
+          "\"" + Duration.between(check.genesisTime(), time).dividedBy(check.slotLength()) + "\"";
+    };
   }
 
   private static boolean isPromoted(AgentResult result) {

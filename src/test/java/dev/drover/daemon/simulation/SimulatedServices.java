@@ -4,8 +4,10 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.tools.ToolRequestFolder;
+import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
@@ -85,6 +87,9 @@ public final class SimulatedServices {
   /** The services that are broken in a way that their agents do not notice. */
   private final Set<String> hangingServices = new HashSet<>();
 
+  /** The units whose exit code says that they have detected another signer, until their stop. */
+  private final Set<String> conflictingSigners = new HashSet<>();
+
   private final SimulatedCluster cluster;
   private final SimulatedMachine machine;
   private final VirtualTime time;
@@ -148,6 +153,7 @@ public final class SimulatedServices {
       stoppedAs.remove(service);
     }
     machine.units.stateChanged(service);
+    machine.signer.vote();
     if (service.equals(Setup.VM)) {
       cluster.hypervisor.update(machine);
     }
@@ -167,6 +173,12 @@ public final class SimulatedServices {
       cluster.failedServices.add(service);
       setState(service, State.DEAD);
     }
+  }
+
+  /** Ends a unit with an exit code that means that it has detected another signer. */
+  public void detectOtherSigner(String service) {
+    conflictingSigners.add(service);
+    kill(service);
   }
 
   /** Breaks a service so that only its checks notice. */
@@ -192,6 +204,7 @@ public final class SimulatedServices {
     states.clear();
     processes.clear();
     promotedServices.clear();
+    conflictingSigners.clear();
     activatedWithoutDaemon.clear();
     cluster.hypervisor.update(machine);
     hasFailedToStop = false;
@@ -331,16 +344,26 @@ public final class SimulatedServices {
       int exitCode = fails ? fail() : succeed();
       during = null;
       isSending = false;
-      Runnable exit =
-          () ->
-              step(
-                  time.between(0, 30),
-                  () -> end(AgentResult.completed(exitCode, "", Duration.ZERO)));
+      Runnable exit = () -> step(time.between(0, 30), () -> end(toResult(exitCode)));
       if (cluster.setup.setsPromotionScore(service) && call.task() != Task.NOTIFY) {
         setPromotionScore(exit);
       } else {
         exit.run();
       }
+    }
+
+    private AgentResult toResult(int exitCode) {
+      if (exitCode == OcfExitCode.OK
+          && call.task() == Task.STOP
+          && conflictingSigners.remove(service)) {
+        return new AgentResult(SignerConflict.FOUND_BY_STOP, "", Duration.ZERO);
+      }
+      boolean isConflict =
+          exitCode == OcfExitCode.NOT_RUNNING
+              && conflictingSigners.contains(service)
+              && call.metaAttributes().containsKey(OtherSignerCodes.OPTION);
+      return AgentResult.completed(
+          isConflict ? OcfExitCode.OTHER_SIGNER : exitCode, "", Duration.ZERO);
     }
 
     private String name() {

@@ -117,7 +117,7 @@ public record Step(
     HANG_SERVICE,
     /** The chain halts. With the argument {@code ahead}, the node has one block more. */
     HALT_CHAIN,
-    /** The node follows the chain 200 blocks behind. */
+    /** The node follows the chain 200 blocks behind, or as many as the argument says. */
     LAG,
     /** The node reports the height 0. */
     LOSE_DATABASE,

@@ -58,6 +58,8 @@ public record Story(Setup setup, List<Step> steps) {
     try (SimulatedCluster cluster = new SimulatedCluster(setup, trace)) {
       if (setup.file() == null) {
         cluster.play(steps, minimum);
+      } else if (setup.has(Setup.Feature.ANY_FAULTS)) {
+        new SigningCheck(cluster).play(steps);
       } else {
         new OrdinaryDay(cluster).play(steps);
       }

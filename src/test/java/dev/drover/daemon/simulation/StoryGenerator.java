@@ -28,6 +28,10 @@ public final class StoryGenerator {
 
   public static Story generate(long seed, Set<Mix> mixes) {
     Dice dice = new Dice(new SplittableRandom(seed).split());
+    if (mixes.contains(Mix.SIGNER)) {
+      SignerMix signerMix = new SignerMix(seed, dice);
+      return inOrder(signerMix.setup, signerMix.steps());
+    }
     Setup setup = SetupGenerator.draw(seed, dice);
     if (mixes.isEmpty() && setup.members() > 1 && dice.chance(0.12)) {
       return withBystander(setup, dice);

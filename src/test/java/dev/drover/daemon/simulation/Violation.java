@@ -9,6 +9,8 @@ public final class Violation extends AssertionError {
 
   public enum Guarantee {
     ACTIVE_ONCE,
+    SIGNED_ONCE,
+    SIGNING_RESUMES,
     ORDER_KEPT,
     FENCING_JUSTIFIED,
     CHANGE_KEPT,

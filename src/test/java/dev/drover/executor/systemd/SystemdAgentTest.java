@@ -493,6 +493,15 @@ class SystemdAgentTest {
 
   static AgentCall createCall(
       String type, String task, Duration timeout, List<StopWaiver> waivers) {
+    return createCall(
+        type,
+        task,
+        timeout,
+        waivers.stream().collect(Collectors.toMap(StopWaiver::option, waiver -> "true")));
+  }
+
+  static AgentCall createCall(
+      String type, String task, Duration timeout, Map<String, String> options) {
     return new AgentCall(
         new AgentId("systemd", null, type),
         "web",
@@ -500,7 +509,7 @@ class SystemdAgentTest {
         Duration.ZERO,
         timeout,
         Map.of(),
-        waivers.stream().collect(Collectors.toMap(StopWaiver::option, waiver -> "true")));
+        options);
   }
 
   private static AgentCall createCall(

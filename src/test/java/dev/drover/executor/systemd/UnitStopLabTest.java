@@ -13,14 +13,19 @@ import dev.drover.executor.LsbAgent;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
+import dev.drover.model.AgentId;
+import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.SignerConflict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -56,6 +61,7 @@ class UnitStopLabTest {
   private ResourceAgent testedAgent = agent;
   private Duration timeout = TIMEOUT;
   private List<StopWaiver> waivers = List.of();
+  private Map<String, String> options = Map.of();
 
   @BeforeAll
   static void startSystemd() throws IOException {
@@ -610,6 +616,39 @@ class UnitStopLabTest {
     assertEquals(OperationResult.exited(0), runTask("start"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          start        | monitor | true  | ExecStart=sh -c 'sleep 0.1; exit 2'
+          start reread | monitor | true  | Restart=always, ExecStart=sh -c 'sleep 0.1; exit 70'
+          foreign      | monitor | true  | ExecStart=sh -c 'exit 2'
+          start        | stop    | true  | ExecStart=sh -c 'sleep 0.1; exit 2'
+          reread       | start   | true  | Type=notify, ExecStart=sh -c 'exit 2'
+          start stop   | start   | true  | Type=notify, ExecStart=sh -c 'exit 2'
+          start        | monitor | false | ExecStart=sh -c 'exit 7'
+          start kill   | monitor | false | ExecStart=sleep 99
+          start        | stop    | false | ExecStart=sh -c 'trap "exit 2" TERM; sleep 99 & wait'
+          """)
+  void exitCodeForAnotherSignerIsReportedUntilAStop(
+      String steps, String task, boolean isConflict, String settings) throws Exception {
+    prepare(steps, settings);
+    if (task.equals("monitor")) {
+      awaitInside("! systemctl is-active " + unit);
+    }
+    options = Map.of(OtherSignerCodes.OPTION, "2, 9, 70");
+
+    OperationResult result = runTask(task);
+
+    assertEquals(
+        isConflict,
+        SignerConflict.isReportedBy(new AgentId("systemd", null, unit), result),
+        result::toString);
+    assertEquals(0, runTask("stop").exitCode());
+    assertEquals(7, runTask("monitor").exitCode());
+  }
+
   private void prepare(String steps, String settings) throws Exception {
     write(unit + ".service", settings);
     systemctl("daemon-reload");
@@ -721,7 +760,9 @@ class UnitStopLabTest {
 
   private OperationResult runTask(String task) {
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
-    testedAgent.start(SystemdAgentTest.createCall(unit, task, timeout, waivers), result::complete);
+    Map<String, String> all = new HashMap<>(options);
+    waivers.forEach(waiver -> all.put(waiver.option(), "true"));
+    testedAgent.start(SystemdAgentTest.createCall(unit, task, timeout, all), result::complete);
     return result.orTimeout(timeout.toSeconds() * 2, TimeUnit.SECONDS).join().operationResult();
   }
 }

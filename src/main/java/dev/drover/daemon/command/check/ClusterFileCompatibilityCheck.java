@@ -13,6 +13,8 @@ import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.OtherSignerCodes;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.state.ClusterStateSnapshot;
@@ -33,6 +35,7 @@ public final class ClusterFileCompatibilityCheck {
   private static final int NODE_TIMEOUT_PROTOCOL_VERSION = 4;
 
   private static final int WITNESSES_PROTOCOL_VERSION = 5;
+  private static final int OTHER_SIGNER_PROTOCOL_VERSION = 6;
   private static final int INFINITE_ATTEMPTS_PROTOCOL_VERSION = 3;
   private static final int SECRET_FILES_PROTOCOL_VERSION = 4;
   private static final int COMPOUND_DURATION_PROTOCOL_VERSION = 5;
@@ -67,6 +70,7 @@ public final class ClusterFileCompatibilityCheck {
    */
   public void checkAddedOptions(
       String name, Configuration configuration, String presentName, Configuration present) {
+    checkOtherSignerCodes(name, configuration, present);
     checkHealthChecks(name, configuration, present);
     checkNewCheckSettings(name, configuration, present);
     checkSecretFiles(name, configuration, present);
@@ -204,6 +208,38 @@ public final class ClusterFileCompatibilityCheck {
       throw new IllegalArgumentException(
           "%s: found `checks` or `roles`, but %s runs an older release that cannot run them, or has not reported its release yet%nhint: start or upgrade every node first"
               .formatted(name, String.join(", ", older)));
+    }
+  }
+
+  /** Rejects exit codes that would be disregarded, so that the signer would be restarted. */
+  private void checkOtherSignerCodes(
+      String name, Configuration configuration, Configuration present) {
+    var added = ConfigurationSettings.list(configuration);
+    added.removeIf(
+        setting -> !setting.name().equals(OtherSignerCodes.OPTION) || setting.value().isEmpty());
+    added.removeAll(ConfigurationSettings.list(present));
+    for (var setting : added) {
+      String found =
+          "%s: found `%s: %s` in `%s`"
+              .formatted(name, setting.name(), setting.value(), setting.owner().name());
+      if (!OtherSignerCodes.isValid(setting.value())) {
+        throw new IllegalArgumentException(
+            found + ", expected codes from 1 to 255, such as `2` or `2, 70`");
+      }
+      boolean isUnit =
+          configuration
+              .findResource(setting.owner().name())
+              .map(ResourceConfig::agent)
+              .filter(agent -> agent.standard().equals("systemd"))
+              .isPresent();
+      if (!isUnit) {
+        throw new IllegalArgumentException(
+            found + ", expected that option only for a `systemd:` unit");
+      }
+      rejectOlder(
+          olderNodes(OTHER_SIGNER_PROTOCOL_VERSION, configuration, false),
+          found,
+          "start or upgrade every node first");
     }
   }
 

@@ -40,7 +40,8 @@ enum NewCheckSettings {
   private boolean hasKey(String key) {
     return switch (this) {
       case DETAILS -> DETAIL_KEYS.contains(key);
-      case BLOCK_TIMES -> CheckConfig.BLOCK_TIME_KEYS.contains(key);
+      case BLOCK_TIMES ->
+          CheckConfig.BLOCK_TIME_KEYS.contains(key) || key.equals(CheckConfig.MAX_BEHIND);
     };
   }
 

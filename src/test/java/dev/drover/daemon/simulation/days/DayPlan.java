@@ -80,9 +80,10 @@ record DayPlan(
    * @param round selects other delays
    */
   Story story(int round) {
-    List<Step> steps = new ArrayList<>(first.steps(cluster, FIRST_EVENT_MILLIS));
+    long start = FIRST_EVENT_MILLIS + cluster.file().handoverTime().toMillis();
+    List<Step> steps = new ArrayList<>(first.steps(cluster, start));
     if (second != null) {
-      steps.addAll(second.steps(cluster, FIRST_EVENT_MILLIS + gapSeconds * 1000L));
+      steps.addAll(second.steps(cluster, start + gapSeconds * 1000L));
     }
     steps.sort(Comparator.comparingLong(Step::atMillis));
     long seed = 1L + round * SEED_COUNT + Math.floorMod(first.name().hashCode(), SEED_COUNT);

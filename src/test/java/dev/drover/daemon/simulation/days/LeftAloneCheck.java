@@ -3,6 +3,7 @@ package dev.drover.daemon.simulation.days;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.daemon.simulation.Violation.Guarantee;
+import dev.drover.model.config.CheckConfig;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,8 @@ final class LeftAloneCheck {
         || steps.lasts(Kind.POWER_LOSS, machine)
         || steps.happened(Kind.ISOLATE, machine, aftermath)
         || steps.happened(Kind.LOSE_DATABASE, machine, AFTERMATH_SECONDS)
+        || (steps.happened(Kind.LAG, machine, AFTERMATH_SECONDS)
+            && state.check().flatMap(CheckConfig::maxBehind).isPresent())
         || Stream.of(Kind.KILL_INSTANCE, Kind.HANG_SERVICE)
             .anyMatch(
                 kind ->

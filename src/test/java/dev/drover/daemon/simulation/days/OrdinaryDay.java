@@ -45,10 +45,12 @@ public final class OrdinaryDay {
     cluster.faults.listener = this::stepBegins;
     steps.forEach(cluster.faults::schedule);
     cluster.time.every(INTERVAL, this::observe);
-    if (!cluster.time.runUntil(() -> hasStarted, FIRST_START_LIMIT)) {
+    if (!cluster.time.runUntil(
+        () -> hasStarted, FIRST_START_LIMIT.plus(state.file.handoverTime()))) {
       cluster.violate(Guarantee.RECOVERS, "the service does not start in a new cluster");
     }
-    if (!cluster.time.runUntil(() -> hasSettled, LIMIT)) {
+    if (!cluster.time.runUntil(
+        () -> hasSettled, LIMIT.plus(state.file.handoverTime().multipliedBy(2)))) {
       cluster.violate(Guarantee.RECOVERS, "the cluster does not come to rest");
     }
   }

@@ -68,9 +68,9 @@ final class RecoversCheck {
       case DEVICE_IS_SLOW -> isAnyMachineLost() ? SLOW_DEVICE_MILLIS : 0;
       case FILL_DISK, HANG_DISK -> DISK_MILLIS;
       case KILL_INSTANCE -> hitsService ? timeToNoticeExit(step.argument()) : 0;
-      case HANG_SERVICE -> hitsService ? timeToFailCheck() : 0;
+      case HANG_SERVICE -> hitsService ? timeToFail(state.check().orElseThrow()) : 0;
       case LOSE_DATABASE ->
-          state.check().orElseThrow().advancesWithin().toMillis() + timeToFailCheck();
+          state.chainCheck().advancesWithin().toMillis() + timeToFail(state.chainCheck());
       default -> 0;
     };
   }
@@ -84,13 +84,12 @@ final class RecoversCheck {
             .orElse(0);
   }
 
-  private long timeToFailCheck() {
-    CheckConfig check = state.check().orElseThrow();
+  private static long timeToFail(CheckConfig check) {
     return check.failures() * check.interval().toMillis();
   }
 
   private long publishingTime() {
-    CheckConfig check = state.check().orElseThrow();
+    CheckConfig check = state.chainCheck();
     return check.publishInterval().plus(check.interval()).toMillis();
   }
 
@@ -141,7 +140,10 @@ final class RecoversCheck {
       availableMillis = state.now();
     } else if (idle.isEmpty()) {
       busyUntilMillis = Math.max(busyUntilMillis, state.now() + RETURN_MILLIS + timeToFence());
-    } else if (state.now() > Math.max(busyUntilMillis, availableMillis) + STARTS_MILLIS) {
+    } else if (state.now()
+        > Math.max(busyUntilMillis, availableMillis)
+            + STARTS_MILLIS
+            + state.file.handoverTime().toMillis()) {
       state.cluster.violate(
           Guarantee.RECOVERS,
           "the service has been down for %d s, although %s could run it"

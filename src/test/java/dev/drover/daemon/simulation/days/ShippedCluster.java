@@ -14,9 +14,14 @@ enum ShippedCluster {
   VALIDATOR_PAIR("scenarios/validator-pair/cluster.yaml", Service.PEER),
   WITNESSED_PAIR("scenarios/validator-pair/cluster.yaml", Service.PEER),
   NO_LAGGING_BACKUP("docs/policies/no-lagging-backup/cluster.yaml", Service.PEER),
-  ROLE_COMMANDS(
-      "scenarios/role-commands/cluster.yaml",
-      new Service(List.of("validator"), "validators", "validator")),
+  ETHEREUM("scenarios/ethereum-validator/cluster.yaml", Service.BESIDE_BEACON),
+  HANDOVER(
+      "scenarios/handover/cluster.yaml",
+      new Service(List.of("peer", "address"), "Peer", "citizen")),
+  HANDOVER_PAIR("src/test/simulation/validators/peer-and-citizen.yaml", Service.PEER),
+  HANDOVER_ROLES("src/test/simulation/validators/role-commands.yaml", Service.ROLES),
+  HANDOVER_FOLLOWERS("src/test/simulation/validators/followers.yaml", Service.BESIDE_BEACON),
+  ROLE_COMMANDS("scenarios/role-commands/cluster.yaml", Service.ROLES),
   POSTGRESQL("scenarios/postgresql/cluster.yaml", Service.DATABASE),
   REDIS("scenarios/redis/cluster.yaml", Service.DATABASE),
   MARIADB("scenarios/mariadb/cluster.yaml", Service.DATABASE),
@@ -39,6 +44,9 @@ enum ShippedCluster {
    */
   record Service(List<String> parts, String movedResource, @Nullable String bystander) {
     static final Service PEER = new Service(List.of("peerservice", "VIP1"), "Peer", "ctzservice");
+    static final Service ROLES = new Service(List.of("validator"), "validators", "validator");
+    static final Service BESIDE_BEACON =
+        new Service(List.of("validator", "beacon"), "validator", "beacon");
     static final Service DATABASE = new Service(List.of("db", "address"), "db-clone", "db");
 
     static Service unit(String name, @Nullable String bystander) {

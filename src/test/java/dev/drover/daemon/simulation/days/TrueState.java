@@ -1,6 +1,7 @@
 package dev.drover.daemon.simulation.days;
 
 import dev.drover.daemon.simulation.GivenFile;
+import dev.drover.daemon.simulation.SignerSettings;
 import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.SimulatedServices.State;
@@ -50,6 +51,7 @@ final class TrueState {
 
   private final Map<SimulatedMachine, Past> pasts = new HashMap<>();
   private SimulatedMachine lastHost;
+  private @Nullable SimulatedMachine lastSigner;
   private long hostSeenMillis;
   private boolean wasHostAskedToLeave;
   private long minorityBeginMillis;
@@ -76,6 +78,9 @@ final class TrueState {
         lastHost = machine;
         hostSeenMillis = now();
         cluster.setHost(machine.name);
+      }
+      if (machine.signer.canSign()) {
+        lastSigner = machine;
       }
       State main = machine.services.state(service.main());
       // A quick start may fall between two observations, but not together with its stop.
@@ -228,6 +233,16 @@ final class TrueState {
   /** Whether one of a pair has had a bad disk, and has not worked with the other one since. */
   boolean mayLackVote(SimulatedMachine machine) {
     return isPair() && pasts.get(machine).lacksVote;
+  }
+
+  /** Returns the check that follows the chain. */
+  CheckConfig chainCheck() {
+    return file.signer().map(SignerSettings::check).or(this::check).orElseThrow();
+  }
+
+  /** Whether a machine is the last one on which the signer has had its key. */
+  boolean hasSignedLast(SimulatedMachine machine) {
+    return machine == lastSigner;
   }
 
   /** Returns the first check of the service. */

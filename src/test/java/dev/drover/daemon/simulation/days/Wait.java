@@ -17,6 +17,7 @@ enum Wait {
   FAILED_START("A failed start has banned"),
   STANDBY_OR_MAINTENANCE("A node is in standby or maintenance"),
   LAGGING_BACKUP("With [no-lagging-backup]"),
+  HANDOVER("A signer with a [handover]"),
   NO_CAPACITY("No node has the [capacity]"),
   SLOW_START("The service is starting"),
   PROMOTION_SCORES("An instance is starting"),
@@ -57,6 +58,10 @@ enum Wait {
               || state.steps.lasts(Kind.MAINTENANCE, state.lastHost())
               || hasPartInMaintenance(state);
       case LAGGING_BACKUP -> machine != state.lastHost() && state.steps.lasts(Kind.LAG, machine);
+      case HANDOVER ->
+          state.file.signer().isPresent()
+              && !state.hasSignedLast(machine)
+              && (state.cluster.chain.isHalted() || state.steps.lasts(Kind.LAG, machine));
       case NO_CAPACITY -> isFull(state, machine);
       case SLOW_START ->
           state.slowStarter() != null

@@ -1,0 +1,71 @@
+package dev.drover.daemon.simulation;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Plays any faults in a cluster with a signer, and checks by the votes that signing resumes
+ * whenever all faults have ended. The operator only cleans up failures, and never skips a wait.
+ */
+final class SigningCheck {
+  /** By this time after a fault, timeouts have expired, and fenced machines are back. */
+  private static final long CLEANUP_MILLIS = 80_000;
+
+  private static final long RESUMPTION_MILLIS = 150_000;
+
+  /** A story ends when the signer has voted at every height for so long after the last fault. */
+  private static final long STEADY_MILLIS = 30_000;
+
+  private final SimulatedCluster cluster;
+  private final SignerSettings signer;
+  private long faultsEndMillis;
+  private long missedVoteMillis;
+  private boolean hasCleanedUp;
+
+  SigningCheck(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.signer = cluster.setup.signer().orElseThrow();
+  }
+
+  void play(List<Step> steps) {
+    cluster.boot();
+    cluster.faults.listener = (step, machine) -> stepBegins(step);
+    steps.forEach(cluster.faults::schedule);
+    cluster.time.every(Duration.ofMillis(500), this::observe);
+    if (!cluster.time.runUntil(this::isSteady, Duration.ofHours(1))) {
+      cluster.violate(Violation.Guarantee.SIGNING_RESUMES, "the cluster does not come to rest");
+    }
+  }
+
+  private void stepBegins(Step step) {
+    faultsEndMillis = Math.max(faultsEndMillis, cluster.time.millis() + step.durationMillis());
+    hasCleanedUp = false;
+  }
+
+  private boolean isSteady() {
+    return cluster.faults.isFinished()
+        && cluster.time.millis() > Math.max(faultsEndMillis, missedVoteMillis) + STEADY_MILLIS;
+  }
+
+  private void observe() {
+    cluster.machines().stream()
+        .filter(machine -> machine.signer.canSign())
+        .forEach(machine -> cluster.setHost(machine.name));
+    if (cluster.votes.hasVoteAt(cluster.chain.tip() + 1)) {
+      return;
+    }
+    missedVoteMillis = cluster.time.millis();
+    long quietMillis = missedVoteMillis - faultsEndMillis;
+    if (quietMillis > RESUMPTION_MILLIS + signer.maxWait().toMillis()) {
+      cluster.violate(
+          Violation.Guarantee.SIGNING_RESUMES,
+          "nobody votes, although the last fault ended %d s ago".formatted(quietMillis / 1000));
+    } else if (quietMillis > CLEANUP_MILLIS && !hasCleanedUp) {
+      hasCleanedUp = true;
+      cluster.failedServices.stream()
+          .sorted()
+          .forEach(service -> cluster.operator.insist("cleanup", Map.of("resource", service)));
+    }
+  }
+}
