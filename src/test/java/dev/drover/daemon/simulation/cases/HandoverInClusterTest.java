@@ -1,0 +1,194 @@
+package dev.drover.daemon.simulation.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.daemon.ClusterMember;
+import dev.drover.daemon.diagnosis.HandoverProblems;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.daemon.simulation.GivenFile;
+import dev.drover.daemon.simulation.Operator;
+import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.SimulatedMachine;
+import dev.drover.daemon.simulation.Step;
+import dev.drover.model.status.ClusterProblem;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.rules.source.StoredRules;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs the handover on daemons in virtual time: its commands, its problems, and members without a
+ * leader.
+ */
+class HandoverInClusterTest {
+  private static final GivenFile FILE = GivenFile.at("scenarios/handover/cluster.yaml");
+  private static final Duration PAUSE = Duration.ofSeconds(20);
+  private static final Map<String, String> ACCEPTING =
+      Map.of("resource", "Peer", "accept-double-signing", "true");
+
+  private static ScriptedCluster start(Setup.Feature... features) {
+    Setup setup = Setup.of(1, FILE, Set.of(features));
+    ScriptedCluster cluster = new ScriptedCluster(setup);
+    cluster.boot(setup.machineNames().toArray(String[]::new));
+    cluster.awaitLeader();
+    cluster.runFor(PAUSE);
+    cluster.succeed("config-apply", forced(FILE.text()));
+    cluster.awaitRunning("peer", "node1");
+    cluster.runFor(PAUSE);
+    return cluster;
+  }
+
+  /** The simulated fence agent lacks the parameters of a real one. */
+  private static Map<String, String> forced(String text) {
+    return Map.of("name", "cluster.yaml", "text", text, "force", "yes");
+  }
+
+  private static String status(ScriptedCluster cluster) {
+    return cluster.status().replaceAll("\\s+", " ");
+  }
+
+  private static void reportOlderRelease(ScriptedCluster cluster) {
+    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
+    SimulatedMachine older = cluster.machine(cluster.awaitFollower());
+    ClusterMessage report =
+        new ClusterMessage.NodeReportMessage(
+            older.member().orElseThrow().nodeWorker().createReport(),
+            NodeProtocolVersions.HANDOVER_VERSION - 1);
+    leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
+    cluster.runFor(Duration.ofSeconds(2));
+  }
+
+  @Test
+  void operatorEndsAnOverdueWaitOnlyAfterAWarning() {
+    try (ScriptedCluster cluster = start()) {
+      cluster.begin(Step.Kind.HALT_CHAIN, "node1");
+      cluster.cutPower("node1");
+      cluster.awaitLog("peer on node2: waits for a block made after");
+      assertThat(status(cluster))
+          .contains("peer waits on node2 for a block made after")
+          .doesNotContain("or node2 lags");
+      cluster.runFor(Duration.ofSeconds(70));
+      assertThat(status(cluster))
+          .contains("The chain has halted, or node2 lags. On node1, which signed last");
+
+      CommandResponse warning = cluster.send("skip-wait", Map.of("resource", "peer"));
+      assertThat(warning.succeeded()).isFalse();
+      assertThat(warning.text()).contains("may take its stake", "--accept-double-signing");
+      cluster.runFor(PAUSE);
+      assertThat(cluster.countCalls("start peer node2")).isZero();
+
+      // The test ends during this stop, because the signer would then really repeat a vote.
+      cluster.machine("node2").services.callTimes.put("stop citizen", Duration.ofSeconds(15));
+      assertThat(cluster.succeed("skip-wait", ACCEPTING))
+          .contains("skipped the handover of peer to node2");
+      cluster.awaitCall("stop citizen node2");
+    }
+  }
+
+  @Test
+  void waitIsNotSkippedWhileTheSignerMayRun() {
+    try (ScriptedCluster cluster = start()) {
+      cluster.machine("node1").services.callTimes.put("stop peer", Duration.ofSeconds(15));
+      cluster.succeed("amend", Operator.nodeAttribute("node1", "standby", "true"));
+      cluster.awaitCall("stop peer node1");
+      assertThat(cluster.send("skip-wait", ACCEPTING).text())
+          .contains("may still sign on another node");
+    }
+  }
+
+  @Test
+  void survivorRestartsTheSignerWithoutABlock() {
+    try (ScriptedCluster cluster = start()) {
+      cluster.begin(Step.Kind.HALT_CHAIN, "node1");
+      cluster.begin(Step.Kind.DEVICE_FAILS, "node1");
+      cluster.cutPower("node2");
+      cluster.runFor(PAUSE);
+      cluster.machine("node1").services.kill("peer");
+      cluster.runFor(PAUSE);
+      assertThat(cluster.countCalls("start peer node1")).as(cluster::log).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void lastSignerResumesAfterALossOfQuorumAndAfterAPowerLossOfAll() {
+    try (ScriptedCluster cluster = start(Setup.Feature.WITNESS, Setup.Feature.SNAPSHOTS)) {
+      cluster.begin(Step.Kind.HALT_CHAIN, "node1");
+      List<String> others = List.of("node2", Setup.WITNESS);
+      others.forEach(name -> cluster.machine(name).powerOff());
+      cluster.await("the signer stops", () -> !cluster.isRunning("peer", "node1"));
+      cluster.boot("node2", Setup.WITNESS);
+      cluster.awaitRunning("peer", "node1");
+      cluster.runFor(PAUSE);
+
+      others.forEach(name -> cluster.machine(name).powerOff());
+      cluster.machine("node1").powerOff();
+      cluster.boot("node1", "node2", Setup.WITNESS);
+      cluster.awaitRunning("peer", "node1");
+    }
+  }
+
+  @Test
+  void noNodeHasSignedLastAfterAnAcceptedLoss() {
+    try (ScriptedCluster cluster = start()) {
+      Runnable resume = cluster.begin(Step.Kind.HALT_CHAIN, "node1");
+      cluster.machine("node1").powerOff();
+      cluster.machine("node2").powerOff();
+      cluster.boot("node1");
+      cluster.runFor(PAUSE);
+      cluster.succeed("fence-confirm", Map.of("node", "node2", "lose", "true"));
+      cluster.runFor(PAUSE);
+      assertThat(cluster.isRunning("citizen", "node1")).as(cluster::log).isTrue();
+      assertThat(cluster.countCalls("start peer")).isOne();
+      resume.run();
+      cluster.awaitRunning("peer", "node1");
+    }
+  }
+
+  @Test
+  void blockTimeInTheFutureIsAProblem() {
+    try (ScriptedCluster cluster = start()) {
+      cluster.begin(Step.Kind.HALT_CHAIN, "node1");
+      cluster.runFor(Duration.ofSeconds(5));
+      cluster.succeed(
+          "attribute-set", Map.of("node", "node2", "name", "block-time", "value", "4102444800000"));
+      assertThat(status(cluster)).contains("node2 reports the block time 2100-01-01T00:00:00Z");
+    }
+  }
+
+  @Test
+  void optionIsRejectedIfInvalidOrUnknownToAMember() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      String text = cluster.configuration().replace("priority: 10", "x-drover-handover-margin: 5s");
+      assertThat(
+              cluster.send("config-apply", forced(text.replace("margin: 5s", "margin: 0s"))).text())
+          .contains("expected more than 0");
+      reportOlderRelease(cluster);
+      assertThat(cluster.send("config-apply", forced(text)).text())
+          .contains("runs an older release that would disregard it");
+    }
+  }
+
+  @Test
+  void memberThatWentBackIsAProblem() {
+    try (ScriptedCluster cluster = start()) {
+      reportOlderRelease(cluster);
+      assertThat(status(cluster)).contains("while it leads, peer can sign twice");
+      assertThat(cluster.events()).contains("runs a release without the handover");
+    }
+  }
+
+  @Test
+  void copyOfEarlierRulesIsAProblem() {
+    StoredRules copy = StoredRules.ofFiles(Map.of("6-order/roles.drl", ""));
+    assertThat(HandoverProblems.findMissingRules(FILE.configuration(), copy))
+        .extracting(ClusterProblem::subject)
+        .containsExactly("peer");
+    assertThat(HandoverProblems.findMissingRules(FILE.configuration(), new StoredRules(Map.of())))
+        .isEmpty();
+  }
+}
