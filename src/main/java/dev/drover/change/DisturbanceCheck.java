@@ -15,6 +15,7 @@ import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.simulator.preview.DecisionFunction;
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.preview.TransitionPreview;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,18 +92,19 @@ public final class DisturbanceCheck {
   /** Simulates transitions until there is no action left; returns null if that does not happen. */
   private static @Nullable Settled settle(
       DecisionFunction scheduler, ClusterState start, Instant now) {
-    ClusterState state = start;
+    ClusterState state = HandoverPreview.withRecords(start, now);
     List<String> disturbed = new ArrayList<>();
     for (int i = 0; i < MAX_TRANSITIONS; i++) {
       Decision decision = scheduler.decide(state, now);
       ChangePreview preview = ChangePreview.of(decision, List.of());
       disturbed.addAll(preview.disturbed());
       TransitionPreview.Result result = TransitionPreview.create(state, decision, List.of(), now);
-      if (result.executed().stream()
-          .allMatch(each -> each.action().kind() == ExecutorKind.PSEUDO)) {
+      if (HandoverPreview.waitsOf(decision).isEmpty()
+          && result.executed().stream()
+              .allMatch(each -> each.action().kind() == ExecutorKind.PSEUDO)) {
         return new Settled(state, disturbed, inactive(decision));
       }
-      state = result.stateAfter();
+      state = HandoverPreview.afterWaits(result.stateAfter(), decision);
     }
     return null;
   }

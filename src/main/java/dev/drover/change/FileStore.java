@@ -9,7 +9,6 @@ import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.state.ConfigurationOverride;
@@ -84,7 +83,7 @@ public final class FileStore implements ConfigurationStore {
       return CommandResponse.invalid(check.error());
     }
     ClusterState state = configuration.readState();
-    return ChangePreview.responseFor(decide(state, timeOf(state)), List.of());
+    return ChangeEffect.of(this::decide, state, timeOf(state)).toResponse(List.of());
   }
 
   @Override

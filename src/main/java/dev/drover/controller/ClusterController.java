@@ -26,6 +26,7 @@ import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
@@ -85,6 +86,7 @@ public final class ClusterController {
   private final PlanningState planning = new PlanningState();
   private final WorkingState current;
   private final ClaimEnforcer claims;
+  private final HandoverEnforcer handovers;
   private final ForeignStartRecorder foreignStarts;
   private final ActionStarter actionStarter;
   private final MemoryRecorder memoryRecorder;
@@ -108,14 +110,22 @@ public final class ClusterController {
     this.listener = listener;
     this.token = token;
     this.current = new WorkingState(state);
-    this.claims = new ClaimEnforcer(current, operationTracker);
+    this.handovers = new HandoverEnforcer(current, planning::requestPlan);
+    this.claims = new ClaimEnforcer(current, operationTracker, handovers);
     this.foreignStarts = new ForeignStartRecorder(current, operationTracker);
     this.sessions = new WorkerSessions(current, operationTracker, dispatcher);
     this.connectionAgent =
         new ConnectionAgent(current, operationTracker, dispatcher, this::operationUnanswered);
     this.actionStarter =
         new ActionStarter(
-            current, operationTracker, dispatcher, listener, sessions, connectionAgent, claims);
+            current,
+            operationTracker,
+            dispatcher,
+            listener,
+            sessions,
+            connectionAgent,
+            claims,
+            handovers);
     this.memoryRecorder = new MemoryRecorder(current);
     this.waitTimer = new WaitTimer(dispatcher, this::replan);
   }
@@ -195,6 +205,7 @@ public final class ClusterController {
     recordOutgoingConfiguration(configuration, now);
     current.setConfiguration(configuration);
     claims.configurationChanged();
+    handovers.configurationChanged(now);
     operationTracker.endRetryPauses();
     stateChangedSince(before);
     planAndDispatch(now);
@@ -386,6 +397,10 @@ public final class ClusterController {
             NodeStateUpdates.markOnline(
                 status, recorded, report, isNewStart, claims::isRemoved, now));
     claims.nodeReported(report, recorded == null || LostChanges.awaitsFirstReport(recorded), now);
+    if (isNewStart) {
+      handovers.daemonStarted(report.node(), now);
+    }
+    handovers.update(now);
     stateChangedSince(before);
     boolean hasActedAlone = revealsActionsWithoutLeader(report);
     ClusterState beforeResults = state();
@@ -599,6 +614,7 @@ public final class ClusterController {
           }
           NotificationRecorder.recordResult(status, operation, assignment.call(), result);
         });
+    handovers.operationEnded(operation, result, now);
     if (operation.isExpectedResult(result)) {
       memoryRecorder.recordSuccess(operation, now);
     }
@@ -610,6 +626,9 @@ public final class ClusterController {
       latest.guestsFencedByStopOf(operation.entry().resource()).stream()
           .filter(guest -> actionStarter.isGuestOff(latest, guest, now))
           .forEach(guest -> actionStarter.recordGuestFencing(latest, guest, now));
+    }
+    if (result.equals(SignerConflict.FOUND_BY_STOP)) {
+      planning.requestPlan(); // the start that was to follow must not begin
     }
     // As in Pacemaker, an agent cannot stop a transition by failing a notification.
     boolean isAsExpected =
@@ -663,6 +682,7 @@ public final class ClusterController {
   private void planAndDispatch(Instant now) {
     updateHistories(now);
     memoryRecorder.recordAttributes(now);
+    handovers.update(now);
     if (planning.isBatching()) {
       return;
     }
@@ -682,6 +702,7 @@ public final class ClusterController {
       waitTimer.set(now.plus(FAILED_DECISION_DELAY).truncatedTo(ChronoUnit.MILLIS), now);
     }
     memoryRecorder.recordAttributes(now);
+    handovers.update(now);
     claims.seal();
     current.replicate(dispatcher);
   }
@@ -838,6 +859,7 @@ public final class ClusterController {
     Set<Instance> plannedStarts = operationTracker.plannedStarts();
     operationTracker.detachActions();
     memoryRecorder.recordAttributes(now);
+    handovers.update(now);
     memoryRecorder.adjustToClock(now);
     ExecutableDecision decision = transitionPlanner.plan(state(), now);
     ClusterState withNotes =
@@ -886,6 +908,7 @@ public final class ClusterController {
     }
     current.set(operationTracker.forgetFailures(state(), transition::includesFencing));
     memoryRecorder.recordDestinations(decision);
+    handovers.decisionMade(decision.decision(), now);
     activeTransition = transition;
     latestTransition = transition;
     planning.planMade();

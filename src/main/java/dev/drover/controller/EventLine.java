@@ -3,6 +3,7 @@ package dev.drover.controller;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.executor.AgentResult;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.Refusal;
@@ -65,6 +66,11 @@ public record EventLine(
 
   /** Describes an operation that the safety gate keeps from starting on a node. */
   static EventLine operationRefused(String node, Refusal refusal) {
+    if (refusal.awaitsHandover()) {
+      return problem(
+          "%s on %s: %s refused by the safety gate (its handover is not complete)"
+              .formatted(refusal.resource(), node, refusal.task()));
+    }
     return problem(
         "%s on %s: %s refused by the safety gate (it may be %s on %s)"
             .formatted(
@@ -73,6 +79,13 @@ public record EventLine(
                 refusal.task(),
                 refusal.task() == Task.PROMOTE ? "promoted" : "active",
                 String.join(", ", refusal.holders())));
+  }
+
+  /** Describes the beginning of a signer's wait for a block. */
+  static EventLine handoverAwaited(HandoverWait wait) {
+    return info(
+        "%s on %s: waits for a block made after %s (handover)"
+            .formatted(wait.resource(), wait.node(), wait.awaitedTime()));
   }
 
   /**

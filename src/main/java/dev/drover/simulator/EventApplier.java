@@ -19,12 +19,14 @@ import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.cluster.InjectedFaults;
 import dev.drover.simulator.cluster.Partition;
 import dev.drover.simulator.cluster.ServiceNames;
+import dev.drover.simulator.cluster.SimulatedHandovers;
 import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMembership;
 import dev.drover.simulator.cluster.SimulatedMonitors;
 import dev.drover.simulator.cluster.SimulatedWorld;
 import dev.drover.simulator.cluster.StartedAction;
 import dev.drover.simulator.fencing.SimulatedDevices.Health;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
@@ -46,6 +48,7 @@ final class EventApplier {
   private final InjectedFaults faults;
   private final SimulatedMonitors monitors;
   private final PendingInterruptions interruptions;
+  private final SimulatedHandovers handovers;
   private final List<AppliedEvent> appliedEvents = new ArrayList<>();
   private Configuration configuration;
 
@@ -56,6 +59,7 @@ final class EventApplier {
     this.faults = world.faults();
     this.monitors = world.monitors();
     this.interruptions = new PendingInterruptions(world);
+    this.handovers = world.handovers();
     this.configuration = configuration;
   }
 
@@ -84,7 +88,9 @@ final class EventApplier {
           () -> membership.partitions().forEach(each -> each.leader().awaitFencingRetries()));
     }
     runTogether(simultaneous);
-    world.runUntilIdle();
+    if (world.runUntilIdle()) {
+      handovers.awaitAll();
+    }
     interruptions.endStep();
     world.pair().clusterIsIdle();
     world.pair().findWait().ifPresent(obstacle -> world.log().addNote(obstacle.sentence()));
@@ -131,6 +137,12 @@ final class EventApplier {
       membership.setConfiguration(configuration);
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
       world.checks().setResult(result);
+    } else if (event instanceof ScenarioEvent.HandoverSkipped skipped) {
+      if (!handovers.skip(findServices(skipped.resource()))) {
+        world.log().addError(skipped.resource() + " waits for no block, so no wait can be ended");
+      }
+    } else if (event instanceof ChainEvent change) {
+      world.changeChains(change);
     } else if (event instanceof ScenarioEvent.LeaderChanges) {
       membership.partitions().forEach(Partition::changeLeader);
     } else if (event instanceof ScenarioEvent.ClusterRechecks) {

@@ -24,6 +24,8 @@ import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.cluster.SimulatedWorld;
 import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
 import dev.drover.simulator.cluster.StartedAction;
+import dev.drover.simulator.preview.HandoverPreview;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.Step;
@@ -47,6 +49,7 @@ public final class ScenarioSimulator {
   private final SimulatedWorld world;
   private final EventApplier eventApplier;
   private final List<PerformedAction> earlierActions = new ArrayList<>();
+  private ChainHistory chainHistory;
 
   /**
    * Creates a simulated cluster in which all services run that the cluster state reports as
@@ -58,13 +61,14 @@ public final class ScenarioSimulator {
 
   /** Creates a cluster that may lack worker nodes, so that any connection can get faults later. */
   ScenarioSimulator(TransitionPlanner planner, Scenario scenario, boolean allowsWorkers) {
-    ClusterState cluster = scenario.cluster();
+    ClusterState cluster = HandoverPreview.withRecords(scenario.cluster(), scenario.startTime());
     Decision start = planner.plan(cluster, scenario.startTime()).decision();
     boolean hasWorkers = allowsWorkers && ConnectionModel.hasWorkerNodes(scenario, start);
     machines = new SimulatedMachines(scenario.startTime(), hasWorkers);
     startServices(start.assessment());
     world = new SimulatedWorld(planner, machines, cluster, scenario.quorumRule());
     eventApplier = new EventApplier(world, cluster.configuration());
+    chainHistory = ChainHistory.startingWith(world.chains(), machines);
   }
 
   private void startServices(ClusterAssessment assessment) {
@@ -131,7 +135,8 @@ public final class ScenarioSimulator {
         expectationResults,
         SafetyChecks.findViolations(unchecked),
         unchecked.errors(),
-        unchecked.notes());
+        unchecked.notes(),
+        unchecked.chainHistory());
   }
 
   /** Applies the events of a step, and waits until the cluster is idle. Nothing is checked. */
@@ -153,8 +158,11 @@ public final class ScenarioSimulator {
 
   /** Describes the failures that will affect later actions, in a fixed order. */
   public List<String> activeFaults() {
-    return Stream.concat(
-            world.faults().describe().stream(), world.checks().describeResults().stream())
+    return Stream.of(
+            world.faults().describe(),
+            world.checks().describeResults(),
+            world.chainEvents().stream().map(ChainEvent::description).toList())
+        .flatMap(List::stream)
         .toList();
   }
 
@@ -193,6 +201,11 @@ public final class ScenarioSimulator {
     world.quorum().overrideVotes(votes);
   }
 
+  /** Saves time: while a signer waits, earlier blocks than the awaited one cause no decision. */
+  public void decideOnlyAtAwaitedBlocks() {
+    world.handovers().decideOnlyAtAwaitedBlocks();
+  }
+
   /** Sets what learns of each action that starts from now on. */
   public void observeActions(ActionObserver observer) {
     eventApplier.observeActions(observer);
@@ -216,13 +229,16 @@ public final class ScenarioSimulator {
     List<PartitionView> views =
         world.membership().partitions().stream().map(this::createView).toList();
     List<StateChange> stateChanges = machines.takeStateChanges();
+    List<DecisionRound> rounds =
+        world.log().takeDecisions().stream().map(ScenarioSimulator::createRound).toList();
+    chainHistory = chainHistory.plus(world.chains(), stateChanges, rounds);
     return new StepReport(
         step,
         startTime,
         machines.clock(),
         appliedEvents,
         eventApplier.configuration(),
-        world.log().takeDecisions().stream().map(ScenarioSimulator::createRound).toList(),
+        rounds,
         views,
         stateChanges,
         servicesBefore,
@@ -230,7 +246,8 @@ public final class ScenarioSimulator {
         List.of(),
         List.of(),
         world.log().takeErrors(),
-        world.log().takeNotes());
+        world.log().takeNotes(),
+        chainHistory);
   }
 
   private static DecisionRound createRound(LoggedDecision logged) {

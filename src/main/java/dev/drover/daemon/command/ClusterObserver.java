@@ -6,6 +6,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
+import dev.drover.daemon.diagnosis.HandoverProblems;
 import dev.drover.daemon.diagnosis.HealthProblems;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.diagnosis.ReplicationState;
@@ -25,6 +26,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.protocol.DiskProblem;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.rules.source.StoredRules;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.state.ClusterStateSnapshot.LastChange;
 import dev.drover.state.ConfigurationOverride;
@@ -95,7 +97,9 @@ public final class ClusterObserver {
     context.loop().repeat(Duration.ofSeconds(1), this::reportMemberFaults);
   }
 
-  /** Has the leader add events about disks that have failed, and about members without a vote. */
+  /**
+   * Has the leader add events about failed disks, and about members without a vote or the handover.
+   */
   private void reportMemberFaults() {
     ActiveLeader leader = dependencies.leadershipManager().activeLeader();
     if (leader != null) {
@@ -109,8 +113,20 @@ public final class ClusterObserver {
       for (String node : votes().withoutVote()) {
         faults.put(node + ": has no vote", node + ": has a vote again");
       }
+      for (ClusterProblem older : findMembersWithoutHandover(leader.clusterController().state())) {
+        faults.put(
+            older.subject() + ": runs a release without the handover",
+            older.subject() + ": no longer endangers a handover");
+      }
       leader.faultsObserved(faults);
     }
+  }
+
+  private List<ClusterProblem> findMembersWithoutHandover(ClusterState state) {
+    return HandoverProblems.findOlderMembers(
+        state.configuration(),
+        context.site().memberNames(),
+        dependencies.messaging().protocolVersions());
   }
 
   /** Returns what this member knows now, whether it leads or not. */
@@ -158,6 +174,9 @@ public final class ClusterObserver {
     List<ClusterProblem> otherProblems = new ArrayList<>();
     dependencies.nodeListUpdater().describeChange().ifPresent(otherProblems::add);
     dependencies.membership().nodeTimeout().advice().ifPresent(otherProblems::add);
+    otherProblems.addAll(findMembersWithoutHandover(state));
+    otherProblems.addAll(
+        HandoverProblems.findMissingRules(state.configuration(), new StoredRules(storedRules)));
     otherProblems.addAll(
         HealthProblems.find(context.site(), dependencies.health(), activeLeader != null));
     if (activeLeader == null) {

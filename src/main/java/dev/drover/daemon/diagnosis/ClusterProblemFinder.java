@@ -32,8 +32,10 @@ public final class ClusterProblemFinder {
             new NodeProblems(observation).find(),
             new SafetyGateProblems(observation).find(),
             new ForeignStartProblems(observation).find(),
+            new HandoverProblems(observation).find(),
             new ResourceProblems(observation).find(),
             new LocationProblems(observation).find(),
+            new RecipeProblems(observation).find(),
             Instability.findAll(observation.state().status(), observation.now()).stream()
                 .map(ClusterProblemFinder::toProblem)
                 .toList(),

@@ -16,6 +16,7 @@ import dev.drover.model.status.FaultPrediction.Obstacle;
 import dev.drover.model.status.FaultPrediction.Trigger;
 import dev.drover.simulator.exploration.Effect;
 import dev.drover.simulator.exploration.RehearsalResult;
+import dev.drover.simulator.exploration.StalledHandover;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,10 @@ final class OutageCauses {
   /** Explains an effect by which a service stays down. */
   Obstacle explain(Effect effect, RehearsalResult result) {
     String service = effect.service();
+    Optional<StalledHandover> handover = result.findStalledHandover(service);
+    if (handover.isPresent()) {
+      return explain(handover.get());
+    }
     String cause = causeOf(effect, result);
     String fallback = "drover why " + ShellCommand.quote(service);
     List<String> key = List.of(service, cause);
@@ -103,6 +108,15 @@ final class OutageCauses {
         cause,
         command.equals(fallback) ? "Remove that cause, or wait until it has ended." : "",
         command);
+  }
+
+  private static Obstacle explain(StalledHandover handover) {
+    String remedy =
+        handover.isChainHalted()
+            ? "Leave the signer on its node until the chain resumes."
+            : "Let %s catch up, or repair its follower or the check of its block time."
+                .formatted(handover.node());
+    return new Obstacle(handover.cause(), remedy, "drover status --full");
   }
 
   /** Returns why a service stays down, as a clause. */

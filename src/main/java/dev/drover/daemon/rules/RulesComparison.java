@@ -13,6 +13,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
+import dev.drover.simulator.preview.HandoverPreview;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,6 +44,7 @@ public final class RulesComparison {
 
   private final Set<String> fencingDevices;
   private final List<String> lines = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
   private final Set<String> changesNow = new HashSet<>();
   private final Set<String> unknownDevices = new TreeSet<>();
   private boolean isHarmful;
@@ -63,17 +65,14 @@ public final class RulesComparison {
             FencingTopologyBuilder.devices(state.configuration(), now)
                 .map(parsed -> parsed.device().id())
                 .collect(Collectors.toSet()));
-    comparison.compare(
-        NOW, SettledOutcome.of(presentRules, state, now), SettledOutcome.of(newRules, state, now));
+    comparison.compare(NOW, presentRules, newRules, state, now);
     int omittedNodes =
         losses.forEachLoss(
             state,
             NodeLossRehearsal.TIME_FOR_WORKER_NODES,
             (node, stateAfterLoss) ->
                 comparison.compare(
-                    "if " + node + " fails",
-                    SettledOutcome.of(presentRules, stateAfterLoss, now),
-                    SettledOutcome.of(newRules, stateAfterLoss, now)));
+                    "if " + node + " fails", presentRules, newRules, stateAfterLoss, now));
     return comparison.changes(omittedNodes);
   }
 
@@ -87,7 +86,27 @@ public final class RulesComparison {
             ? ""
             : "\nNot simulated, because it takes too long: the loss of further worker nodes (%d)"
                 .formatted(omittedNodes);
-    return new RulesChanges(text + omission, isHarmful);
+    return new RulesChanges(text + String.join("", notes) + omission, isHarmful);
+  }
+
+  private void compare(
+      String situation,
+      TransitionPlanner presentRules,
+      TransitionPlanner newRules,
+      ClusterState state,
+      Instant now) {
+    SettledOutcome present = SettledOutcome.of(presentRules, state, now);
+    SettledOutcome proposed = SettledOutcome.of(newRules, state, now);
+    compare(situation, present, proposed);
+    List<String> known = HandoverPreview.findObstacles(state, present.first(), now);
+    for (String obstacle : HandoverPreview.findObstacles(state, proposed.first(), now)) {
+      if (known.isEmpty()) {
+        isHarmful = true;
+        add(situation, obstacle);
+      } else {
+        notes.add("\nWith any rules, %s: %s".formatted(situation, obstacle));
+      }
+    }
   }
 
   private void compare(String situation, SettledOutcome present, SettledOutcome proposed) {

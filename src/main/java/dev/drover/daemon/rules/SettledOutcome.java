@@ -10,6 +10,7 @@ import dev.drover.model.plan.TimedWaits.Wait;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.TrackedCondition;
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.preview.TransitionPreview;
 import dev.drover.state.StatusDraft;
 import java.time.Instant;
@@ -19,7 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What rules decide about a state, and when all that follows has succeeded. No time passes.
+ * What rules decide about a state, and when all that follows has succeeded. No time passes, but
+ * each handover ends.
  *
  * @param isSettled false if the last decision still changes services
  */
@@ -63,7 +65,7 @@ record SettledOutcome(Decision first, Decision last, boolean isSettled) {
     return decision.transition().executedActions().stream()
             .anyMatch(action -> action.kind() == ExecutorKind.RESOURCE)
         ? TransitionPreview.create(state, decision, List.of(), now).stateAfter()
-        : state;
+        : HandoverPreview.afterWaits(state, decision);
   }
 
   /** Returns the role of each primitive by node. Instances count together. */

@@ -3,6 +3,7 @@ package dev.drover.daemon.switchover;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
@@ -98,6 +99,13 @@ public final class SwitchoverJudge {
     if (obstacle.isPresent()) {
       return failed(id, failure.orElse(obstacle.get()));
     }
+    Optional<HandoverWait> handover =
+        held.findHandover(id.node()).filter(wait -> wait.endedAt() != null);
+    if (handover.isPresent()) {
+      return handover.get().isOverdue(now)
+          ? failed(id, describeOverdue(handover.get()))
+          : moving(id);
+    }
     if (isUnderWay(free, held)) {
       return moving(id);
     }
@@ -155,7 +163,7 @@ public final class SwitchoverJudge {
     boolean canArrive =
         held.nextNodes().equals(List.of(node))
             && held.nextPrimitives().containsAll(free.nextPrimitives())
-            && (!held.isBlocked() || free.isBlocked());
+            && (!held.isBlocked() || free.isBlocked() || held.findHandover(node).isPresent());
     return canArrive ? Optional.empty() : Optional.of(held.describeObstacle(node));
   }
 
@@ -219,6 +227,17 @@ public final class SwitchoverJudge {
 
   private static SwitchoverProgress failed(SwitchoverId id, String cause) {
     return new SwitchoverProgress(Stage.FAILED, describe(id) + " has failed: " + cause);
+  }
+
+  private static String describeOverdue(HandoverWait wait) {
+    String lastSigner = wait.lastSigner();
+    return "%s has reported no new block within %d s after the margin%s%nhint: check that the chain advances, and that %1$s follows it"
+        .formatted(
+            wait.node(),
+            HandoverWait.LIMIT.toSeconds(),
+            lastSigner == null
+                ? ""
+                : ", so %s may return to %s".formatted(wait.resource(), lastSigner));
   }
 
   private static String describeFailure(String primitive, SwitchoverId id) {

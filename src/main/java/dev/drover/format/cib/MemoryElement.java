@@ -103,6 +103,7 @@ final class MemoryElement {
           .with("promoted", each.isPromotion())
           .with("host", each.node());
     }
+    memory.signerRecords().forEach((name, record) -> SignerElement.write(element, name, record));
     return element;
   }
 
@@ -192,7 +193,11 @@ final class MemoryElement {
           memory.withSkippedWait(
               skipped.get(i).get("for", ""), document.number(skipped.get(i), "until-ms", 0));
     }
-    return memory.withConditions(conditions).withDestinations(destinations).withStarts(lastStarts);
+    return memory
+        .withConditions(conditions)
+        .withDestinations(destinations)
+        .withStarts(lastStarts)
+        .withSigners(SignerElement.readAll(document, element));
   }
 
   private static List<Move> moves(CibDocument document, XmlElement location, String name)

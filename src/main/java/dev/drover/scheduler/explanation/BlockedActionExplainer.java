@@ -89,7 +89,9 @@ final class BlockedActionExplainer {
     }
     Optional<Refusal> refusal = context.findRefusal(start);
     if (refusal.isPresent()) {
-      return new About(Topic.REFUSED_BY_GATE, refusal.get().holders());
+      return refusal.get().awaitsHandover()
+          ? Topic.HANDOVER_REFUSED.of(String.valueOf(start.node()))
+          : new About(Topic.REFUSED_BY_GATE, refusal.get().holders());
     }
     for (Action first : before) {
       if (first.resource() != null && !baseNameOf(first).equals(baseNameOf(start))) {
@@ -127,8 +129,23 @@ final class BlockedActionExplainer {
         .orElseGet(() -> StopReason.stopped(explainDirectly(primitive, role)));
   }
 
-  /** Returns the rule or other resource that keeps a primitive from a role. */
+  /**
+   * Returns what keeps a primitive from a role. A lasting obstacle matters more than a handover.
+   */
   Optional<StopReason> findBlocker(ResourceAssessment primitive, Role role, Set<String> explained) {
+    Optional<StopReason> handover = context.handovers.findWait(primitive, role);
+    if (handover.isEmpty()) {
+      return findOtherBlocker(primitive, role, explained);
+    }
+    return findOtherBlocker(primitive, role, explained)
+        .filter(
+            other -> !other.isStarting() && other.reason().find(Reason.AwaitsBlock.class).isEmpty())
+        .or(() -> handover);
+  }
+
+  /** Returns the rule or other resource that keeps a primitive from a role. */
+  private Optional<StopReason> findOtherBlocker(
+      ResourceAssessment primitive, Role role, Set<String> explained) {
     ConclusionIndex facts = context.conclusions;
     String id = primitive.id();
     return Stream.of(
@@ -141,6 +158,7 @@ final class BlockedActionExplainer {
                             || facts.conclusionsOf(fact).stream().anyMatch(context::isFromPolicy)),
             context.applyingTo(id, Frozen.class, Frozen::resource))
         .<Object>flatMap(each -> each)
+        .filter(fact -> !context.handovers.isCausedByHandover(fact))
         .min(Comparator.comparing(context.facts::isTimed))
         .map(
             fact -> new StopReason(context.facts.explain(fact), context.facts.isTimed(fact), false))

@@ -74,6 +74,7 @@ final class ExplanationContext {
   final StoppedResourceExplainer stopped = new StoppedResourceExplainer(this);
   final ActiveResourceExplainer active = new ActiveResourceExplainer(this);
   final CheckFailureFinder checks = new CheckFailureFinder(this);
+  final HandoverExplainer handovers = new HandoverExplainer(this);
   final RelatedRuleFinder relatedRules = new RelatedRuleFinder(this);
   final DeadlockFinder deadlocks;
 

@@ -100,6 +100,7 @@ final class ProblemBuilder {
     boolean isFixed =
         primitive.concludedHold != null
             || primitive.isFrozen
+            || primitive.preferredNodes.contains(primitive.node)
             || hosts.contains(primitive)
             || ignoresRoomOfDependents(primitive)
             || root.resource.kind() == ResourceKind.BUNDLE;

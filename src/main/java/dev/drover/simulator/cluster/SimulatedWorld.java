@@ -3,10 +3,14 @@ package dev.drover.simulator.cluster;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.chain.SimulatedChains;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Connects the cluster controllers of a simulation with simulated machines, agents and fencing
@@ -36,8 +40,11 @@ public final class SimulatedWorld {
   private final SimulatedMembership membership;
   private final SimulatedMonitors monitors;
   private final SimulatedCheckRunner checks = new SimulatedCheckRunner(this);
+  private final SimulatedHandovers handovers = new SimulatedHandovers(this);
   private final SimulatedPair pair;
   private Duration minimumRecheckInterval = Duration.ZERO;
+  private final List<ChainEvent> chainEvents = new ArrayList<>();
+  private SimulatedChains chains;
   private long lastTerm;
 
   /**
@@ -52,6 +59,7 @@ public final class SimulatedWorld {
       QuorumRule quorumRule) {
     this.planner = planner;
     this.machines = machines;
+    chains = SimulatedChains.of(state, machines.clock());
     timer = new SimulatedTimer(machines);
     nodes = new SimulatedNodes(this);
     int members = (int) machines.machines().stream().filter(each -> each.isMember()).count();
@@ -122,10 +130,28 @@ public final class SimulatedWorld {
           "the cluster decided only every %d s, to limit the simulation; pass less time at once to see every decision"
               .formatted(minimumRecheckInterval.toSeconds()));
     }
-    for (int events = 0; isStable && machines.clock().isBefore(until); events++) {
+    if (isStable) {
+      passUntil(until, () -> false);
+    }
+    minimumRecheckInterval = Duration.ZERO;
+    if (isStretched) {
+      membership.partitions().forEach(partition -> partition.leader().scheduleRecheck());
+    }
+  }
+
+  /**
+   * Lets time pass in an idle cluster, until a time or a condition is reached.
+   *
+   * @return false if the cluster does not come to rest
+   */
+  boolean passUntil(Instant until, BooleanSupplier isReached) {
+    boolean isStable = true;
+    for (int events = 0;
+        isStable && machines.clock().isBefore(until) && !isReached.getAsBoolean();
+        events++) {
       if (events == MAX_TIMED_EVENTS) {
         log.addError("the cluster still changes after " + events + " timed events; pass less time");
-        break;
+        return false;
       }
       runTogether(checks::update);
       Instant next = timer.nextTime().filter(due -> due.isBefore(until)).orElse(until);
@@ -137,10 +163,7 @@ public final class SimulatedWorld {
         isStable = runUntilIdle();
       }
     }
-    minimumRecheckInterval = Duration.ZERO;
-    if (isStretched) {
-      membership.partitions().forEach(partition -> partition.leader().scheduleRecheck());
-    }
+    return isStable;
   }
 
   /** Returns the delay of a periodic task, which is longer if very much time passes. */
@@ -182,6 +205,24 @@ public final class SimulatedWorld {
 
   public SimulatedMembership membership() {
     return membership;
+  }
+
+  public SimulatedChains chains() {
+    return chains;
+  }
+
+  public void changeChains(ChainEvent event) {
+    chainEvents.add(event);
+    chains = chains.after(event, machines.clock());
+  }
+
+  /** Returns all that has happened to the chains, in order. */
+  public List<ChainEvent> chainEvents() {
+    return List.copyOf(chainEvents);
+  }
+
+  public SimulatedHandovers handovers() {
+    return handovers;
   }
 
   public SimulatedPair pair() {

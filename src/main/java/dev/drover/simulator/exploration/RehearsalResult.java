@@ -64,7 +64,8 @@ public final class RehearsalResult {
             List.of(),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            last.chainHistory());
   }
 
   /** Returns where a service runs afterwards, or why it does not. The effect has no downtime. */
@@ -113,6 +114,11 @@ public final class RehearsalResult {
   private static boolean isPartOf(@Nullable String name, List<String> primitives) {
     return name != null
         && primitives.stream().anyMatch(each -> ServiceNames.isInstanceOf(name, each));
+  }
+
+  /** Returns the handover of a service that has not ended. */
+  public Optional<StalledHandover> findStalledHandover(String service) {
+    return StalledHandover.find(service, summary);
   }
 
   public List<String> fencedNodes() {

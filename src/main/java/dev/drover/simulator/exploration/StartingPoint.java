@@ -5,6 +5,7 @@ import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.model.Grouping;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.plan.ResourceAssessment;
@@ -49,7 +50,8 @@ public record StartingPoint(
 
   /**
    * Starts when a cluster has settled. Without a status, all members are online at first. If agents
-   * have set no promotion scores yet, they do so when they start.
+   * have set no promotion scores yet, they do so when they start. A signer with a handover must
+   * never sign twice.
    */
   public static StartingPoint of(
       String name, ClusterState cluster, Instant time, TransitionPlanner planner) {
@@ -82,7 +84,7 @@ public record StartingPoint(
     }
     if (state.status().nodes().stream().allMatch(node -> node.history().isEmpty())) {
       events.addAll(CheckFaults.warmUp(state.configuration()));
-      if (CheckConfig.in(state.configuration()).anyMatch(CheckFaults::mustRise)) {
+      if (CheckConfig.in(state.configuration()).anyMatch(CheckFaults::needsRisingValue)) {
         assumptions.add(
             "A value that must advance is the same on all nodes, and rises by %d each minute."
                 .formatted(CheckFaults.RISE_PER_MINUTE));
@@ -90,8 +92,12 @@ public record StartingPoint(
     }
     QuorumRule quorum = QuorumRule.defaultFor(state.configuration());
     List<Step> steps = List.of(new Step("the cluster settles", events, List.of()));
+    List<Expectation> invariants =
+        SignerConfig.in(state.configuration()).stream()
+            .<Expectation>map(signer -> new Expectation.NeverSignedTwice(signer.resource()))
+            .toList();
     Scenario scenario =
-        new Scenario(name, "", state, quorum, time, List.of(), steps, Scenario.Origin.NONE);
+        new Scenario(name, "", state, quorum, time, invariants, steps, Scenario.Origin.NONE);
     return new StartingPoint(scenario, assumptions, List.of(), Map.of());
   }
 

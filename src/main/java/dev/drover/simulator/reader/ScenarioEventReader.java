@@ -12,6 +12,8 @@ import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.StatedWitnesses;
+import dev.drover.simulator.chain.Chain;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.ScenarioEvent;
@@ -50,6 +52,10 @@ final class ScenarioEventReader {
           "started-manually",
           "agent-sets",
           "check",
+          "chain",
+          "lags",
+          "catches-up",
+          "wait-skipped",
           "fence-device-fails",
           "fence-device-hangs",
           "fence-device-repaired",
@@ -78,6 +84,8 @@ final class ScenarioEventReader {
           "started-manually",
           "agent-sets",
           "check",
+          "lags",
+          "wait-skipped",
           "cleaned-up",
           "resource-options",
           "remove-constraint",
@@ -147,6 +155,14 @@ final class ScenarioEventReader {
               new ScenarioEvent.QuorumChanged(
                   "regained".equals(mapReader.oneOf(eventName, List.of("lost", "regained")))));
       case "network" -> List.of(readNetwork(mapReader, eventName));
+      case "chain" -> List.of(readChain(mapReader, eventName));
+      case "lags" -> List.of(readLag(mapReader.requiredNode(eventName)));
+      case "catches-up" ->
+          readNodeEvents(
+              mapReader, eventName, name -> new ChainEvent.NodeLags(name, Duration.ZERO));
+      case "wait-skipped" ->
+          List.of(
+              new ScenarioEvent.HandoverSkipped(mapReader.name(eventName, names::checkResource)));
       case "ticket" -> List.of(readTicket(mapReader.requiredNode(eventName)));
       case "cleaned-up" -> List.of(readCleanup(mapReader, eventName));
       case "time-passes" ->
@@ -328,6 +344,29 @@ final class ScenarioEventReader {
           "`splits` with at least two lists of nodes");
     }
     return new ScenarioEvent.NetworkSplits(List.copyOf(partitions));
+  }
+
+  private ScenarioEvent readChain(MapReader mapReader, String key) {
+    YamlNode value = mapReader.requiredNode(key);
+    if (value instanceof YamlNode.Scalar) {
+      return "resumes".equals(mapReader.oneOf(key, List.of("halts", "resumes")))
+          ? new ChainEvent.Resumes()
+          : new ChainEvent.Halts();
+    }
+    MapReader fields =
+        MapReader.open(value, "the chain", List.of("block-interval"), problemCollector);
+    fields.requiredText("block-interval");
+    Duration interval =
+        Objects.requireNonNullElse(fields.duration("block-interval"), Chain.DEFAULT_INTERVAL);
+    if (interval.toMillis() <= 0) {
+      problemCollector.add(fields.requiredNode("block-interval"), "a time of at least 1ms");
+    }
+    return new ChainEvent.IntervalChanges(interval);
+  }
+
+  private ScenarioEvent readLag(YamlNode node) {
+    MapReader fields = MapReader.open(node, "a lag", List.of("node", "by"), problemCollector);
+    return new ChainEvent.NodeLags(fields.name("node", names::checkNode), fields.duration("by"));
   }
 
   private ScenarioEvent readTicket(YamlNode node) {

@@ -13,6 +13,7 @@ public sealed interface ScenarioEvent
     permits ScenarioEvent.NodeEvent,
         ScenarioEvent.AgentEvent,
         ConfigurationChange,
+        ChainEvent,
         ScenarioEvent.TimePasses,
         ScenarioEvent.During,
         ScenarioEvent.CheckReturns,
@@ -22,6 +23,7 @@ public sealed interface ScenarioEvent
         ScenarioEvent.NetworkSplits,
         ScenarioEvent.NetworkHeals,
         ScenarioEvent.TicketChanged,
+        ScenarioEvent.HandoverSkipped,
         ScenarioEvent.FailuresCleanedUp {
 
   /** Describes the event in a sentence without a full stop. */
@@ -127,6 +129,14 @@ public sealed interface ScenarioEvent
     @Override
     public String description() {
       return "the network heals";
+    }
+  }
+
+  /** An operator lets a signer begin without the block for which it waits. */
+  record HandoverSkipped(String resource) implements ScenarioEvent {
+    @Override
+    public String description() {
+      return "an operator ends the wait of " + resource;
     }
   }
 

@@ -4,6 +4,7 @@ import dev.drover.model.Score;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Move;
@@ -215,6 +216,7 @@ public sealed interface Reason {
     UNFENCED,
     LEFT_RUNNING,
     REFUSED_BY_GATE,
+    HANDOVER_REFUSED,
     MULTIPLY_ACTIVE,
     GUEST_RECOVERY,
     FAILURE_INSIDE,
@@ -415,6 +417,18 @@ public sealed interface Reason {
    */
   record RestartedByCheck(CheckFailed failure, String error, long time, boolean isLoop)
       implements Reason {
+    @Override
+    public String clause(Wording wording) {
+      return wording.checks().of(this);
+    }
+  }
+
+  /**
+   * A signer waits for its handover.
+   *
+   * @param isOwn whether the signer is the resource that is being explained
+   */
+  record AwaitsBlock(HandoverWait handover, boolean isOwn) implements Reason {
     @Override
     public String clause(Wording wording) {
       return wording.checks().of(this);

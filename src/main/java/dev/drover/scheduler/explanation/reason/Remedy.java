@@ -24,6 +24,7 @@ public record Remedy(Kind kind, String name, String node) {
     AWAIT_CONDITION,
     CHECK_DATA,
     AWAIT_DRBD,
+    AWAIT_BLOCK,
     FREE_CAPACITY,
     ADD_CAPACITY,
     BREAK_CYCLE
@@ -78,6 +79,9 @@ public record Remedy(Kind kind, String name, String node) {
       case FREE_CAPACITY ->
           advise(
               "raise the capacity of a node, lower what %s needs, or give it a higher `priority` than the resources that use the capacity");
+      case AWAIT_BLOCK ->
+          advise(
+              "check that the chain advances, and that %2$s follows it; without a new block, %1$s can safely resume only on the node that signed last");
       case ADD_CAPACITY -> advise("raise the capacity of a node, or lower what %s needs");
       case BREAK_CYCLE ->
           advise(
