@@ -7,18 +7,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.format.InputException;
+import dev.drover.levels.TestLevel;
 import dev.drover.simulator.TestValidators.Form;
 import dev.drover.simulator.page.TextTimeline;
 import dev.drover.simulator.report.ScenarioReport;
 import dev.drover.simulator.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests how long a simulated handover takes, and how it is shown. */
+@Tag(TestLevel.SWEEPS)
 class HandoverSimulationTest {
 
   private static final String PAIR = Form.CITIZEN.file(5, 2);

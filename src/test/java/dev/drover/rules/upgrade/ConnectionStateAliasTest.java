@@ -3,6 +3,7 @@ package dev.drover.rules.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
+import dev.drover.levels.TestLevel;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.EarlierCopy;
 import dev.drover.rules.source.RuleFolder;
@@ -13,10 +14,12 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Policies and copies can still read and conclude the state of a connection. */
+@Tag(TestLevel.SWEEPS)
 class ConnectionStateAliasTest {
   private static final String IMPORTS =
       """

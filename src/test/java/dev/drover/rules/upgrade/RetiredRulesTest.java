@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
 import dev.drover.format.yaml.YamlNode.TextPosition;
+import dev.drover.levels.TestLevel;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.compiler.FormerNameFormatter;
 import dev.drover.rules.source.BuiltInRules;
@@ -24,10 +25,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Today's rules take the place of the rules that only earlier releases had. */
+@Tag(TestLevel.SWEEPS)
 class RetiredRulesTest {
   private static final RuleFolder BUILT_IN = BuiltInRules.read();
   private static final String RETIRED = "A resource is stopped before it is started again";

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.levels.TestLevel;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.TestValidators.Form;
 import dev.drover.simulator.reader.ScenarioReader;
@@ -18,10 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the search tries a halt and a lagging backup. */
+@Tag(TestLevel.SWEEPS)
 class ChainFaultsTest {
 
   private static StartingPoint start(int margin) throws InputException {

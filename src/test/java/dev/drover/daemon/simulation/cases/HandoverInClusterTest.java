@@ -11,6 +11,7 @@ import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
@@ -19,12 +20,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the handover on daemons in virtual time: its commands, its problems, and members without a
  * leader.
  */
+@Tag(TestLevel.SWEEPS)
 class HandoverInClusterTest {
   private static final GivenFile FILE = GivenFile.at("scenarios/handover/cluster.yaml");
   private static final Duration PAUSE = Duration.ofSeconds(20);

@@ -6,6 +6,7 @@ import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest;
@@ -24,11 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests readiness and switchovers of signers with a handover. The cluster checks their votes. */
+@Tag(TestLevel.SWEEPS)
 class HandoverSwitchoverTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(10);

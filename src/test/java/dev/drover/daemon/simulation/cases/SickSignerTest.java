@@ -8,15 +8,18 @@ import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.levels.TestLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests signers that detect another signer, fall behind, or lack their policy. */
+@Tag(TestLevel.SWEEPS)
 class SickSignerTest {
   private static final GivenFile PAIR = GivenFile.at("scenarios/validator-pair/cluster.yaml");
   private static final String WITH_HEIGHTS = "docs/policies/no-lagging-backup/cluster.yaml";

@@ -6,14 +6,17 @@ import dev.drover.daemon.simulation.Mix;
 import dev.drover.daemon.simulation.Story;
 import dev.drover.daemon.simulation.StoryGenerator;
 import dev.drover.daemon.simulation.Violation.Guarantee;
+import dev.drover.levels.TestLevel;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the handover by the votes of a simulated signer, and that their checks can fail. */
+@Tag(TestLevel.SWEEPS)
 class SignerVotesTest {
   private static Optional<Guarantee> run(String file, String features, String steps) {
     String header =
