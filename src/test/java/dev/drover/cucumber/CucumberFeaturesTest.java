@@ -6,8 +6,11 @@ import org.junit.platform.suite.api.IncludeEngines;
 import org.junit.platform.suite.api.SelectDirectories;
 import org.junit.platform.suite.api.Suite;
 
-/** Runs {@code features/} with Cucumber and {@link CucumberSteps}. */
-@Suite
+/**
+ * Runs {@code features/} with Cucumber and {@link CucumberSteps}. The suite is empty at other
+ * levels than the default one, so {@code BuildSummary} checks that it ran.
+ */
+@Suite(failIfNoTests = false)
 @IncludeEngines("cucumber")
 @SelectDirectories("features")
 @ConfigurationParameter(key = Constants.GLUE_PROPERTY_NAME, value = "dev.drover.cucumber")

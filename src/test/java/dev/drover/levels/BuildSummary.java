@@ -47,6 +47,9 @@ public final class BuildSummary {
       for (SavedCases cases : SavedCases.values()) {
         problems.addAll(cases.findOmissions(project, results));
       }
+      if (results.stream().noneMatch(result -> result.className().equals("CucumberFeaturesTest"))) {
+        problems.add("Cucumber ran no feature; check CucumberFeaturesTest");
+      }
     }
     if (allowedSkips != null) {
       problems.addAll(AllowedSkips.findUnlisted(project.resolve(allowedSkips), results));

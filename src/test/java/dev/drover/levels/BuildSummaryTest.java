@@ -25,6 +25,7 @@ class BuildSummaryTest {
     pass("SimulationTest", "storyKeepsAllGuarantees", "src/test/simulation/regressions/a.story");
     pass("OpenStoriesTest", "storyStillShowsItsFault", "src/test/simulation/open/a.txt");
     pass("ScenariosTest", "everyScenarioHolds", "scenarios/pair/a.yaml");
+    pass("CucumberFeaturesTest", "", "features/a.feature");
     write("scenarios/pair/cluster.yaml", "");
     write("skips", "PageTest#opens: no browser\n");
   }
@@ -37,7 +38,7 @@ class BuildSummaryTest {
     assertThat(summary.findProblems(project, false, "skips")).isEmpty();
     assertThat(summary.lines())
         .contains("    2 s  ScenariosTest", "Skipped PageTest#opens: no browser", "Ran 1 stories")
-        .endsWith("Tests: 3 passed, 0 failed, 1 skipped");
+        .endsWith("Tests: 4 passed, 0 failed, 1 skipped");
   }
 
   @ParameterizedTest
@@ -72,6 +73,14 @@ class BuildSummaryTest {
         .asString()
         .contains("does not list the skip `PageTest#" + method + ": " + reason + "`");
     assertThat(summary.findProblems(project, true, null)).isEmpty();
+  }
+
+  @Test
+  void buildWithoutFeaturesIsAProblem() throws IOException {
+    results.removeIf(result -> result.name().endsWith(".feature"));
+
+    assertThat(new BuildSummary(results).findProblems(project, false, null))
+        .containsExactly("Cucumber ran no feature; check CucumberFeaturesTest");
   }
 
   @Test
