@@ -29,10 +29,10 @@ resources:
       members:
         - primitive: execution
           agent: systemd:execution
-          operations: &operations {start: {timeout: 5min}, stop: {timeout: 5min}, monitor: {interval: 10s, timeout: 100s}}
+          operations: {start: {timeout: 5min}, stop: {timeout: 5min}, monitor: {interval: 10s, timeout: 100s}}
         - primitive: beacon
           agent: systemd:beacon
-          operations: *operations
+          operations: {start: {timeout: 5min}, stop: {timeout: 5min}, monitor: {interval: 10s, timeout: 100s}}
           checks:
             block:
               http: http://127.0.0.1:9596/eth/v1/beacon/headers/head
@@ -52,7 +52,7 @@ resources:
       x-drover-handover-margin: 396s
       # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
       x-drover-refuse-foreign-starts: true
-    operations: *operations
+    operations: {start: {timeout: 5min}, stop: {timeout: 5min}, monitor: {interval: 10s, timeout: 100s}}
     checks:
       # This asks the validator client itself, because the beacon node keeps advancing while that client hangs.
       answers: {http: "http://127.0.0.1:5064/metrics", startup: 3min}

@@ -18,10 +18,11 @@ resources:
         agent: systemd:peer
         options: {x-drover-handover-margin: 5s, x-drover-refuse-foreign-starts: true}
         checks:
-          block: &block {http: "http://127.0.0.1:9000/api/v3", block-time: icon, interval: 2s, advances-within: 30s}
+          block: {http: "http://127.0.0.1:9000/api/v3", block-time: icon, interval: 2s, advances-within: 30s}
   - primitive: citizen
     agent: systemd:citizen
-    checks: {block: *block}
+    checks:
+      block: {http: "http://127.0.0.1:9000/api/v3", block-time: icon, interval: 2s, advances-within: 30s}
   - primitive: fence-node1
     agent: stonith:fence_ipmilan
     parameters: {pcmk_host_list: node1, ip: 192.0.2.201}

@@ -71,7 +71,6 @@ class ArchitectureTest {
     ownPackage("state.."),
     ownPackage("controller.transition.."),
     ownPackage("simulator"),
-    ownPackage("simulator.chain.."),
     ownPackage("simulator.cluster.."),
     ownPackage("simulator.preview.."),
     ownPackage("simulator.scenario.."),

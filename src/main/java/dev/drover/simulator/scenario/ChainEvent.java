@@ -1,6 +1,6 @@
 package dev.drover.simulator.scenario;
 
-import dev.drover.format.DurationFormat;
+import dev.drover.model.fact.FindingText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ public sealed interface ChainEvent extends ScenarioEvent {
   record IntervalChanges(Duration interval) implements ChainEvent {
     @Override
     public String description() {
-      return "the chain makes a block every " + DurationFormat.format(interval);
+      return "the chain makes a block every " + FindingText.duration(interval.toMillis());
     }
   }
 
@@ -44,7 +44,7 @@ public sealed interface ChainEvent extends ScenarioEvent {
       }
       return lag.isZero()
           ? node + " catches up with the chain"
-          : "%s lags %s behind the chain".formatted(node, DurationFormat.format(lag));
+          : "%s lags %s behind the chain".formatted(node, FindingText.duration(lag.toMillis()));
     }
   }
 }

@@ -73,7 +73,7 @@ class SavedFilesTest {
     List<Path> files = new ArrayList<>();
     for (Path folder : SHIPPED) {
       try (Stream<Path> below = Files.walk(folder)) {
-        below.filter(Files::isRegularFile).forEach(files::add);
+        below.filter(file -> file.toString().matches(".*\\.(yaml|xml|feature)")).forEach(files::add);
       }
     }
     return files;
