@@ -4,12 +4,15 @@ import dev.drover.controller.gate.BlockReports;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.SignerRecords;
 import dev.drover.model.Role;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.status.SignerRecord;
 import dev.drover.model.status.SignerRecord.Presence;
 import dev.drover.model.task.Task;
@@ -36,13 +39,17 @@ final class HandoverEnforcer {
   private final Runnable requestPlan;
   private List<SignerConfig> signers;
 
+  /** The configuration from which the signers were read. */
+  private Configuration configuration;
+
   /** The waits that the events have announced. */
   private Set<EventLine> announced = Set.of();
 
   HandoverEnforcer(WorkingState current, Runnable requestPlan) {
     this.current = current;
     this.requestPlan = requestPlan;
-    this.signers = SignerConfig.in(current.state().configuration());
+    this.configuration = current.state().configuration();
+    this.signers = SignerConfig.in(configuration);
   }
 
   /**
@@ -50,11 +57,17 @@ final class HandoverEnforcer {
    */
   void configurationChanged(Instant now) {
     List<SignerConfig> before = signers;
-    signers = SignerConfig.in(current.state().configuration());
+    Configuration former = configuration;
+    configuration = current.state().configuration();
+    signers = SignerConfig.in(configuration);
     change(
         (signer, record) -> {
           if (before.stream().noneMatch(old -> old.resource().equals(signer.resource()))) {
             return SignerRecords.turnOn(signer, current.state(), now);
+          }
+          if (!signer.checksIn(former).equals(signer.checksIn(configuration))) {
+            current.state().status().nodes().forEach(node -> removeReport(signer, node.name()));
+            return withoutFormerReports(signer, record, Set.of(), now);
           }
           return before.contains(signer)
               ? record
@@ -75,17 +88,22 @@ final class HandoverEnforcer {
   }
 
   /**
-   * Whether the handover lets an operation start.
+   * Whether the handover, and any detection of another signer, let an operation start.
    *
    * @param ownServices what a node had started when it lost its quorum; null for a leader
    */
   boolean permits(PlannedOperation operation, @Nullable Set<String> ownServices, Instant now) {
+    if (activatesAfterConflict(operation)) {
+      return false;
+    }
     SignerConfig signer = findActivatedSigner(operation);
     if (signer == null) {
       return true;
     }
     // Without quorum, the record may lack a later signer, even if fencing is waived.
-    if (ownServices != null && !ownServices.contains(operation.entry().resource())) {
+    if (ownServices != null
+        && (signer.role() == Role.PROMOTED
+            || !ownServices.contains(operation.entry().resource()))) {
       return false;
     }
     String target = Objects.requireNonNull(ClaimRecorder.activatedNode(operation));
@@ -101,17 +119,41 @@ final class HandoverEnforcer {
       records.put(signer.resource(), recordOf(signer, now).takenOverBy(operation.node()));
       store(records);
     }
+    if (operation.entry().task() == Task.START) {
+      followedBy(operation).forEach(followed -> forgetBlock(followed, operation.node(), now));
+    }
+  }
+
+  private Stream<SignerConfig> followedBy(PlannedOperation operation) {
+    return signers.stream().filter(signer -> signer.followers().contains(primitiveOf(operation)));
+  }
+
+  /** A follower may come back with fewer blocks. */
+  private void forgetBlock(SignerConfig signer, String node, Instant now) {
+    removeReport(signer, node);
+    Map<String, SignerRecord> records = new TreeMap<>(memory().signerRecords());
+    records.put(signer.resource(), recordOf(signer, now).withBlockTime(node, null));
+    store(records);
+  }
+
+  private boolean activatesAfterConflict(PlannedOperation operation) {
+    String primitive = primitiveOf(operation);
+    return SignerConflict.underPresentNames(current.state()).stream()
+            .anyMatch(conflict -> conflict.resource().equals(primitive))
+        && enters(SignerConfig.roleOf(primitive, configuration), operation.entry().task());
+  }
+
+  private static boolean enters(Role role, TaskName task) {
+    return role == Role.PROMOTED
+        ? task == Task.PROMOTE
+        : task == Task.START || task == Task.MIGRATE_TO;
   }
 
   private @Nullable SignerConfig findActivatedSigner(PlannedOperation operation) {
     TaskName task = operation.entry().task();
     return signers.stream()
         .filter(signer -> signer.resource().equals(primitiveOf(operation)))
-        .filter(
-            signer ->
-                signer.role() == Role.PROMOTED
-                    ? task == Task.PROMOTE
-                    : task == Task.START || task == Task.MIGRATE_TO)
+        .filter(signer -> enters(signer.role(), task))
         .findFirst()
         .orElse(null);
   }
@@ -125,9 +167,7 @@ final class HandoverEnforcer {
     String primitive = primitiveOf(operation);
     TaskName task = operation.entry().task();
     if (task == Task.START) {
-      signers.stream()
-          .filter(signer -> signer.followers().contains(primitive))
-          .forEach(signer -> removeReport(signer, node));
+      followedBy(operation).forEach(signer -> removeReport(signer, node));
     }
     boolean mayHaveLostBlocks = task == Task.START || !operation.isExpectedResult(result);
     change(
@@ -145,6 +185,16 @@ final class HandoverEnforcer {
           return SignerRecords.update(record, signer, current.state(), now);
         },
         now);
+    followedBy(operation)
+        .filter(signer -> !mayFollow(signer, node))
+        .forEach(signer -> removeReport(signer, node));
+  }
+
+  private boolean mayFollow(SignerConfig signer, String name) {
+    return current.state().status().findNode(name).stream()
+        .flatMap(node -> node.claims(signer.followers()::contains).stream())
+        .map(Claim::evidence)
+        .anyMatch(Claim.Evidence::isObserved);
   }
 
   /** A node removes the attribute when its follower stops, but that request can be lost. */

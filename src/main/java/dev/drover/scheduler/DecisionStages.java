@@ -190,9 +190,7 @@ final class DecisionStages {
     EvaluatedHistories histories = new EvaluatedHistories(decisionInput);
     session.insertAll(decisionInput.clusterFacts());
     session.insertAll(handoverFacts.facts());
-    session.insertAll(
-        MemoryFacts.of(
-            state.status().memory(), decisionInput.nodes(), now, session::isReadByRules));
+    session.insertAll(MemoryFacts.of(state, decisionInput.nodes(), now, session::isReadByRules));
     session.fireStage(ASSESS);
     List<CloneOptions> cloneOptions = new ArrayList<>(session.facts(CloneOptions.class));
     session.insertAll(decisionInput.readHistories(cloneOptions));

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.controller.gate.LostChanges;
+import dev.drover.controller.gate.SignerRecords;
+import dev.drover.controller.transition.ResourceCleanup;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.model.status.SignerConflict;
 import dev.drover.model.status.SignerRecord;
+import dev.drover.model.task.Task;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.NodeReport;
@@ -17,14 +23,18 @@ import dev.drover.rules.RuleEngine;
 import dev.drover.rules.TestRuleEngines;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.state.MemoryPatch;
+import dev.drover.state.OperationHistoryWriter.HistoryEntry;
+import dev.drover.state.PlannedOperation;
 import dev.drover.state.StatusDraft;
 import dev.drover.state.StatusPatch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -217,6 +227,120 @@ class HandoverEnforcerTest {
         ControllerFixture.SCHEDULER);
     assertThat(record().hasSignedLast("node1")).isFalse();
     assertThat(record().endBesides("node1")).isEqualTo(at(100).toEpochMilli());
+  }
+
+  private static Configuration edited(UnaryOperator<String> edit) throws Exception {
+    String file = Files.readString(Path.of("scenarios/handover/cluster.yaml"));
+    return ClusterFileReader.read(edit.apply(file), "c.yaml").configuration();
+  }
+
+  @Test
+  void renamedSignerEndsWithTheStopOfItsFormerName() throws Exception {
+    fixture.controller.configurationChanged(
+        edited(file -> file.replace("peer", "peer2")), fixture.now);
+    fixture.finishOperationsExcept("stop peer node1");
+    fixture.now = at(110);
+    fixture.finishOperations();
+    SignerRecord renamed = fixture.replicatedState.status().memory().signerRecords().get("peer2");
+    assertThat(renamed.endBesides("node2")).isEqualTo(at(110).toEpochMilli());
+  }
+
+  private void detectOtherSigner(String name) {
+    change(
+        status ->
+            status.updateMemory(
+                new SignerConflict(name, "node1", fixture.now.toEpochMilli())::addTo));
+  }
+
+  private static PlannedOperation operation(Task task, String resource, String node) {
+    HistoryEntry entry = new HistoryEntry(resource, resource, null, task, 0, 0, null, null, null);
+    return new PlannedOperation(node, false, entry, false, null, false, Map.of());
+  }
+
+  @Test
+  void gateRefusesASignerThatHasDetectedAnother() {
+    detectOtherSigner("peer");
+    HandoverEnforcer enforcer =
+        new HandoverEnforcer(new WorkingState(fixture.replicatedState), () -> {});
+    assertThat(enforcer.permits(operation(Task.START, "peer", "node1"), null, fixture.now))
+        .isFalse();
+    assertThat(enforcer.permits(operation(Task.STOP, "peer", "node1"), null, fixture.now)).isTrue();
+    assertThat(enforcer.permits(operation(Task.START, "citizen", "node2"), null, fixture.now))
+        .isTrue();
+  }
+
+  @Test
+  void detectionUnderAFormerNameLastsUntilACleanupOfTheNewOne() throws Exception {
+    fixture.controller.configurationChanged(
+        edited(
+            file -> file.replace("margin: 5s", "margin: 5s, x-drover-other-signer-exit-codes: 2")),
+        fixture.now);
+    fixture.finishOperations();
+    detectOtherSigner("former");
+    assertThat(fixture.pendingOperationNames()).contains("stop peer node1");
+    change(ResourceCleanup.of(fixture.replicatedState, Set.of("citizen"), null));
+    assertThat(SignerConflict.allIn(fixture.replicatedState.status().memory())).hasSize(1);
+    change(ResourceCleanup.of(fixture.replicatedState, Set.of("peer"), null));
+    assertThat(SignerConflict.allIn(fixture.replicatedState.status().memory())).isEmpty();
+  }
+
+  @Test
+  void signerIsNotPromotedWithoutQuorum() throws Exception {
+    String file =
+        """
+    cluster: validator
+    nodes: [node1, node2]
+    resources:
+      - clone: peers
+        options: {promotable: true, x-drover-handover-margin: 5s}
+        of: {primitive: peer, agent: "ocf:heartbeat:Stateful"}
+    """;
+    ClusterState state =
+        new ClusterState(
+            ClusterFileReader.read(file, "c.yaml").configuration(),
+            fixture.replicatedState.status());
+    HandoverEnforcer enforcer = new HandoverEnforcer(new WorkingState(state), () -> {});
+    PlannedOperation promotion = operation(Task.PROMOTE, "peer", "node1");
+    assertThat(enforcer.permits(promotion, null, fixture.now)).isTrue();
+    assertThat(enforcer.permits(promotion, Set.of("peer"), fixture.now)).isFalse();
+  }
+
+  @Test
+  void permissionEndsWhenTheFollowerBeginsToStart() {
+    setStandby("node1", true);
+    reportAt(110, "node2", 110);
+    HandoverEnforcer enforcer =
+        new HandoverEnforcer(new WorkingState(fixture.replicatedState), () -> {});
+    PlannedOperation start = operation(Task.START, "peer", "node2");
+    assertThat(enforcer.permits(start, null, fixture.now)).isTrue();
+    enforcer.operationStarted(operation(Task.START, "citizen", "node2"), fixture.now);
+    assertThat(enforcer.permits(start, null, fixture.now)).isFalse();
+  }
+
+  @Test
+  void reportEndsWithItsFollower() {
+    reportAt(100, "node2", 100);
+    setStandby("node2", true);
+    assertThat(fixture.replicatedState.status().findNode("node2").orElseThrow().attributes())
+        .doesNotContainKey("block-time");
+  }
+
+  @Test
+  void reportOfAChangedCheckDoesNotCount() throws Exception {
+    reportAt(100, "node2", 100);
+    fixture.controller.configurationChanged(
+        edited(file -> file.replace("9000", "9001")), fixture.now);
+    assertThat(record().blockTimes()).isEmpty();
+  }
+
+  @Test
+  void nodeThatIsAccountedForAfterATakeoverGetsAnEnd() {
+    ClusterState state = fixture.replicatedState;
+    SignerRecord taken =
+        record().withPresence("node2", SignerRecord.Presence.UNACCOUNTED).takenOverBy("node1");
+    SignerConfig signer = SignerConfig.in(state.configuration()).get(0);
+    assertThat(SignerRecords.update(taken, signer, state, at(200)).endBesides("node1"))
+        .isEqualTo(at(200).toEpochMilli());
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.drover.model.config.SignerConfig;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.status.SignerRecord;
@@ -127,7 +128,9 @@ public final class SignerRecords {
       SignerConfig signer, String name, @Nullable Presence earlier, ClusterState state) {
     List<Claim> claims =
         state.status().findNode(name).stream()
-            .flatMap(node -> signingClaims(signer, node))
+            .flatMap(
+                node ->
+                    Stream.concat(signingClaims(signer, node), formerClaims(signer, node, state)))
             .toList();
     if (claims.stream().anyMatch(claim -> claim.isPromoted() || claim.evidence().isObserved())) {
       return Presence.CLAIMED;
@@ -149,6 +152,18 @@ public final class SignerRecords {
                 signer.role() != Role.PROMOTED
                     || claim.isPromoted()
                     || claim.evidence().isManual());
+  }
+
+  /** Returns the claims of removed resources, if the signer may be their new name. */
+  private static Stream<Claim> formerClaims(
+      SignerConfig signer, NodeState node, ClusterState state) {
+    return node.has(NodeFlag.CONFIGURED_AT_REMOVAL) && node.isNewSinceRemoval(signer.resource())
+        ? node.claims(name -> isRemovedResource(name, state)).stream()
+        : Stream.empty();
+  }
+
+  private static boolean isRemovedResource(String name, ClusterState state) {
+    return !new ActivationLimits(state.configuration()).isConfigured(name);
   }
 
   /** An instance keeps its ordinary claim when its node leaves during a maintenance. */

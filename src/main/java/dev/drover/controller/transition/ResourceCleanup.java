@@ -71,7 +71,7 @@ public final class ResourceCleanup {
         conflict ->
             historyNames.stream()
                     .map(InstanceName::primitiveOf)
-                    .anyMatch(conflict.resource()::equals)
+                    .anyMatch(conflict.namesIn(state.configuration())::contains)
                 && (onlyNode == null || onlyNode.equals(conflict.node()));
     return status -> {
       nodes.forEach(node -> forget(status.node(node), historyNames, migrating, kept));

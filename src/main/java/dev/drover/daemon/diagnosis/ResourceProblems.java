@@ -63,7 +63,7 @@ final class ResourceProblems extends ProblemSearch {
   }
 
   List<ClusterProblem> find() {
-    SignerConflict.allIn(observation.state().status().memory()).forEach(this::addSignerConflict);
+    SignerConflict.underPresentNames(observation.state()).forEach(this::addSignerConflict);
     FailedOperation.of(observation.state().status()).stream()
         .filter(failed -> !waitsForItsNode(failed.resource()))
         .collect(Grouping.by(ResourceProblems::failureKey))

@@ -50,8 +50,17 @@ final class Lag {
         attribute,
         others -> {
           isAsking = false;
-          compare(ownValue.get(), others.flatMap(OtherNodes::highest));
+          compare(ownValue.get(), others.flatMap(this::findHighest));
         });
+  }
+
+  /** Disregards block times in the future. Half of the limit allows for clocks that differ. */
+  private Optional<BigDecimal> findHighest(OtherNodes others) {
+    if (!check.readsBlockTime()) {
+      return others.highest();
+    }
+    long latest = host.currentTimeMillis() + check.maxBehind().orElseThrow() / 2;
+    return others.highestUpTo(BigDecimal.valueOf(latest));
   }
 
   private void compare(BigDecimal own, Optional<BigDecimal> highest) {

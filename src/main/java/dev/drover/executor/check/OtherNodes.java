@@ -18,13 +18,21 @@ public record OtherNodes(List<String> values, boolean isShared, List<String> for
     return highestOf(values);
   }
 
+  Optional<BigDecimal> highestUpTo(BigDecimal limit) {
+    return numbersIn(values)
+        .filter(value -> value.compareTo(limit) <= 0)
+        .max(Comparator.naturalOrder());
+  }
+
   Optional<BigDecimal> highestFormer() {
     return highestOf(formerValues);
   }
 
   private static Optional<BigDecimal> highestOf(List<String> texts) {
-    return texts.stream()
-        .flatMap(text -> Stream.ofNullable(CheckReading.parseNumber(text)))
-        .max(Comparator.naturalOrder());
+    return numbersIn(texts).max(Comparator.naturalOrder());
+  }
+
+  private static Stream<BigDecimal> numbersIn(List<String> texts) {
+    return texts.stream().flatMap(text -> Stream.ofNullable(CheckReading.parseNumber(text)));
   }
 }

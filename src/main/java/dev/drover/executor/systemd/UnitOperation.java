@@ -207,7 +207,12 @@ abstract class UnitOperation {
     }
     release();
     shared.removeOperation.accept(this);
-    whenEnded.accept(result);
+    whenEnded.accept(toReportedResult(result));
+  }
+
+  /** Returns what the cluster is told of a result, which may be a timeout. */
+  AgentResult toReportedResult(AgentResult result) {
+    return result;
   }
 
   private void connect() {

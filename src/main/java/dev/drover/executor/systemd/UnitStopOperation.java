@@ -8,7 +8,9 @@ import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
 import dev.drover.executor.systemd.UnitContainers.Answer;
 import dev.drover.model.config.StopWaiver;
 import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.SignerConflict;
+import dev.drover.model.task.Task;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -297,6 +299,21 @@ final class UnitStopOperation extends UnitJobOperation {
     } else {
       fail(service.describeUnconfirmedStop());
     }
+  }
+
+  /** A failed stop gets the node fenced, so no later operation could report the conflict. */
+  @Override
+  AgentResult toReportedResult(AgentResult result) {
+    OperationResult outcome = result.operationResult();
+    if (!hasFoundSignerConflict
+        || outcome.status() == OperationResult.CANCELLED
+        || outcome.isAsExpected(Task.STOP, OcfExitCode.OK)) {
+      return result;
+    }
+    String reason =
+        "`%s` has detected another signer, and its stop failed: %s"
+            .formatted(unit, outcome.reason());
+    return AgentResult.completed(OcfExitCode.OTHER_SIGNER, reason, elapsed());
   }
 
   private boolean lacksConfirmation(ServiceState service) {

@@ -22,6 +22,14 @@ public final class OtherSignerCodes {
     return words(options.getOrDefault(OPTION, "")).anyMatch(Integer.toString(exitCode)::equals);
   }
 
+  /** Returns the names of the resources that have the option. */
+  public static Stream<String> findResources(Configuration configuration) {
+    return configuration
+        .allResources()
+        .filter(resource -> SettingSet.combine(resource.meta()).containsKey(OPTION))
+        .map(ResourceConfig::id);
+  }
+
   private static Stream<String> words(String value) {
     return Stream.of(value.strip().split("[,\\s]+", -1));
   }

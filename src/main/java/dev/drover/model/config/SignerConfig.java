@@ -76,6 +76,30 @@ public record SignerConfig(
         new SignerConfig(resource.id(), role, parseMargin(margin), attribute, followers));
   }
 
+  /** Returns the role in which a primitive would sign, with or without a handover. */
+  public static Role roleOf(String primitive, Configuration configuration) {
+    Map<String, String> defaults = SettingSet.combine(configuration.resourceDefaults());
+    return configuration.resources().stream()
+        .filter(outermost -> contains(outermost, primitive))
+        .map(outermost -> roleIn(outermost, defaults))
+        .findFirst()
+        .orElse(Role.STARTED);
+  }
+
+  private static boolean contains(ResourceConfig resource, String name) {
+    return resource.id().equals(name)
+        || resource.members().stream().anyMatch(member -> contains(member, name));
+  }
+
+  /** Returns the checks that report this signer's block times. */
+  public List<CheckConfig> checksIn(Configuration configuration) {
+    return configuration
+        .allResources()
+        .flatMap(resource -> CheckConfig.in(SettingSet.combine(resource.meta())).stream())
+        .filter(check -> check.readsBlockTime() && attribute.equals(check.attribute()))
+        .toList();
+  }
+
   private static boolean hasMargin(List<SettingSet> sets) {
     return sets.stream().anyMatch(set -> set.values().containsKey(MARGIN));
   }

@@ -1,6 +1,8 @@
 package dev.drover.model.status;
 
 import dev.drover.model.AgentId;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.OtherSignerCodes;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -38,6 +40,24 @@ public record SignerConflict(String resource, String node, long time) {
         .filter(TrackedCondition::isSignerConflict)
         .map(SignerConflict::of)
         .toList();
+  }
+
+  /** Returns all conflicts, under each name that their signers may have now. */
+  public static List<SignerConflict> underPresentNames(ClusterState state) {
+    return allIn(state.status().memory()).stream()
+        .flatMap(
+            conflict ->
+                conflict.namesIn(state.configuration()).stream()
+                    .map(name -> new SignerConflict(name, conflict.node, conflict.time)))
+        .toList();
+  }
+
+  /** Returns the signer's name and, if it was removed, each one that may be its new name. */
+  public List<String> namesIn(Configuration configuration) {
+    return configuration.findResource(resource).isPresent()
+        ? List.of(resource)
+        : Stream.concat(Stream.of(resource), OtherSignerCodes.findResources(configuration))
+            .toList();
   }
 
   /** Returns a memory without some conflicts. */

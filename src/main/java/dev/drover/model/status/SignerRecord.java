@@ -88,7 +88,6 @@ public record SignerRecord(
   /** Returns the record after a node has passed the handover. */
   public SignerRecord takenOverBy(String node) {
     Map<String, Presence> remaining = new TreeMap<>(presences);
-    remaining.values().removeIf(presence -> presence == Presence.UNACCOUNTED);
     remaining.put(node, Presence.CLAIMED);
     return new SignerRecord(0, node, remaining, Map.of(), blockTimes, null);
   }

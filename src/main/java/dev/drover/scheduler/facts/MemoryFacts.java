@@ -16,6 +16,7 @@ import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.Move;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.RememberedStart;
@@ -38,9 +39,9 @@ public final class MemoryFacts {
    * @param isRead whether any rule reads a class of facts; the others are left out
    */
   public static List<Object> of(
-      ClusterMemory stored, NodeTable nodes, Instant now, Predicate<Class<?>> isRead) {
+      ClusterState state, NodeTable nodes, Instant now, Predicate<Class<?>> isRead) {
     // The clock may have changed since the leader's last decision.
-    ClusterMemory memory = stored.at(now.toEpochMilli());
+    ClusterMemory memory = state.status().memory().at(now.toEpochMilli());
     ClockLag lag = memory.clockLag();
     List<Object> facts = new ArrayList<>();
     if (isRead.test(LastFencing.class)) {
@@ -83,7 +84,7 @@ public final class MemoryFacts {
     if (isRead.test(LastNodeAttribute.class)) {
       nodes.entries().forEach(node -> addAttributes(facts, memory, node, now));
     }
-    for (SignerConflict conflict : SignerConflict.allIn(memory)) {
+    for (SignerConflict conflict : SignerConflict.underPresentNames(state)) {
       facts.add(new OtherSignerDetected(conflict.resource(), id(nodes, conflict.node())));
     }
     for (TrackedCondition condition : memory.trackedConditions()) {

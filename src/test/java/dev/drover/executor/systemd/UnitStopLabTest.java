@@ -16,6 +16,7 @@ import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.StopWaiver;
+import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.SignerConflict;
 import java.io.IOException;
@@ -647,6 +648,15 @@ class UnitStopLabTest {
         result::toString);
     assertEquals(0, runTask("stop").exitCode());
     assertEquals(7, runTask("monitor").exitCode());
+  }
+
+  @Test
+  void failedStopReportsAnotherSigner() throws Exception {
+    prepare("start", "KillMode=process, ExecStart=sh -c 'sleep 99 & sleep 0.1; exit 2'");
+    awaitInside("! systemctl is-active " + unit);
+    options = Map.of(OtherSignerCodes.OPTION, "2");
+
+    assertEquals(OcfExitCode.OTHER_SIGNER, runTask("stop").exitCode());
   }
 
   private void prepare(String steps, String settings) throws Exception {
