@@ -73,7 +73,9 @@ class SavedFilesTest {
     List<Path> files = new ArrayList<>();
     for (Path folder : SHIPPED) {
       try (Stream<Path> below = Files.walk(folder)) {
-        below.filter(file -> file.toString().matches(".*\\.(yaml|xml|feature)")).forEach(files::add);
+        below
+            .filter(file -> file.toString().matches(".*\\.(yaml|xml|feature)"))
+            .forEach(files::add);
       }
     }
     return files;
