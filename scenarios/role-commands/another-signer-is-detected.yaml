@@ -20,8 +20,7 @@ steps:
       - add-constraint: {id: cli-prefer-signers, locate: signers, on: elm, role: Promoted, score: INFINITY}
       - time-passes: 5min
     then:
-      - {runs: signer, on: ash, role: Unpromoted}
-      - {runs: signer, on: elm, role: Unpromoted}
+      - {runs: signer, on: [ash, elm], role: Unpromoted}
   - when:
       - cleaned-up: signer
     then:

@@ -46,9 +46,9 @@
       - Resource: citizen
       - AntiColocation: {first: citizen, next: ip}
       - Part: [ip, ip, false, n1]
-      - Colocation: {dependent: ip, primary: Peer, score: INFINITY}
+      - ColocationPair: {dependent: ip, primary: Peer, score: INFINITY}
     concludes:
       - DeferredDisplacement: [ip, STARTED, citizen, n1, the handover]
   silent:
-    - changed: {Colocation: {score: 100}}
-    - changed: {Colocation: {primary: other}}
+    - changed: {ColocationPair: {score: 100}}
+    - changed: {ColocationPair: {primary: other}}
