@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,14 @@ class OrdinaryDaysTest {
   /** With all pairs, the largest cluster outlasts the other tests, and would leave a core idle. */
   private static final int THREADS = Sweeps.IS_EXHAUSTIVE ? 2 : 1;
 
+  /** All pairs take an hour for each form of the handover, so only one form runs them all. */
+  private static final Set<ShippedCluster> ALWAYS_SAMPLED =
+      Set.of(
+          ShippedCluster.ETHEREUM,
+          ShippedCluster.HANDOVER,
+          ShippedCluster.HANDOVER_ROLES,
+          ShippedCluster.HANDOVER_FOLLOWERS);
+
   /** Scenarios interrupt the transitions of this file. It is no example for operators. */
   private static final String FIXTURE = "scenarios/interruptions/cluster.yaml";
 
@@ -48,7 +57,8 @@ class OrdinaryDaysTest {
             .execute(
                 "--threads=" + THREADS,
                 "--cluster=" + Step.word(cluster),
-                "--part=" + (Sweeps.IS_EXHAUSTIVE ? "1/1" : SAMPLE));
+                "--part="
+                    + (Sweeps.IS_EXHAUSTIVE && !ALWAYS_SAMPLED.contains(cluster) ? "1/1" : SAMPLE));
 
     assertEquals(0, exitCode, output::toString);
   }
