@@ -61,7 +61,7 @@ class RealRecipePoliciesTest {
     try (TestCluster cluster = new TestCluster(folder, "a", "b").withoutRestarts()) {
       start(cluster, "wait-after-fencing", "x-wait-after-fencing: 8s");
       cluster.powerOff("a");
-      awaitStatus(cluster, "the fencing of a (waits until");
+      awaitStatus(cluster, "(the fencing of a)");
       assertThat(cluster.isRunning("web", "b")).isFalse();
 
       cluster.waitUntil("web runs on b", () -> cluster.isRunning("web", "b"));
@@ -71,13 +71,13 @@ class RealRecipePoliciesTest {
   @Test
   void secondFailoverWaits() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a", "b").withoutRestarts()) {
-      start(cluster, "one-failover-per-hour", "x-failover-interval: 15s");
+      start(cluster, "one-failover-per-hour", "x-failover-interval: 30s");
       set(cluster, "a", "standby", "true");
       cluster.waitUntil("web runs on b", () -> cluster.isLogged("web on b: monitor succeeded"));
       set(cluster, "a", "standby", "false");
       cluster.powerOff("b");
       cluster.waitUntil("a leads", () -> cluster.isLogged("a continues alone"));
-      awaitStatus(cluster, "its last failover (until");
+      awaitStatus(cluster, "runs on no other node for that time");
       assertThat(cluster.isRunning("web", "a")).isFalse();
 
       cluster.waitUntil("web runs on a", () -> cluster.isRunning("web", "a"));

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(named = "drover.inputs", matches = ".+")
 @Tag(TestLevel.SLOW)
 class CibEditCasesTest extends FileCommandTestBase {
-  private static final Pattern EPOCH = Pattern.compile("(?<=\\sepoch=\")\\d+");
+  private static final Pattern EPOCH = Pattern.compile("\\sepoch=\"(\\d+)\"");
   private static final String PAIR = "\\s*<nvpair [^>]*name=\"batch-limit\"[^>]*/>";
 
   @TestFactory
@@ -94,7 +94,7 @@ class CibEditCasesTest extends FileCommandTestBase {
 
   private static long epochOf(String cib) {
     Matcher epoch = EPOCH.matcher(cib);
-    return epoch.find() ? Long.parseLong(epoch.group()) : 0;
+    return epoch.find() ? Long.parseLong(epoch.group(1)) : 0;
   }
 
   /** Also removes the elements that exist only for the property. */
