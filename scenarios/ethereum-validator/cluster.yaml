@@ -54,6 +54,18 @@ resources:
       x-drover-refuse-foreign-starts: true
     operations: {start: {timeout: 5min}, stop: {timeout: 5min}, monitor: {interval: 10s, timeout: 100s}}
     checks:
+      # A validator whose beacon node stays so far behind the other one gives way. The beacon node keeps running, to catch up.
+      lag:
+        http: http://127.0.0.1:9596/eth/v1/beacon/headers/head
+        block-time: ethereum
+        genesis-time: 1606824023
+        slot-length: 12s
+        interval: 4s
+        # Three minutes, so that a restart of the beacon node does not restart the validator.
+        failures: 45
+        advances-within: 2min
+        max-behind: 3min
+        startup: 5min
       # This asks the validator client itself, because the beacon node keeps advancing while that client hangs.
       answers: {http: "http://127.0.0.1:5064/metrics", startup: 3min}
 

@@ -18,7 +18,7 @@ resources:
         agent: systemd:peer
         options: {x-drover-handover-margin: 5s, x-drover-refuse-foreign-starts: true}
         checks:
-          block: {http: "http://127.0.0.1:9000/api/v3", block-time: icon, interval: 2s, advances-within: 30s}
+          block: {http: "http://127.0.0.1:9000/api/v3", block-time: icon, interval: 2s, advances-within: 30s, max-behind: 3min}
   - primitive: citizen
     agent: systemd:citizen
     checks:

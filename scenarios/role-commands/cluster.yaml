@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/schema/cluster.schema.json
 #
-# A validator runs on both machines, and only the promoted one has the signing identity.
+# A validator runs on both machines, and only the promoted one has the signing identity. The check is written for CometBFT.
 cluster: validator
 options: {priority-fencing-delay: 15s, priority-fencing-power-check: true}
 nodes: [pcmk1, pcmk2]
@@ -10,11 +10,22 @@ resources:
     of:
       primitive: validator
       agent: systemd:validator
+      # Another instance is promoted only when it has a block that was made this long after the former one lost the role.
+      options: {x-drover-handover-margin: 5s}
       roles:
         promote: validator-identity set staked
         demote: validator-identity set unstaked
         query: validator-identity role
       operations: {start: {timeout: 2min}}
+      checks:
+        block:
+          http: http://127.0.0.1:26657/status
+          block-time: cometbft
+          interval: 5s
+          advances-within: 30s
+          startup: 1min
+          # A signer that stays so far behind the spare gives way.
+          max-behind: 3min
   - primitive: fence-pcmk1
     agent: stonith:fence_ipmilan
     parameters: {pcmk_host_list: pcmk1, ip: 192.0.2.201}

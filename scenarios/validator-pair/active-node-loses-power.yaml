@@ -5,6 +5,7 @@ about: >
   citizen to make room. When the machine returns, the citizen starts on it, and the peer keeps its node.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

@@ -5,6 +5,7 @@ about: >
   that from a power failure. It fences the first one before it starts anything, so the peer never runs twice.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

@@ -5,6 +5,7 @@ about: >
   The citizen stays stopped until its machine returns, and then starts there without an operator.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

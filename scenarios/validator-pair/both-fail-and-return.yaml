@@ -5,6 +5,7 @@ about: >
   fence it without quorum, so it waits. When both have returned, each group starts once.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

@@ -5,6 +5,7 @@ about: >
   machine without fencing. The repaired machine then runs the citizen, and the peer does not move back.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

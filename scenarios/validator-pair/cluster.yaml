@@ -2,6 +2,7 @@
 #
 # Two machines run one validator. The peer signs on the active machine, and a citizen node follows the chain on the
 # other one. Two peers that sign at the same time do more harm than none, so Peer must never run twice.
+# Peer and citizen must use the same chain database on each machine. The checks are written for ICON.
 cluster: validator-pair
 
 options:
@@ -33,9 +34,21 @@ resources:
         operations: {monitor: 10s}
       - primitive: peerservice
         agent: systemd:peer
-        # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
-        options: {x-drover-refuse-foreign-starts: true}
+        options:
+          # The peer starts on another machine only when that one has a block that was made this long after the peer's end.
+          x-drover-handover-margin: 5s
+          # Only Drover can start the unit: no other unit, no socket, and no `systemctl start`.
+          x-drover-refuse-foreign-starts: true
         operations: {monitor: 1min}
+        checks:
+          block:
+            http: http://127.0.0.1:9000/api/v3
+            block-time: icon
+            interval: 5s
+            advances-within: 30s
+            startup: 1min
+            # A peer that stays so far behind the citizen gives way. The citizen has no limit, so that it can catch up.
+            max-behind: 3min
 
   - group: Ctz
     members:
@@ -46,6 +59,13 @@ resources:
       - primitive: ctzservice
         agent: systemd:ctz
         operations: {monitor: 1min}
+        checks:
+          block:
+            http: http://127.0.0.1:9000/api/v3
+            block-time: icon
+            interval: 5s
+            advances-within: 30s
+            startup: 1min
 
   # The monitors show a dead device before it is needed. A device that has failed is tried again after two minutes.
   - primitive: fence-pcmk1

@@ -6,6 +6,7 @@ about: >
   peer starts as soon as the device works.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

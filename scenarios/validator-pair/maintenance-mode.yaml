@@ -5,6 +5,7 @@ about: >
   the peer's monitor detects the failure, and the peer restarts on its node.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

@@ -6,6 +6,7 @@ about: >
   that ends. So the peer keeps running, on one machine only.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

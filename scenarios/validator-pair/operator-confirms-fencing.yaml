@@ -5,6 +5,7 @@ about: >
   that it is off. That counts like fencing.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

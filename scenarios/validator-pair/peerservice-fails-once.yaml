@@ -4,6 +4,7 @@ about: >
   The peer's process dies once. The peer restarts on its node, its address does not move, and the citizen is not affected.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

@@ -5,6 +5,7 @@ about: >
   two groups exchange their machines. Each one has stopped on a machine before the other starts there.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

@@ -5,6 +5,7 @@ about: >
   stops to make room, and returns when standby ends. The peer does not move back.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

@@ -5,6 +5,7 @@ about: >
   restarts, and starts after it. Both stay on their machine.
 cluster: cluster.yaml
 always:
+  - never-signed-twice: peerservice
   - never-active-twice: [Peer, Ctz]
   - never-together: [Peer, Ctz]
 steps:

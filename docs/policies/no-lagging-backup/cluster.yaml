@@ -2,7 +2,8 @@
 #
 # Two machines run one validator. The peer signs on the active machine, and a citizen node follows the chain on the
 # other one. Two peers that sign at the same time do more harm than none, so Peer must never run twice.
-# Health checks read the block height of both. Apply the policy in this directory first, and then this file.
+# Both must use the same chain database on each machine. The checks read the height and the time of ICON's newest block.
+# Apply the policy in this directory first, and then this file.
 cluster: validator
 
 options:
@@ -35,13 +36,18 @@ resources:
         operations: {monitor: 10s}
       - primitive: peerservice
         agent: systemd:peer
-        # More than the blocks of 15 s, because the nodes publish their heights at different times.
-        options: {x-max-lag: 30, x-drover-refuse-foreign-starts: true}
+        options:
+          # The peer starts on another machine only when that one has a block that was made this long after the peer's end.
+          x-drover-handover-margin: 5s
+          x-drover-refuse-foreign-starts: true
+          # More than the blocks of 15 s, because the nodes publish their heights at different times.
+          x-max-lag: 30
         checks:
+          block: {http: "http://127.0.0.1:9000/api/v3", block-time: icon, interval: 5s, startup: 1min}
           height:
-            http: http://127.0.0.1:8545
-            post: '{"jsonrpc": "2.0", "id": 1, "method": "eth_blockNumber", "params": []}'
-            value: /result
+            http: http://127.0.0.1:9000/api/v3
+            post: '{"jsonrpc": "2.0", "id": 1, "method": "icx_getLastBlock"}'
+            value: /result/height
             attribute: block-height
             advances-within: 30s
             interval: 5s
@@ -58,10 +64,11 @@ resources:
       - primitive: ctzservice
         agent: systemd:ctz
         checks:
+          block: {http: "http://127.0.0.1:9000/api/v3", block-time: icon, interval: 5s, startup: 1min}
           height:
-            http: http://127.0.0.1:8545
-            post: '{"jsonrpc": "2.0", "id": 1, "method": "eth_blockNumber", "params": []}'
-            value: /result
+            http: http://127.0.0.1:9000/api/v3
+            post: '{"jsonrpc": "2.0", "id": 1, "method": "icx_getLastBlock"}'
+            value: /result/height
             attribute: block-height
             advances-within: 30s
             interval: 5s

@@ -3,6 +3,7 @@ Feature: The validator fails over by its block height
   Background:
     Given the cluster in "cluster.yaml"
     And after every step, "Peer" was never active twice
+    And after every step, "peerservice" never signed twice
     And after every step, "Peer" and "Ctz" were never on the same node
 
   Scenario: A lagging backup keeps following the chain, and takes over when it has caught up
@@ -44,8 +45,10 @@ Feature: The validator fails over by its block height
     Then "Peer" was not stopped
 
   Scenario: A halted chain moves nothing
-    When check "height" returns "5000" on "pcmk1" and "pcmk2"
+    When the chain halts
+    And check "height" returns "5000" on "pcmk1" and "pcmk2"
     And 10 minutes pass
+    And the chain resumes
     And check "height" returns "5001" on "pcmk1" and "pcmk2" and rises by 30 per minute
     And 1 minute passes
     Then nothing was done
@@ -70,14 +73,21 @@ Feature: The validator fails over by its block height
     Then "Peer" was not stopped
     And "Peer" runs on "pcmk1"
 
-  Scenario: The backup takes over during a halt, although it lacks the last block
-    When check "height" returns "5001" on "pcmk1"
+  Scenario: The backup takes over only after a halt has ended
+    When the chain halts
+    And check "height" returns "5001" on "pcmk1"
     And check "height" returns "5000" on "pcmk2"
     And 10 minutes pass
     And node "pcmk1" loses power
+    And 2 minutes pass
+    Then "Peer" runs nowhere
+    And "Ctz" was not stopped on "pcmk2"
+    When the chain resumes
+    And check "height" returns "5002" on "pcmk2" and rises by 30 per minute
+    And 20 seconds pass
     Then "Peer" runs on "pcmk2"
 
-  Scenario: A peer that is far behind a halted chain fails over
+  Scenario: A peer that is far behind the backup fails over, although neither height rises
     When check "height" returns "4000" on "pcmk1"
     And check "height" returns "5000" on "pcmk2"
     And 5 minutes pass

@@ -1,4 +1,4 @@
-# Functions for the steps of the validator pair whose nodes follow a chain with Ganache.
+# Functions for the steps of the validator pair whose nodes follow a chain that the lab controls.
 # shellcheck shell=bash
 ROOT=${DROVER%/*} CHAIN=$LAB_RUN/shared/chain TOOLS=/run/lab/tools/stack/validator-pair/chain
 POLICY=$ROOT/docs/policies/no-lagging-backup
@@ -17,10 +17,13 @@ is_stopped() { ! runs "$@"; }
 starts() { wc -l <"$CHAIN/starts"; }
 follows() {
   local height
-  height=$(in_node "$1" curl -sm 5 127.0.0.1:8545 -d '{"jsonrpc": "2.0", "id": 1, "method": "eth_blockNumber"}' | grep -o '0x[0-9a-f]*')
+  height=$(in_node "$1" curl -sm 5 127.0.0.1:{9000,26657} | grep -oP '"height":\K[0-9]+')
   [ $((height + 3)) -ge "$(<"$CHAIN/height")" ]
 }
-add_blocks() { echo $(($(<"$CHAIN/height") + $1)) >"$CHAIN/next$1" && mv "$CHAIN/next$1" "$CHAIN/height"; }
+add_blocks() {
+  for _ in $(seq "$1"); do date +%s%6N; done >>"$CHAIN/times"
+  wc -l <"$CHAIN/times" >"$CHAIN/next$1" && mv "$CHAIN/next$1" "$CHAIN/height"
+}
 lose_power() { touch "$LAB_RUN/shared/hold/$1" && power off "$1"; }
 come_back() {
   rm "$LAB_RUN/shared/hold/$1"
@@ -37,6 +40,8 @@ install_units() {
     printf '%s\n' '[Service]' \
       "ExecStart=/bin/sh -c 'echo $1 $unit >>/run/lab/shared/chain/starts; $first exec node $TOOLS/follow.js $unit'" >"$etc/lab/units/$unit.service"
   done
+  # These units report their own blocks.
+  sed -i /blocks.socket/d "$etc/lab/units/lab.target"
   # With that file, a start takes a minute.
   echo "ExecStartPre=/bin/sh -c '[ ! -e /run/lab/shared/chain/slow-start ] || sleep 60'" >>"$etc/lab/units/validator.service"
   printf '%s\n' '[Unit]' {BindsTo,After}=validator.service '[Service]' "ExecStart=$sign" >"$etc/lab/units/signer.service"
@@ -53,11 +58,10 @@ validator_starts() {
 # run_steps STEP…: boots the pair, and runs the steps, or those in LAB_STEPS.
 run_steps() {
   stack prepare
-  mkdir -p "$CHAIN" "$LAB_RUN/shared/node_modules"
-  mount --bind "$GANACHE/.." "$LAB_RUN/shared/node_modules"
+  mkdir -p "$CHAIN"
   mount --bind "$LAB/stack/validator-pair/chain" /usr/local/sbin
   for node in $(node_names); do install_units "$node"; done
-  echo 10 >"$CHAIN/height"
+  add_blocks 10
   while sleep 4; do [ -e "$CHAIN/halted" ] || add_blocks 1; done &
   all_on
   for node in $(node_names); do await in_node "$node" grep -qE ' (leads|follows)' /var/log/drover.log; done

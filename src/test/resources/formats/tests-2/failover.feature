@@ -4,7 +4,7 @@ Feature: A node that fails costs a pause, never two of the same
   runs twice, and it comes back by itself as long as one machine is known to be safe.
 
   Background:
-    Given the cluster in "scenarios/validator-pair/cluster.yaml"
+    Given the cluster in "src/test/simulation/validators/unprotected/validator-pair.yaml"
 
   Scenario: Both groups run, each on a machine of its own
     Then "Peer" runs on "pcmk1"

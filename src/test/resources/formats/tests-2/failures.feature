@@ -25,7 +25,7 @@ Feature: A resource that fails is brought back, and moved where that does not he
       | standby | was stopped on "a" before "web" was started on "b"  |
 
   Scenario: A resource that fails too often goes elsewhere, and stays there
-    Given the cluster in "scenarios/validator-pair/cluster.yaml"
+    Given the cluster in "src/test/simulation/validators/unprotected/validator-pair.yaml"
     When the monitor of "peerservice" fails on "pcmk1"
     Then "peerservice" was stopped on "pcmk1" before "peerservice" was started there
     And "VIP1" was not stopped
@@ -40,14 +40,14 @@ Feature: A resource that fails is brought back, and moved where that does not he
     And "peerservice" was not stopped
 
   Scenario: A resource that cannot be stopped takes its machine with it
-    Given the cluster in "scenarios/validator-pair/cluster.yaml"
+    Given the cluster in "src/test/simulation/validators/unprotected/validator-pair.yaml"
     When the stop of "peerservice" fails on "pcmk1" whenever it is tried
     And the monitor of "peerservice" fails on "pcmk1"
     Then node "pcmk1" was fenced before "peerservice" was started on "pcmk2"
     And "Peer" was never active twice
 
   Scenario: A service that dies is found by its next monitor
-    Given the cluster in "scenarios/validator-pair/cluster.yaml"
+    Given the cluster in "src/test/simulation/validators/unprotected/validator-pair.yaml"
     When "peerservice" dies without notice
     Then "peerservice" runs nowhere
     And nothing was done

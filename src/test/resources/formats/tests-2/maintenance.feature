@@ -1,7 +1,7 @@
 Feature: People work on a cluster without it working against them
 
   Background:
-    Given the cluster in "scenarios/validator-pair/cluster.yaml"
+    Given the cluster in "src/test/simulation/validators/unprotected/validator-pair.yaml"
 
   Scenario: A machine that is shut down hands its resources over first
     When node "pcmk1" is shut down

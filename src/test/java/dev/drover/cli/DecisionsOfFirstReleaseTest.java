@@ -153,7 +153,9 @@ class DecisionsOfFirstReleaseTest {
             Path.of("rules"),
             new TransitionPlannerLoader(SiteConfiguration.Timeouts.DEFAULT.restart()),
             new DaemonLogger(new PrintWriter(out)));
-    ClusterState state = ClusterFiles.read(Path.of("scenarios/validator-pair/cluster.yaml"));
+    ClusterState state =
+        ClusterFiles.read(
+            Path.of("src/test/simulation/validators/unprotected/validator-pair.yaml"));
 
     Decision former = loader.loadAccepted(change.files()).plan(state, Instant.EPOCH).decision();
     Decision current = loader.loadAccepted(Map.of()).plan(state, Instant.EPOCH).decision();

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 /** Tests fencing that is no longer needed before it has ended. */
 class CancelledFencingTest {
   private static ControllerFixture startedCluster() throws Exception {
-    ControllerFixture fixture = new ControllerFixture("scenarios/validator-pair/cluster.yaml");
+    ControllerFixture fixture =
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml");
     fixture.startNodes("pcmk1", "pcmk2");
     fixture.finishOperations();
     fixture.events.clear();

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 /** Tests how the controller reacts to events, with the built-in rules. */
 class ClusterControllerTest {
   private static ControllerFixture startedCluster() throws Exception {
-    ControllerFixture fixture = new ControllerFixture("scenarios/validator-pair/cluster.yaml");
+    ControllerFixture fixture =
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml");
     fixture.startNodes("pcmk1", "pcmk2");
     fixture.finishOperations();
     fixture.events.clear();
@@ -30,7 +31,8 @@ class ClusterControllerTest {
   }
 
   private static ControllerFixture clusterStartingCtz() throws Exception {
-    ControllerFixture fixture = new ControllerFixture("scenarios/validator-pair/cluster.yaml");
+    ControllerFixture fixture =
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml");
     fixture.startNodes("pcmk1", "pcmk2");
     return fixture.finishOperationsExcept("start ctzservice pcmk2");
   }
@@ -52,7 +54,8 @@ class ClusterControllerTest {
 
   @Test
   void startsResourcesWhenNodesJoin() throws Exception {
-    ControllerFixture fixture = new ControllerFixture("scenarios/validator-pair/cluster.yaml");
+    ControllerFixture fixture =
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml");
     fixture.startNodes("pcmk1", "pcmk2");
     fixture.finishOperations();
     assertTrue(
@@ -93,7 +96,8 @@ class ClusterControllerTest {
 
   @Test
   void logNamesDecisionOfEachOperationAndFencing() throws Exception {
-    ControllerFixture fixture = new ControllerFixture("scenarios/validator-pair/cluster.yaml");
+    ControllerFixture fixture =
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml");
     fixture.startNodes("pcmk1", "pcmk2");
     String first = logTexts(fixture, "VIP1 on pcmk1: probe requested").get(0);
     String decision = first.substring(first.lastIndexOf(" ["));
@@ -234,7 +238,8 @@ class ClusterControllerTest {
 
   @Test
   void unwantedStartIsStoppedBeforeResourceStartsElsewhere() throws Exception {
-    ControllerFixture fixture = new ControllerFixture("scenarios/validator-pair/cluster.yaml");
+    ControllerFixture fixture =
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml");
     fixture.startNodes("pcmk1", "pcmk2");
     fixture.finishOperationsExcept("start peerservice pcmk1");
     fixture.controller.changeStatus(

@@ -24,7 +24,8 @@ class FencingRetryTest {
       "pcmk1: fencing failed 10 times in a row (retried every 60 s from now on)";
 
   private static ControllerFixture clusterWithoutPcmk1() throws Exception {
-    ControllerFixture fixture = new ControllerFixture("scenarios/validator-pair/cluster.yaml");
+    ControllerFixture fixture =
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml");
     fixture.startNodes("pcmk1", "pcmk2");
     fixture.finishOperations();
     fixture.events.clear();
@@ -128,7 +129,9 @@ class FencingRetryTest {
 
   @Test
   void nodeThatNeverReportedGetsNoRecord() throws Exception {
-    ClusterState known = ClusterFiles.read(Path.of("scenarios/validator-pair/cluster.yaml"));
+    ClusterState known =
+        ClusterFiles.read(
+            Path.of("src/test/simulation/validators/unprotected/validator-pair.yaml"));
     ReportedClusterStatus empty = new ReportedClusterStatus(true, null, null, List.of(), List.of());
     ControllerFixture fixture =
         new ControllerFixture(

@@ -18,7 +18,8 @@ class NodeReturnsDuringFencingTest {
 
   @BeforeEach
   void fenceNode() throws Exception {
-    fixture = new ControllerFixture("scenarios/validator-pair/cluster.yaml");
+    fixture =
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml");
     fixture.startNodes("pcmk1", "pcmk2");
     fixture.finishOperations();
     fixture.controller.nodeLost("pcmk1", ControllerFixture.NOW);

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests when a node may shut down, and what happens to services that it leaves running. */
 class NodeShutdownTest {
-  private static final String CLUSTER_FILE = "scenarios/validator-pair/cluster.yaml";
+  private static final String CLUSTER_FILE =
+      "src/test/simulation/validators/unprotected/validator-pair.yaml";
 
   private static void requestShutdown(ControllerFixture fixture) {
     fixture.controller.changeStatus(

@@ -23,7 +23,8 @@ class PreviousLeaderFencingTest {
 
   @BeforeEach
   void electSuccessor() throws Exception {
-    ControllerFixture fixture = new ControllerFixture("scenarios/validator-pair/cluster.yaml");
+    ControllerFixture fixture =
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml");
     fixture.startNodes("pcmk1", "pcmk2");
     fixture.finishOperations();
     successor = new ControllerFixture(fixture.replicatedState, new LeaderToken(1, 2, 0));

@@ -19,7 +19,8 @@ class RestartedDaemonStateTest {
 
   @BeforeEach
   void setPromotionScore() throws Exception {
-    fixture = new ControllerFixture("scenarios/validator-pair/cluster.yaml");
+    fixture =
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml");
     report("first", "boot-1");
     fixture.controller.changeStatus(
         status -> {
@@ -58,7 +59,8 @@ class RestartedDaemonStateTest {
   @Test
   void nothingStopsWhileTheStateIsCheckedAgain() throws Exception {
     ControllerFixture running =
-        new ControllerFixture("scenarios/validator-pair/cluster.yaml").finishOperations();
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml")
+            .finishOperations();
     for (String node : List.of("pcmk1", "pcmk2")) {
       running.controller.nodeReported(
           new NodeReport(node, "first", List.of(), List.of(), "boot", null, null, null, null),

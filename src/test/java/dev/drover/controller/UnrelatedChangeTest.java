@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
  */
 class UnrelatedChangeTest {
   private static ControllerFixture startedCluster() throws Exception {
-    ControllerFixture fixture = new ControllerFixture("scenarios/validator-pair/cluster.yaml");
+    ControllerFixture fixture =
+        new ControllerFixture("src/test/simulation/validators/unprotected/validator-pair.yaml");
     fixture.startNodes("pcmk1", "pcmk2");
     return fixture.finishOperations();
   }

@@ -55,7 +55,7 @@ class SimulationMatchesClusterTest {
   @Test
   void validatorPairActsAsSimulated() throws Exception {
     String text =
-        Files.readString(Path.of("scenarios/validator-pair/cluster.yaml"))
+        Files.readString(Path.of("src/test/simulation/validators/unprotected/validator-pair.yaml"))
             .replace("monitor: 10s", "monitor: 1s")
             .replace("monitor: 1min", "monitor: 1s")
             .replace("priority-fencing-delay: 15s", "priority-fencing-delay: 1s");

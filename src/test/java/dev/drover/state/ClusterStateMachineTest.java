@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how log entries change the replicated state. */
 class ClusterStateMachineTest {
-  private static final Path CLUSTER_FILE = Path.of("scenarios/validator-pair/cluster.yaml");
+  private static final Path CLUSTER_FILE =
+      Path.of("src/test/simulation/validators/unprotected/validator-pair.yaml");
 
   private final ClusterStateMachine stateMachine =
       new ClusterStateMachine(ClusterStateMachineTest::read);

@@ -392,6 +392,11 @@ class BuiltInChecksTest {
                   NO_EXPIRY,
                   "resource: {clone: node-checks, of: {primitive: p, agent: \"lsb:p\", operations: {monitor: 5s}}}")
               .butNot(NO_EXPIRY, NODE_CHECK),
+          reports("signer-without-handover", "web", "systemd:web => systemd:icon-validator")
+              .unless(WEB_SIGNS)
+              .butNot("systemd:web => systemd:validator-exporter")
+              .butNot("systemd:web => systemd:peertube"),
+          reports("signer-without-handover", "web", ofWeb("x-drover-other-signer-exit-codes: 2")),
           reports("handover-margin-invalid", "web", ofWeb("x-drover-handover-margin: 0s"))
               .butNot(WEB_SIGNS),
           reports("handover-without-follower", "web", WEB_SIGNS, checkOfWeb("block-time: icon"))

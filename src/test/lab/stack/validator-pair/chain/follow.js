@@ -1,25 +1,27 @@
-// follow.js NAME: runs Ganache on port 8545, and mines up to the height of the lab's chain, as a node imports blocks.
+// follow.js NAME: reports the newest block of the lab's chain, as ICON does on port 9000, or for `validator` as CometBFT does on 26657.
 // The files HOST-lag and HOST-NAME-stalled hold it back. While the file `closed` exists, its port refuses connections.
 const fs = require('fs');
-const ganache = require('/run/lab/shared/node_modules/ganache');
+const http = require('http');
 const host = require('os').hostname();
 const path = name => `/run/lab/shared/chain/${name}`;
 const number = name => (fs.existsSync(path(name)) ? Number(fs.readFileSync(path(name), 'utf8')) : 0);
 let server = null;
-const call = (method, ...params) => server.provider.request({method, params});
+let height = 1;
 
-async function follow() {
+function answer(request, response) {
+  const micros = Number(fs.readFileSync(path('times'), 'utf8').split('\n')[height - 1]);
+  const result = {height, time_stamp: micros, sync_info: {latest_block_time: new Date(micros / 1000).toISOString()}};
+  response.setHeader('Connection', 'close');
+  request.resume().on('end', () => response.end(JSON.stringify({jsonrpc: '2.0', id: 1, result})));
+}
+
+function follow() {
   if (fs.existsSync(path('closed'))) {
-    await server?.close();
+    server?.close();
     server = null;
   } else {
-    if (server === null) {
-      server = ganache.server({logging: {quiet: true}, wallet: {totalAccounts: 1}});
-      await server.listen(8545, '127.0.0.1');
-    }
-    const target = number(`${host}-${process.argv[2]}-stalled`) || number('height') - number(`${host}-lag`);
-    const blocks = target - Number(await call('eth_blockNumber'));
-    if (blocks > 0) await call('evm_mine', {blocks});
+    server ??= http.createServer(answer).listen(process.argv[2] === 'validator' ? 26657 : 9000, '127.0.0.1');
+    height = Math.max(height, number(`${host}-${process.argv[2]}-stalled`) || number('height') - number(`${host}-lag`));
   }
   setTimeout(follow, 1000);
 }

@@ -135,6 +135,9 @@ public final class DemoFolder {
         .replaceAll("agent: stonith:\\S+", "agent: stonith:fence_demo")
         .replaceAll("(pcmk_host_list: \\w+), ip: [^}]*", "$1")
         .replaceAll("(?m)^ *parameters: \\{ip: .*\\R", "")
+        // The demo's chain always has a block of the present time.
+        .replaceAll("http: \\S+", "command: date +%s%6N")
+        .replaceAll("(interval|handover-margin): \\w+", "$1: 1s")
         .replaceAll("monitor: \\w+", "monitor: 2s")
         .replaceAll("(?m)^# yaml-language-server: .*\\R#\\R", "");
   }

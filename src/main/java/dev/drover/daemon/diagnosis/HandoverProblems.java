@@ -4,6 +4,7 @@ import dev.drover.controller.gate.BlockReports;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.fact.AwaitsHandover;
 import dev.drover.model.plan.HandoverWait;
@@ -12,6 +13,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.rules.source.StoredRules;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds the signers that wait for a block, and what keeps a handover from working. */
 public final class HandoverProblems extends ProblemSearch {
@@ -19,11 +21,18 @@ public final class HandoverProblems extends ProblemSearch {
     super(observation);
   }
 
-  /** Returns a problem for each member that would start a signer without its handover. */
+  /**
+   * Returns a problem for each member that would start a signer without its handover, or after it
+   * has detected another one.
+   */
   public static List<ClusterProblem> findOlderMembers(
       Configuration configuration, List<String> members, NodeProtocolVersions versions) {
     List<String> signers =
-        SignerConfig.in(configuration).stream().map(SignerConfig::resource).toList();
+        Stream.concat(
+                SignerConfig.in(configuration).stream().map(SignerConfig::resource),
+                OtherSignerCodes.findResources(configuration))
+            .distinct()
+            .toList();
     if (signers.isEmpty()) {
       return List.of();
     }

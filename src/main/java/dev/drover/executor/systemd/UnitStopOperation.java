@@ -54,7 +54,9 @@ final class UnitStopOperation extends UnitJobOperation {
 
   private boolean hasSeenContainer;
 
-  /** Whether the service had exited before the stop, because it detected another signer. */
+  /**
+   * Whether the service has exited, before or during the stop, because it detected another signer.
+   */
   private boolean hasFoundSignerConflict;
 
   /** What this operation waits for after the unit has stopped. */
@@ -182,6 +184,7 @@ final class UnitStopOperation extends UnitJobOperation {
     }
     if (!isRepeated) {
       clientEnd = judgeClients(service);
+      hasFoundSignerConflict |= findSignerConflict(service).isPresent();
     }
     boolean wereCommandsSkipped = !wasActive && !wasInactive && !run.isStopped();
     if (wereCommandsSkipped && !isRepeated && service.mayHaveLeftovers()) {

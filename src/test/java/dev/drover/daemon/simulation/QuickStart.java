@@ -16,30 +16,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The result of the commands with which the quick start sets up its cluster. They are read from the
- * page, and run on files.
+ * The files with which the quick start sets up its cluster, as its page gives them.
  *
  * @param site the site file of the first member
  */
 record QuickStart(SiteConfiguration site, String clusterFile) {
   static final String PAGE = "docs/quick-start.md";
-  private static final String SECTION = "## Set up the cluster";
-  private static final Pattern COMMAND = Pattern.compile("(?m)^\\w+# drover (.*)$");
+  private static final Pattern INIT_COMMAND =
+      Pattern.compile("(?m)^\\w+# drover (cluster init .*)$");
+  private static final Pattern CLUSTER_FILE = Pattern.compile("(?s)```yaml\\n(.*?)```");
 
   static QuickStart read(Path home) throws IOException, InputException {
     String page = Files.readString(home.resolve(PAGE));
-    int start = page.indexOf(SECTION);
-    List<String> commands =
-        COMMAND
-            .matcher(page.substring(start, page.indexOf("\n## ", start)))
-            .results()
-            .map(line -> line.group(1))
-            .filter(command -> !command.equals("status"))
-            .toList();
-    SiteConfiguration site = initialize(commands.get(0));
-    List<String> nodes = site.members().stream().map(SiteConfiguration.Member::name).toList();
-    String empty = "cluster: %s\nnodes: %s\n".formatted(site.cluster(), nodes);
-    return new QuickStart(site, edit(empty, commands.subList(1, commands.size())));
+    return new QuickStart(initialize(find(INIT_COMMAND, page)), find(CLUSTER_FILE, page));
+  }
+
+  private static String find(Pattern pattern, String page) {
+    return pattern.matcher(page).results().findFirst().orElseThrow().group(1);
   }
 
   private static SiteConfiguration initialize(String command) throws IOException, InputException {

@@ -624,7 +624,8 @@ class UnitStopLabTest {
           start stop   | start   | true  | Type=notify, ExecStart=sh -c 'exit 2'
           start        | monitor | false | ExecStart=sh -c 'exit 7'
           start kill   | monitor | false | ExecStart=sleep 99
-          start        | stop    | false | ExecStart=sh -c 'trap "exit 2" TERM; sleep 99 & wait'
+          start        | stop    | true  | ExecStart=sh -c 'trap "exit 2" TERM; sleep 99 & wait'
+          start        | stop    | false | ExecStart=sh -c 'trap "exit 3" TERM; sleep 99 & wait'
           """)
   void exitCodeForAnotherSignerIsReportedUntilAStop(
       String steps, String task, boolean isConflict, String settings) throws Exception {

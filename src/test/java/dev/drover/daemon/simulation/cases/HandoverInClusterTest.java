@@ -186,6 +186,16 @@ class HandoverInClusterTest {
   }
 
   @Test
+  void olderMemberIsAProblemForTheDetectionOfAnotherSigner() throws Exception {
+    String text = FILE.text().replace("handover-margin: 5s", "other-signer-exit-codes: 2");
+    try (ScriptedCluster cluster = start()) {
+      cluster.succeed("config-apply", forced(text));
+      reportOlderRelease(cluster);
+      assertThat(status(cluster)).contains("while it leads, peer can sign twice");
+    }
+  }
+
+  @Test
   void copyOfEarlierRulesIsAProblem() {
     StoredRules copy = StoredRules.ofFiles(Map.of("6-order/roles.drl", ""));
     assertThat(HandoverProblems.findMissingRules(FILE.configuration(), copy))

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Ends a maintenance while one instance of a service with role commands is in a slow start. */
 @Tag(TestLevel.SWEEPS)
 class MaintenanceDuringStartTest {
-  private static final String FILE = "scenarios/role-commands/cluster.yaml";
+  private static final String FILE =
+      "src/test/simulation/validators/unprotected/role-commands.yaml";
   private static final Duration PAUSE = Duration.ofSeconds(10);
 
   @ParameterizedTest

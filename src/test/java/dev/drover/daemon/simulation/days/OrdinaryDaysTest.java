@@ -34,12 +34,13 @@ class OrdinaryDaysTest {
   /** With all pairs, the largest cluster outlasts the other tests, and would leave a core idle. */
   private static final int THREADS = Sweeps.IS_EXHAUSTIVE ? 2 : 1;
 
-  /** All pairs take an hour for each form of the handover, so only one form runs them all. */
+  /** With a handover, all pairs take most of an hour, so only some files run them all. */
   private static final Set<ShippedCluster> ALWAYS_SAMPLED =
       Set.of(
           ShippedCluster.ETHEREUM,
           ShippedCluster.HANDOVER,
-          ShippedCluster.HANDOVER_ROLES,
+          ShippedCluster.QUICK_START,
+          ShippedCluster.ROLE_COMMANDS,
           ShippedCluster.HANDOVER_FOLLOWERS);
 
   /** Scenarios interrupt the transitions of this file. It is no example for operators. */
@@ -67,23 +68,23 @@ class OrdinaryDaysTest {
   @ValueSource(
       strings = {
         // The daemon ends while systemd starts the validator.
-        "quick-start:move+1+daemon-crash-backup",
+        "unprotected-unit:move+1+daemon-crash-backup",
         // The result of a start cannot be stored.
-        "quick-start:power-loss-active+6+full-disk-backup",
+        "unprotected-unit:power-loss-active+6+full-disk-backup",
         // The daemon ends during a role command.
-        "role-commands:move+1+daemon-crash-backup",
+        "unprotected-roles:move+1+daemon-crash-backup",
         // The vote of a member whose disk was full is needed at once.
         "witnessed-pair:full-disk-backup+48+full-disk-active",
         // A reboot in maintenance ends the service without a stop.
-        "quick-start:maintenance-active+3+reboot-active",
+        "unprotected-unit:maintenance-active+3+reboot-active",
         // A machine reboots while it has no daemon.
-        "validator-pair:daemon-crash-active+3+reboot-active",
+        "unprotected-pair:daemon-crash-active+3+reboot-active",
         // The target of a move enters maintenance halfway.
         "no-lagging-backup:move+3+maintenance-backup",
         // The devices become slow during a fencing.
-        "quick-start:cable-active+1+slow-devices",
+        "unprotected-unit:cable-active+1+slow-devices",
         // The target of a move is lost, and cannot be fenced.
-        "validator-pair:move+1+blackout-backup",
+        "unprotected-pair:move+1+blackout-backup",
         // A quick restart begins the startup time of the checks again.
         "no-lagging-backup:power-loss-backup+14+lost-database-active",
         // So does the end of a maintenance.
@@ -91,9 +92,9 @@ class OrdinaryDaysTest {
         // The peer loses its database while the citizen is stopped after failures.
         "no-lagging-backup:bystander-cannot-start+48+lost-database-active",
         // The spare's maintenance ends during the slow start of the other instance.
-        "role-commands:maintenance-backup+3+crash-and-slow-start",
+        "unprotected-roles:maintenance-backup+3+crash-and-slow-start",
         // The signer exits while it is demoted.
-        "role-commands:reboot-active+1+crash-and-slow-start",
+        "unprotected-roles:reboot-active+1+crash-and-slow-start",
         // The preferred node returns while its data directory is full.
         "quarantine:full-disk-active+3+standby-active",
         // The proxy exits while its daemon restarts.

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The cluster files that Drover ships, and what their operators call "the service". */
 enum ShippedCluster {
-  QUICK_START("docs/quick-start.md", Service.unit("validator", null)),
+  QUICK_START("docs/quick-start.md", Service.unit("validator", "follower")),
   VALIDATOR_PAIR("scenarios/validator-pair/cluster.yaml", Service.PEER),
   WITNESSED_PAIR("scenarios/validator-pair/cluster.yaml", Service.PEER),
   NO_LAGGING_BACKUP("docs/policies/no-lagging-backup/cluster.yaml", Service.PEER),
@@ -18,8 +18,11 @@ enum ShippedCluster {
   HANDOVER(
       "scenarios/handover/cluster.yaml",
       new Service(List.of("peer", "address"), "Peer", "citizen")),
-  HANDOVER_PAIR("src/test/simulation/validators/peer-and-citizen.yaml", Service.PEER),
-  HANDOVER_ROLES("src/test/simulation/validators/role-commands.yaml", Service.ROLES),
+  UNPROTECTED_UNIT(
+      "src/test/simulation/validators/unprotected/quick-start.yaml",
+      Service.unit("validator", null)),
+  UNPROTECTED_PAIR("src/test/simulation/validators/unprotected/validator-pair.yaml", Service.PEER),
+  UNPROTECTED_ROLES("src/test/simulation/validators/unprotected/role-commands.yaml", Service.ROLES),
   HANDOVER_FOLLOWERS("src/test/simulation/validators/followers.yaml", Service.BESIDE_BEACON),
   ROLE_COMMANDS("scenarios/role-commands/cluster.yaml", Service.ROLES),
   POSTGRESQL("scenarios/postgresql/cluster.yaml", Service.DATABASE),

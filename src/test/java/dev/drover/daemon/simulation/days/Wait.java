@@ -61,7 +61,9 @@ enum Wait {
       case HANDOVER ->
           state.file.signer().isPresent()
               && !state.hasSignedLast(machine)
-              && (state.cluster.chain.isHalted() || state.steps.lasts(Kind.LAG, machine));
+              && (state.cluster.chain.isHalted()
+                  || cannotStartFollower(state, machine)
+                  || state.steps.lasts(Kind.LAG, machine));
       case NO_CAPACITY -> isFull(state, machine);
       case SLOW_START ->
           state.slowStarter() != null
@@ -102,6 +104,12 @@ enum Wait {
         && !state.wasOffDuringOutage(machine)
         && !state.hasBegunToLeave()
         && state.service.parts().stream().noneMatch(state.file::isCloned);
+  }
+
+  /** The only ordinary event in which an agent fails is the failed start of the bystander. */
+  private static boolean cannotStartFollower(TrueState state, SimulatedMachine machine) {
+    return state.steps.lasts(Kind.AGENT_FAILS, machine)
+        && state.file.chainServices().stream().noneMatch(machine.services::runs);
   }
 
   /** A part that has just moved to such a node would run twice if it started elsewhere. */
