@@ -6,7 +6,6 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
-import dev.drover.simulator.scenario.Expectation.ActionPattern.ActionType;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
@@ -30,6 +29,7 @@ final class ConnectionModel {
     boolean isNew =
         scenario.cluster().status().nodes().stream().allMatch(node -> node.history().isEmpty());
     return !names.isEmpty()
+        && !scenario.usesConnections()
         && startsSettled(start, names, isNew)
         && !involvesConnections(scenario, names);
   }
@@ -49,7 +49,7 @@ final class ConnectionModel {
         scenario
             .allExpectations()
             .flatMap(ConnectionModel::expectedActions)
-            .anyMatch(each -> each.type() != ActionType.FENCE && names.contains(each.target()));
+            .anyMatch(each -> !each.type().targetsNode() && names.contains(each.target()));
     return expectsAction
         || scenario.steps().stream()
             .flatMap(step -> step.events().stream())

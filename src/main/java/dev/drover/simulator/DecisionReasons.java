@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects the reasons that decisions gave for an action, a resource or a node. */
-final class DecisionReasons {
+public final class DecisionReasons {
   private final Configuration configuration;
   private final List<Decision> decisions;
   private final List<Decision> finalDecisions;
@@ -156,7 +156,8 @@ final class DecisionReasons {
     return anyContains(reasons, words) || anyContains(sentencesFor(subject), words);
   }
 
-  private static boolean anyContains(Stream<String> reasons, String words) {
+  /** Returns whether a reason contains the words, also in the wording of an earlier release. */
+  public static boolean anyContains(Stream<String> reasons, String words) {
     String wanted = words.toLowerCase(Locale.ROOT);
     return reasons
         .flatMap(FormerWording::variants)

@@ -128,6 +128,7 @@ final class EventApplier {
       return;
     }
     appliedEvents.add(new AppliedEvent(machines.clock(), event));
+    faults.log().add(event);
     if (event instanceof NodeEvent nodeEvent) {
       applyNodeEvent(nodeEvent);
     } else if (event instanceof AgentEvent agentEvent) {
@@ -223,10 +224,7 @@ final class EventApplier {
       killServices(dies, services);
     } else if (event instanceof AgentEvent.ServiceStartedManually started) {
       findServices(event.resource())
-          .forEach(
-              service ->
-                  ManualStarts.start(
-                      world, configuration, service, started.node(), event.description()));
+          .forEach(service -> ManualStarts.start(world, configuration, service, started));
     } else if (event instanceof AgentEvent.FencingDeviceFails breaks) {
       faults.setHealth(breaks.resource(), Health.FAILS);
     } else if (event instanceof AgentEvent.FencingDeviceHangs hangs) {
@@ -247,6 +245,7 @@ final class EventApplier {
                 for (String service : roles.keySet()) {
                   if (ServiceNames.includes(services, service)) {
                     machines.setRole(node, service, Role.STOPPED, event.description(), false);
+                    faults.log().serviceChanged(event, service, node);
                   }
                 }
               }

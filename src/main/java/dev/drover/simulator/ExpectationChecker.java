@@ -9,6 +9,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.FailCount;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.StepReport.PartitionView;
+import dev.drover.simulator.cluster.FaultLog;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedMachines;
@@ -18,6 +19,7 @@ import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.verification.Observations;
 import dev.drover.verification.Verification;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +32,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the expectations of a step against its report. */
-final class ExpectationChecker {
+public final class ExpectationChecker {
   private final StepReport step;
   private final List<PerformedAction> earlierActions;
   private final Configuration configuration;
   private final PerformedActionLog actionLog;
   private final SharedNodeChecks sharedNodeChecks;
 
-  ExpectationChecker(StepReport step) {
+  public ExpectationChecker(StepReport step) {
     this(step, List.of());
   }
 
@@ -54,7 +56,7 @@ final class ExpectationChecker {
             step.views().stream().flatMap(view -> view.state().status().nodes().stream()).toList());
   }
 
-  ExpectationResult check(Expectation expectation) {
+  public ExpectationResult check(Expectation expectation) {
     return new ExpectationResult(expectation, findMismatch(expectation).orElse(null));
   }
 
@@ -109,12 +111,13 @@ final class ExpectationChecker {
     } else if (expectation instanceof Expectation.NoAction) {
       return mismatchUnless(actionLog.actions().isEmpty(), actionLog::describe);
     } else if (expectation instanceof Expectation.NeverActiveTwice twice) {
-      return checkEveryStateChange(
-          running ->
-              services(twice.resource()).stream()
-                  .filter(service -> SimulatedMachines.rolesByMachine(running, service).size() > 1)
-                  .map(service -> SimulatedMachines.describe(List.of(service), running))
-                  .findFirst());
+      return checkEveryStateChange(running -> findActiveTwice(running, twice.resource()));
+    } else if (expectation instanceof Expectation.NeverPromotedTwice twice) {
+      return checkPromotions(twice.resource());
+    } else if (expectation instanceof Expectation.InThisStep limited) {
+      return findMismatch(limited.invariant());
+    } else if (expectation instanceof Expectation.FaultUnnoticed unnoticed) {
+      return checkUnnoticed(unnoticed.subject());
     } else if (expectation instanceof Expectation.NeverSignedTwice twice) {
       return DoubleVoteCheck.findConflict(step, twice.resource());
     } else if (expectation instanceof Expectation.NeverTogether together) {
@@ -179,7 +182,7 @@ final class ExpectationChecker {
               .map(Map.Entry::getKey)
               .collect(Collectors.toSet());
       if (!nodes.equals(new HashSet<>(runs.nodes()))) {
-        return Optional.of(SimulatedMachines.describe(service, rolesByMachine));
+        return Optional.of(describePart(runs.resource(), service, rolesByMachine));
       }
     }
     return Optional.empty();
@@ -193,10 +196,64 @@ final class ExpectationChecker {
       if (rolesByMachine.entrySet().stream()
           .filter(place -> absent.nodes().contains(place.getKey()))
           .anyMatch(place -> role == null || matchesRole(place.getValue(), role))) {
-        return Optional.of(SimulatedMachines.describe(service, rolesByMachine));
+        return Optional.of(describePart(absent.resource(), service, rolesByMachine));
       }
     }
     return Optional.empty();
+  }
+
+  /** Describes where a service runs, with the group that the expectation names. */
+  private String describePart(String resource, String service, Map<String, Role> rolesByMachine) {
+    List<String> members = services(resource);
+    if (members.size() == 1) {
+      return SimulatedMachines.describe(service, rolesByMachine);
+    }
+    boolean areTogether =
+        members.stream()
+            .map(member -> SimulatedMachines.rolesByMachine(step.servicesAfter(), member))
+            .allMatch(rolesByMachine::equals);
+    return SimulatedMachines.describe(
+        areTogether ? resource : service + ", a member of " + resource + ",", rolesByMachine);
+  }
+
+  private Optional<String> findActiveTwice(
+      Map<String, Map<String, Role>> running, String resource) {
+    for (String service : services(resource)) {
+      Map<String, Role> roles = SimulatedMachines.rolesByMachine(running, service);
+      if (roles.size() > 1) {
+        String hint =
+            roles.containsValue(Role.UNPROMOTED)
+                ? "; to allow unpromoted instances, expect that it was never promoted twice"
+                : "";
+        return Optional.of(SimulatedMachines.describe(service, roles) + hint);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> checkPromotions(String resource) {
+    for (String service : services(resource)) {
+      for (StateChange state : step.chainHistory().states()) {
+        Map<String, Role> roles =
+            SimulatedMachines.rolesByMachine(state.runningServices(), service);
+        if (Collections.frequency(roles.values(), Role.PROMOTED) > 1) {
+          return Optional.of(
+              "after " + state.cause() + " " + SimulatedMachines.describe(service, roles));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> checkUnnoticed(String subject) {
+    List<FaultLog.LoggedFault> faults =
+        step.trace().faults().stream().filter(fault -> fault.subject().equals(subject)).toList();
+    if (faults.isEmpty()) {
+      return Optional.of("no event has caused a fault of " + subject);
+    }
+    return mismatchUnless(
+        !faults.stream().allMatch(FaultLog.LoggedFault::isNoticed),
+        () -> "the cluster has noticed every fault of " + subject);
   }
 
   private static boolean matchesRole(Role role, Role wanted) {

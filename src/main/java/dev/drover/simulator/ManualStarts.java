@@ -14,6 +14,7 @@ import dev.drover.protocol.OperationAssignment;
 import dev.drover.protocol.OperationReport;
 import dev.drover.simulator.cluster.Partition;
 import dev.drover.simulator.cluster.SimulatedWorld;
+import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.state.OperationHistoryWriter.HistoryEntry;
 import dev.drover.state.PlannedOperation;
 import java.time.Duration;
@@ -31,12 +32,16 @@ final class ManualStarts {
       SimulatedWorld world,
       Configuration configuration,
       String service,
-      String node,
-      String description) {
+      AgentEvent.ServiceStartedManually event) {
     if (GuardedUnits.of(configuration).containsKey(InstanceName.primitiveOf(service))) {
+      world.faults().log().occurred(event);
       return;
     }
-    world.machines().setRole(node, service, Role.STARTED, description, false);
+    String node = event.node();
+    if (!world.machines().machine(node).role(service).isActive()) {
+      world.faults().log().serviceChanged(event, service, node);
+    }
+    world.machines().setRole(node, service, Role.STARTED, event.description(), false);
     world.timer().scheduleInBackground(NOTICE_TIME, () -> notice(world, service, node));
   }
 
@@ -65,6 +70,7 @@ final class ManualStarts {
       return;
     }
     String name = history.resource();
+    world.faults().log().serviceInspected(name, node);
     HistoryEntry entry =
         HistoryEntry.simple(name, name, agent, Task.MONITOR, 0, OcfExitCode.NOT_RUNNING);
     Map<String, String> digests =

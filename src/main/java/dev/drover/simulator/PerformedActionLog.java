@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
@@ -17,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * Finds the actions of a step that a scenario action describes, and describes actions in the words
  * of scenarios.
  */
-final class PerformedActionLog {
+public final class PerformedActionLog {
   private static final int MAX_DESCRIBED = 30;
 
   private final Configuration configuration;
   private final List<PerformedAction> actions;
 
-  PerformedActionLog(StepReport step) {
+  public PerformedActionLog(StepReport step) {
     this(step.configuration(), step.performedActions());
   }
 
@@ -42,7 +43,7 @@ final class PerformedActionLog {
   }
 
   /** Returns the actions that match a scenario action, whether or not they succeeded. */
-  List<PerformedAction> find(ActionPattern actionPattern) {
+  public List<PerformedAction> find(ActionPattern actionPattern) {
     Set<String> services = services(configuration, actionPattern);
     return actions.stream()
         .filter(
@@ -70,8 +71,11 @@ final class PerformedActionLog {
       Set<String> services,
       Action action,
       @Nullable String serviceName) {
-    if (actionPattern.type() == ActionPattern.ActionType.FENCE) {
-      return action.kind() == ExecutorKind.FENCE && actionPattern.target().equals(action.node());
+    if (actionPattern.type().targetsNode()) {
+      return action.kind() == ExecutorKind.FENCE
+          && actionPattern.target().equals(action.node())
+          && (actionPattern.type() == ActionPattern.ActionType.FENCE
+              || FencingEffects.isUnfencing(action));
     }
     String resource = action.resource();
     if (resource == null) {
@@ -91,7 +95,7 @@ final class PerformedActionLog {
       case MONITOR -> action.task() == Task.MONITOR && action.intervalMs() > 0;
       case PROBE -> action.isProbe();
       case MIGRATE -> action.task() == Task.MIGRATE_FROM;
-      case FENCE -> false;
+      case FENCE, UNFENCE -> false;
       // All other types are notifications.
       default -> taskName(action).equals(type.label());
     };
@@ -110,7 +114,7 @@ final class PerformedActionLog {
         .collect(Collectors.joining(", ", "actions performed: ", more));
   }
 
-  static String describe(PerformedAction performed) {
+  public static String describe(PerformedAction performed) {
     String what = describe(performed.action());
     if (performed.succeeded()) {
       return what;

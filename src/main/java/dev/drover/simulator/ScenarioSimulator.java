@@ -136,7 +136,8 @@ public final class ScenarioSimulator {
         SafetyChecks.findViolations(unchecked),
         unchecked.errors(),
         unchecked.notes(),
-        unchecked.chainHistory());
+        unchecked.chainHistory(),
+        unchecked.trace());
   }
 
   /** Applies the events of a step, and waits until the cluster is idle. Nothing is checked. */
@@ -247,7 +248,12 @@ public final class ScenarioSimulator {
         List.of(),
         world.log().takeErrors(),
         world.log().takeNotes(),
-        chainHistory);
+        chainHistory,
+        new StepTrace(
+            world.faults().log().faults(),
+            world.log().takeFencings(),
+            world.pair().ignoredObstacles(),
+            machines.hasWorkerNodes()));
   }
 
   private static DecisionRound createRound(LoggedDecision logged) {

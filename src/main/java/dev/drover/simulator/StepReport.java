@@ -50,7 +50,8 @@ public record StepReport(
     List<String> violations,
     List<String> errors,
     List<String> notes,
-    ChainHistory chainHistory) {
+    ChainHistory chainHistory,
+    StepTrace trace) {
 
   /** Records when an event happened. */
   public record AppliedEvent(Instant time, ScenarioEvent event) {}
@@ -83,7 +84,7 @@ public record StepReport(
   }
 
   /** Returns the services of each machine at a time during the step. */
-  Map<String, Map<String, Role>> servicesAt(Instant time) {
+  public Map<String, Map<String, Role>> servicesAt(Instant time) {
     Map<String, Map<String, Role>> running = servicesBefore;
     for (StateChange change : stateChanges) {
       running = change.time().isAfter(time) ? running : change.runningServices();

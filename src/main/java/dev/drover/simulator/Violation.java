@@ -3,7 +3,6 @@ package dev.drover.simulator;
 import dev.drover.model.status.Instability;
 import dev.drover.model.status.InstanceName;
 import dev.drover.simulator.scenario.Expectation;
-import dev.drover.simulator.scenario.Expectation.ActionPattern.ActionType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -96,6 +95,8 @@ public record Violation(Kind kind, String subject, List<String> resources, Strin
   private static List<String> resourcesOf(Expectation invariant) {
     if (invariant instanceof Expectation.NeverActiveTwice twice) {
       return List.of(twice.resource());
+    } else if (invariant instanceof Expectation.NeverPromotedTwice twice) {
+      return List.of(twice.resource());
     } else if (invariant instanceof Expectation.NeverSignedTwice twice) {
       return List.of(twice.resource());
     } else if (invariant instanceof Expectation.NeverTogether together) {
@@ -107,7 +108,7 @@ public record Violation(Kind kind, String subject, List<String> resources, Strin
     } else if (invariant instanceof Expectation.Stopped stopped) {
       return List.of(stopped.resource());
     } else if (invariant instanceof Expectation.ActionNotDone never
-        && never.action().type() != ActionType.FENCE) {
+        && !never.action().type().targetsNode()) {
       return List.of(never.action().target());
     }
     return List.of();

@@ -1,5 +1,6 @@
 package dev.drover.cucumber;
 
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.simulation.ScenarioDecisions;
 import dev.drover.format.InputException;
@@ -15,14 +16,20 @@ import dev.drover.simulator.reader.FeatureSentences.SentenceKind;
 import dev.drover.simulator.report.TestReport;
 import dev.drover.simulator.report.TestResult;
 import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.scenario.ScenarioWarning;
+import dev.drover.simulator.warning.ScenarioWarnings;
+import io.cucumber.gherkin.GherkinDialect;
+import io.cucumber.gherkin.GherkinDialects;
 import io.cucumber.java.After;
 import io.cucumber.java.Before;
 import io.cucumber.java.BeforeStep;
 import io.cucumber.java.Step;
 import io.cucumber.java.en.Given;
+import java.io.PrintWriter;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +51,9 @@ public final class CucumberSteps {
    */
   public static final String POLICY = "drover.policy";
 
+  /** The system property that lets a warning fail its scenario, if it is {@code true}. */
+  public static final String STRICT = "drover.strict";
+
   private static final Map<Path, Scheduler> SCHEDULERS = new ConcurrentHashMap<>();
 
   private Path file;
@@ -50,6 +61,12 @@ public final class CucumberSteps {
   private FeatureScenarioBuilder builder;
   private Step currentStep;
   private boolean hasUncheckedSteps = true;
+  private boolean isOutcome;
+
+  /** The last simulation, which covers all steps up to the latest expectation. */
+  private Scenario simulated;
+
+  private List<StepReport> reports;
 
   @Before
   public void beginScenario(io.cucumber.java.Scenario scenario) throws URISyntaxException {
@@ -86,6 +103,15 @@ public final class CucumberSteps {
   @BeforeStep
   public void beginStep(io.cucumber.java.Scenario scenario, Step step) {
     currentStep = step;
+    if (!isKeyword(GherkinDialect::getAndKeywords) && !isKeyword(GherkinDialect::getButKeywords)) {
+      isOutcome = isKeyword(GherkinDialect::getThenKeywords);
+    }
+  }
+
+  /** Cucumber tells a hook neither the type of a keyword nor its language. */
+  private boolean isKeyword(Function<GherkinDialect, List<String>> keywords) {
+    return GherkinDialects.getDialects().stream()
+        .anyMatch(dialect -> keywords.apply(dialect).contains(currentStep.getKeyword()));
   }
 
   /** Cucumber needs a definition of its own for a step with a doc string. */
@@ -102,21 +128,25 @@ public final class CucumberSteps {
     addStep(text, null);
   }
 
-  /** Events after the last expectation must be safe, too. */
+  /** Events after the last expectation must be safe, too. Warnings need the whole scenario. */
   @After
   public void endScenario(io.cucumber.java.Scenario scenario) throws InputException {
-    if (hasUncheckedSteps && !scenario.isFailed()) {
+    if (scenario.isFailed()) {
+      return;
+    }
+    if (hasUncheckedSteps) {
       simulate();
+    }
+    for (String warning : check(ScenarioWarnings.find(simulated, reports)).describeWarnings()) {
+      scenario.log("warning: " + warning);
+      // Cucumber shows its log only if a plugin writes a report.
+      Diagnostics.warning(new PrintWriter(System.err, true, Charset.defaultCharset()), warning);
     }
   }
 
   private void addStep(String text, @Nullable AttachedText attachedText) throws InputException {
     Optional<SentenceKind> kind =
-        builder.addStep(
-            text,
-            new TextPosition(currentStep.getLine(), 1),
-            attachedText,
-            currentStep.getKeyword().strip().equals(SentenceKind.EXPECTATION.keyword()));
+        builder.addStep(text, new TextPosition(currentStep.getLine(), 1), attachedText, isOutcome);
     hasUncheckedSteps = kind.isPresent() && kind.get() != SentenceKind.EXPECTATION;
     if (!hasUncheckedSteps) {
       simulate();
@@ -125,13 +155,25 @@ public final class CucumberSteps {
 
   /** Simulates all steps so far. The current step fails if it is unknown or its result differs. */
   private void simulate() throws InputException {
-    Scenario scenario = builder.build(name, warning -> {});
-    List<StepReport> steps =
+    simulated = builder.build(name, warning -> {});
+    reports =
         ScenarioSimulator.run(
-            ScenarioDecisions.forScenario(scheduler(), false, scenario), scenario);
-    TestResult result = new TestResult(file.toString(), scenario, steps, Duration.ZERO);
+            ScenarioDecisions.forScenario(scheduler(), false, simulated), simulated);
+    check(List.of());
+  }
+
+  private TestResult check(List<ScenarioWarning> warnings) {
+    TestResult result =
+        new TestResult(
+            file.toString(),
+            simulated,
+            reports,
+            Duration.ZERO,
+            warnings,
+            Boolean.getBoolean(STRICT));
     if (!result.holds()) {
       throw new AssertionError(TestReport.failure(result));
     }
+    return result;
   }
 }

@@ -83,7 +83,7 @@ final class BatchSimulation {
       writeUnlessEmpty(
           outputFile(file, ".stopped"), result.stoppedResources().get().lines().toList());
     }
-    return result.expectationsHold();
+    return runner.passes(result);
   }
 
   /** Writes lines to a file. Without lines, the file of an earlier run is deleted. */

@@ -113,6 +113,12 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
   private boolean explain;
 
   @Option(
+      names = "--strict",
+      description =
+          "Exit with 1 if there are warnings about an input, such as a scenario that does not check what it says.")
+  private boolean isStrict;
+
+  @Option(
       names = "--timeline",
       description =
           "Show a scenario as a short timeline with reasons and downtimes. This is the default on a terminal, where --output-as=text shows the full report.")
@@ -238,6 +244,7 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
     if (profile) {
       rejectOptions("--profile", CLUSTER_OPTIONS);
       rejectOptions("--profile", SAVE_OPTIONS);
+      rejectOptions("--profile", Set.of("--strict"));
     }
     if (outputFolder != null) {
       rejectOptions("--output-dir", SAVE_OPTIONS);
@@ -318,7 +325,7 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
         injectionOptions,
         fixedTime,
         new SimulationRunner.OutputOptions(
-            !planOnly, showScores, explain, asTimeline, outputFormat));
+            !planOnly, showScores, explain, asTimeline, outputFormat, isStrict));
   }
 
   private int simulate(List<Path> files, Supplier<Scheduler> scheduler, UnpackedArchives archives)
@@ -383,7 +390,7 @@ public final class SimulateCommand implements Callable<Integer>, Watchable {
           result,
           state ->
               scheduler.get().withDigests(state, SimulationRunner.decisionTime(state, fixedTime)));
-      if (!result.expectationsHold() && exitCode == ExitCode.OK) {
+      if (!runner.passes(result) && exitCode == ExitCode.OK) {
         exitCode = ExitCode.EXPECTATION_FAILED;
       }
     }

@@ -28,8 +28,11 @@ import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.report.ScenarioJson;
 import dev.drover.simulator.report.ScenarioReport;
 import dev.drover.simulator.report.SimulatedDecisionReport;
+import dev.drover.simulator.report.WarningReport;
 import dev.drover.simulator.scenario.InitialStatus;
 import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.scenario.ScenarioWarning;
+import dev.drover.simulator.warning.ScenarioWarnings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -43,13 +46,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Simulates several inputs with the same scheduler and options. */
 final class SimulationRunner {
-  /** The parts that a report contains, and its format. */
+  /** The parts that a report contains, its format, and whether a warning is a failure. */
   record OutputOptions(
       boolean carryOut,
       boolean showScores,
       boolean explain,
       boolean timeline,
-      SimulationFormat format) {}
+      SimulationFormat format,
+      boolean isStrict) {}
 
   /**
    * The result of one input.
@@ -96,6 +100,10 @@ final class SimulationRunner {
     this.injectionOptions = injectionOptions;
     this.fixedTime = fixedTime;
     this.outputOptions = outputOptions;
+  }
+
+  boolean passes(Result result) {
+    return result.expectationsHold && (!outputOptions.isStrict || result.warnings.isEmpty());
   }
 
   /** Returns how the name of a file with a report ends. */
@@ -315,6 +323,12 @@ final class SimulationRunner {
     List<StepReport> steps =
         ScenarioSimulator.run(
             ScenarioDecisions.forScenario(scheduler(), outputOptions.explain, scenario), scenario);
+    List<ScenarioWarning> found = new ArrayList<>(ScenarioWarnings.find(scenario, steps));
+    if (!outputOptions.isStrict) {
+      // It is usual to simulate events only to see what follows.
+      found.removeIf(warning -> warning.kind() == ScenarioWarning.Kind.NO_EXPECTATION);
+    }
+    warnings.addAll(WarningReport.describe(file.toString(), scenario, found));
     return new Result(
         switch (outputOptions.format) {
           case TEXT ->

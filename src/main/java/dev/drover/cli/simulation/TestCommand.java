@@ -66,7 +66,10 @@ public final class TestCommand implements Callable<Integer> {
           "Keep running, and test again whenever a rule, a test or a cluster file is saved.")
   private boolean watch;
 
-  @Option(names = "--strict", description = "Exit with 1 if there are warnings about the policy.")
+  @Option(
+      names = "--strict",
+      description =
+          "Exit with 1 if there are warnings about the policy, or about a test that does not check what it says.")
   private boolean isStrict;
 
   @Option(
@@ -119,7 +122,9 @@ public final class TestCommand implements Callable<Integer> {
     List<TagFilter> filters = tags.stream().map(this::parseTags).toList();
     TestSuite suite =
         new TestSuite(
-            new TestSuite.Options(tests, selection, filters, explain, junitFile), out, err);
+            new TestSuite.Options(tests, selection, filters, explain, isStrict, junitFile),
+            out,
+            err);
     if (watch) {
       if (showCoverage) {
         throw new UsageException("`--watch` cannot be used with `--coverage`");

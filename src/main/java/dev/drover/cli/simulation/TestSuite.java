@@ -11,18 +11,20 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
-import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.reader.TagFilter;
 import dev.drover.simulator.report.JUnitReport;
 import dev.drover.simulator.report.TestReport;
 import dev.drover.simulator.report.TestResult;
 import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.scenario.ScenarioWarning;
+import dev.drover.simulator.warning.ScenarioWarnings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,12 +48,14 @@ final class TestSuite {
    * @param paths files and directories
    * @param tags the filters that a scenario must all match
    * @param explain whether to show what the cluster did in a scenario that fails
+   * @param isStrict whether a warning fails the run
    */
   record Options(
       List<Path> paths,
       ScenarioSelection selection,
       List<TagFilter> tags,
       boolean explain,
+      boolean isStrict,
       @Nullable Path junitFile) {}
 
   /** A scenario with its last result. */
@@ -76,7 +80,8 @@ final class TestSuite {
    * @param sources the file itself and its cluster files
    * @param failure why it cannot be read; null if it can
    */
-  private record TestFile(List<Test> tests, Set<Path> sources, @Nullable Exception failure) {}
+  private record TestFile(
+      List<Test> tests, Set<Path> sources, @Nullable Exception failure, boolean hasWarnings) {}
 
   private final Options options;
   private final PrintWriter out;
@@ -153,6 +158,10 @@ final class TestSuite {
     if (!unreadableFiles.isEmpty()) {
       return Optional.of(ExitCode.BAD_DATA);
     }
+    if (options.isStrict() && files.values().stream().anyMatch(TestFile::hasWarnings)) {
+      print("FAILED: `--strict` allows no warnings about the files");
+      return Optional.of(ExitCode.EXPECTATION_FAILED);
+    }
     return Optional.of(
         results.stream().allMatch(TestResult::holds) ? ExitCode.OK : ExitCode.EXPECTATION_FAILED);
   }
@@ -176,40 +185,22 @@ final class TestSuite {
   }
 
   private TestFile read(Path path) {
+    List<InputProblem> warnings = new ArrayList<>();
     try {
       List<Scenario> scenarios =
-          options.selection().selectByLines(path, TestFiles.read(path, this::warn));
-      scenarios.stream()
-          .filter(this::hasTags)
-          .forEach(scenario -> checkExpectations(path, scenario));
+          options.selection().selectByLines(path, TestFiles.read(path, warnings::add));
       return new TestFile(
           scenarios.stream().map(scenario -> new Test(path, scenario, !files.isEmpty())).toList(),
           InputSources.of(path, scenarios),
-          null);
+          null,
+          !warnings.isEmpty());
     } catch (InputException invalid) {
-      return new TestFile(List.of(), InputSources.ofInvalid(path, invalid), invalid);
+      return new TestFile(List.of(), InputSources.ofInvalid(path, invalid), invalid, false);
     } catch (IOException unreadable) {
-      return new TestFile(List.of(), InputSources.of(path, List.of()), unreadable);
+      return new TestFile(List.of(), InputSources.of(path, List.of()), unreadable, false);
+    } finally {
+      warnings.forEach(warning -> Diagnostics.warning(err, warning.toString()));
     }
-  }
-
-  private void checkExpectations(Path file, Scenario scenario) {
-    if (scenario.allExpectations().findAny().isEmpty()) {
-      warn(
-          new InputProblem(
-              file.toString(),
-              scenario.origin().line(),
-              0,
-              "no expectation in `" + scenario.name() + "`",
-              "at least one; only the safety checks can fail this scenario",
-              "add what must be true under `"
-                  + (FeatureReader.isFeature(file) ? "Then" : "then")
-                  + "`"));
-    }
-  }
-
-  private void warn(InputProblem problem) {
-    Diagnostics.warning(err, problem.toString());
   }
 
   private boolean hasTags(Scenario scenario) {
@@ -255,7 +246,9 @@ final class TestSuite {
   private TestResult run(Test test, Scheduler scheduler) {
     long start = System.nanoTime();
     List<StepReport> steps = simulate(test.scenario, scheduler, false);
-    boolean passed = steps.stream().allMatch(StepReport::holds);
+    List<ScenarioWarning> warnings = ScenarioWarnings.find(test.scenario, steps);
+    boolean passed =
+        steps.stream().allMatch(StepReport::holds) && (!options.isStrict() || warnings.isEmpty());
     if (options.explain() && !passed) {
       steps = simulate(test.scenario, scheduler, true);
     }
@@ -264,7 +257,9 @@ final class TestSuite {
         test.file.toString(),
         test.scenario,
         passed ? List.of() : steps,
-        Duration.ofNanos(System.nanoTime() - start));
+        Duration.ofNanos(System.nanoTime() - start),
+        warnings,
+        options.isStrict());
   }
 
   private static List<StepReport> simulate(
@@ -279,6 +274,9 @@ final class TestSuite {
       return;
     }
     test.isUrgent = !result.holds();
+    if (!options.isStrict()) {
+      result.describeWarnings().forEach(warning -> Diagnostics.warning(err, warning));
+    }
     if (!result.holds()) {
       print(TestReport.failure(result));
       if (options.explain()) {

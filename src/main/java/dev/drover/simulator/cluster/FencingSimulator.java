@@ -81,6 +81,7 @@ final class FencingSimulator {
     SimulatedTimer.Task end =
         world.timer().schedule(outcome.duration, () -> complete(assignment, outcome.ending));
     running.put(assignment, new RunningFencing(started, switchTime, end));
+    world.log().add(new FencingAttempt(started, end.time(), outcome.ending.succeeds()));
     world.log().actionStarted(started, outcome.duration);
   }
 

@@ -19,6 +19,7 @@ public final class InjectedFaults {
   public static final int GENERIC_ERROR = 1;
 
   private record Fault(
+      AgentEvent event,
       Set<String> services,
       String operation,
       @Nullable String node,
@@ -29,7 +30,12 @@ public final class InjectedFaults {
     }
 
     Fault afterUse() {
-      return new Fault(services, operation, node, result, remainingTimes - 1);
+      return new Fault(event, services, operation, node, result, remainingTimes - 1);
+    }
+
+    String describe() {
+      return "%s of %s on %s: %s, %d times"
+          .formatted(operation, services, node, result, remainingTimes);
     }
 
     boolean affectsAnyOf(Set<String> others) {
@@ -49,6 +55,11 @@ public final class InjectedFaults {
   private final List<AttributeWrite> attributeWrites = new ArrayList<>();
   private final List<Fault> faults = new ArrayList<>();
   private final Map<String, Health> faultyDevices = new HashMap<>();
+  private final FaultLog log = new FaultLog();
+
+  public FaultLog log() {
+    return log;
+  }
 
   /**
    * Makes an operation fail from now on.
@@ -58,7 +69,7 @@ public final class InjectedFaults {
   public void add(AgentEvent.OperationFails event, Set<String> services) {
     OperationResult result =
         new OperationResult(OperationResult.DONE, event.exitCode(), event.reason());
-    faults.add(new Fault(services, event.operation(), event.node(), result, event.times()));
+    faults.add(new Fault(event, services, event.operation(), event.node(), result, event.times()));
   }
 
   /**
@@ -69,7 +80,7 @@ public final class InjectedFaults {
   public void add(AgentEvent.OperationHangs event, Set<String> services) {
     OperationResult result =
         new OperationResult(OperationResult.TIMEOUT, GENERIC_ERROR, "timed out");
-    faults.add(new Fault(services, event.operation(), event.node(), result, event.times()));
+    faults.add(new Fault(event, services, event.operation(), event.node(), result, event.times()));
   }
 
   /**
@@ -85,12 +96,15 @@ public final class InjectedFaults {
   /** Returns the attributes that an operation or notification sets. */
   List<AgentEvent.AgentSetsAttribute> attributeWrites(
       String service, String operation, String node) {
-    return attributeWrites.stream()
-        .filter(write -> ServiceNames.includes(write.services, service))
-        .map(AttributeWrite::event)
-        .filter(event -> covers(event.operation(), operation))
-        .filter(event -> event.node() == null || event.node().equals(node))
-        .toList();
+    List<AgentEvent.AgentSetsAttribute> writes =
+        attributeWrites.stream()
+            .filter(write -> ServiceNames.includes(write.services, service))
+            .map(AttributeWrite::event)
+            .filter(event -> covers(event.operation(), operation))
+            .filter(event -> event.node() == null || event.node().equals(node))
+            .toList();
+    writes.forEach(log::occurred);
+    return writes;
   }
 
   /** Whether the operation of an event stands for a call; {@code notify} is every notification. */
@@ -114,7 +128,7 @@ public final class InjectedFaults {
   /** Describes the faults that are not used up, in a fixed order. */
   public List<String> describe() {
     List<String> lines = new ArrayList<>();
-    faults.forEach(fault -> lines.add(fault.toString()));
+    faults.forEach(fault -> lines.add(fault.describe()));
     faultyDevices.forEach((device, health) -> lines.add(device + " " + health));
     return lines.stream().sorted().toList();
   }
@@ -123,7 +137,9 @@ public final class InjectedFaults {
     return faults.stream().anyMatch(fault -> fault.matches(service, operation, node));
   }
 
+  /** Returns how a device responds to a call. */
   Health healthOf(String device) {
+    log.deviceCalled(device);
     return faultyDevices.getOrDefault(device, Health.WORKS);
   }
 
@@ -141,6 +157,7 @@ public final class InjectedFaults {
         } else if (fault.remainingTimes != Integer.MAX_VALUE) {
           faults.set(faults.indexOf(fault), fault.afterUse());
         }
+        log.occurred(fault.event);
         return Optional.of(fault.result);
       }
     }

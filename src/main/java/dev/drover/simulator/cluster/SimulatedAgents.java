@@ -87,6 +87,7 @@ public final class SimulatedAgents {
     String cause = action.task() + " " + service + " on " + node;
     switch (action.task().known()) {
       case MONITOR -> {
+        faults.log().serviceInspected(service, node);
         return runMonitor(service, node);
       }
       case START -> {
@@ -113,6 +114,7 @@ public final class SimulatedAgents {
   }
 
   private void setRole(String node, String service, Role role, String cause) {
+    faults.log().roleSet(service, node);
     machines.setRole(node, service, role, cause, true);
   }
 

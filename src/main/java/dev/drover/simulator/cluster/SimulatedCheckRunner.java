@@ -171,6 +171,12 @@ public final class SimulatedCheckRunner {
     return optionsByPrimitive;
   }
 
+  /** Runs a check for the cluster. */
+  CheckReading run(CheckConfig check, String service, String node) {
+    findAnswer(check, service, node).map(Answer::event).ifPresent(world.faults().log()::occurred);
+    return read(check, service, node);
+  }
+
   /** Returns what a run of a check finds now. */
   CheckReading read(CheckConfig check, String service, String node) {
     Answer answer = findAnswer(check, service, node).orElse(null);

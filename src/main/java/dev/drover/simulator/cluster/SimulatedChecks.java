@@ -105,7 +105,7 @@ final class SimulatedChecks implements CheckHost, TaskTimer {
   public ResourceAgent.RunningCall read(
       String resource, CheckConfig check, Consumer<CheckReading> then) {
     world.checks().endObsolete();
-    CheckReading reading = world.checks().read(check, resource, monitor.node());
+    CheckReading reading = world.checks().run(check, resource, monitor.node());
     if (reading.equals(CheckReading.PASSED) && isKnownToPass(check)) {
       // So a simulated month costs no more than a minute.
       sleeping.add(new SleepingRun(check, world.machines().clock(), then));

@@ -92,7 +92,7 @@ public final class SimulatedMachines {
   }
 
   /** Whether remote and guest nodes run a daemon. Otherwise only their connections reach them. */
-  boolean hasWorkerNodes() {
+  public boolean hasWorkerNodes() {
     return hasWorkerNodes;
   }
 

@@ -154,6 +154,7 @@ public final class SimulatedMonitors {
   void report(DueMonitor due, OperationResult result) {
     OperationRecord monitor = due.operation;
     String service = monitor.resource();
+    faults.log().serviceInspected(service, due.node);
     OperationHistoryWriter.HistoryEntry entry =
         OperationHistoryWriter.HistoryEntry.simple(
             service,

@@ -254,6 +254,11 @@ public final class SimulatedPair {
         : Optional.empty();
   }
 
+  /** Returns the obstacles that the simulation has ignored, and that nobody has taken. */
+  public List<PairObstacle> ignoredObstacles() {
+    return List.copyOf(ignored);
+  }
+
   /** Returns and forgets the obstacles that the simulation has ignored since the last call. */
   public List<PairObstacle> takeIgnored() {
     List<PairObstacle> taken = List.copyOf(ignored);

@@ -23,6 +23,7 @@ public final class SimulationLog {
   private final List<LoggedDecision> decisions = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
+  private final List<FencingAttempt> fencings = new ArrayList<>();
   private BiConsumer<StartedAction, Duration> startListener = (action, duration) -> {};
   private int decisionCount;
   private int largestTransition;
@@ -34,6 +35,10 @@ public final class SimulationLog {
 
   void actionStarted(StartedAction action, Duration duration) {
     startListener.accept(action, duration);
+  }
+
+  void add(FencingAttempt fencing) {
+    fencings.add(fencing);
   }
 
   void add(LoggedDecision decision) {
@@ -78,6 +83,11 @@ public final class SimulationLog {
   /** Returns and removes the decisions since the last call. */
   public List<LoggedDecision> takeDecisions() {
     return take(decisions);
+  }
+
+  /** Returns and removes the fencings that have started since the last call. */
+  public List<FencingAttempt> takeFencings() {
+    return take(fencings);
   }
 
   /** Returns and removes the notes since the last call. */

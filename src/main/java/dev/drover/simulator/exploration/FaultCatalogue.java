@@ -2,7 +2,6 @@ package dev.drover.simulator.exploration;
 
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
-import dev.drover.model.DurationParser;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
@@ -14,6 +13,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
+import dev.drover.simulator.FencingRace;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.chain.ChainSource;
@@ -28,10 +28,8 @@ import dev.drover.simulator.scenario.Expectation.ActionPattern.ActionType;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,8 +42,6 @@ import java.util.stream.Stream;
 
 /** Lists the faults that can happen to a cluster next. */
 final class FaultCatalogue {
-  /** Two devices that end within this time of each other have both been called. */
-  private static final Duration RACE_WINDOW = Duration.ofSeconds(2);
 
   private final Configuration configuration;
   private final List<FencingTargetOptions> devices;
@@ -311,30 +307,17 @@ final class FaultCatalogue {
    * simulator the first one always wins.
    */
   List<Fault> raceOutcomes(StepObserver step, StepReport report) {
-    List<Observed> fencing =
-        step.actions().stream()
-            .filter(each -> each.started().action().kind() == ExecutorKind.FENCE)
-            .toList();
-    for (Observed winner : fencing) {
-      for (Observed loser : fencing) {
-        if (targetsPartitionOf(winner, loser)
-            && targetsPartitionOf(loser, winner)
-            && hasSucceeded(winner, report)) {
-          return raceOutcomes(winner, loser);
-        }
-      }
-    }
-    return List.of();
-  }
-
-  private List<Fault> raceOutcomes(Observed winner, Observed loser) {
-    String first = target(winner);
-    String second = target(loser);
-    Duration lead = Duration.between(winner.endTime(), loser.endTime());
-    Duration randomDelay = longestRandomDelay(first);
-    if (lead.isNegative() || lead.compareTo(RACE_WINDOW.plus(randomDelay)) >= 0) {
+    FencingRace race = FencingRace.find(report).orElse(null);
+    if (race == null) {
       return List.of();
     }
+    String first = race.winner().target();
+    String second = race.loser().target();
+    Observed winner =
+        step.actions().stream()
+            .filter(each -> each.started().equals(race.winner().started()))
+            .findFirst()
+            .orElseThrow();
     Fault.Timing timing = new Fault.Timing(winner.halfway(), winner.point());
     List<Fault> outcomes = new ArrayList<>();
     outcomes.add(
@@ -343,7 +326,7 @@ final class FaultCatalogue {
                 second + " is fenced first",
                 List.of(new NodeEvent.LosesPower(second)))
             .at(timing));
-    if (randomDelay.isZero() && longestRandomDelay(second).isZero()) {
+    if (race.canFenceBoth(configuration)) {
       outcomes.add(
           Fault.of(
                   Kind.FENCING_RACE,
@@ -352,33 +335,5 @@ final class FaultCatalogue {
               .at(timing));
     }
     return List.copyOf(outcomes);
-  }
-
-  private static String target(Observed fencing) {
-    return Objects.requireNonNull(fencing.started().action().node());
-  }
-
-  private static boolean targetsPartitionOf(Observed fencing, Observed other) {
-    return other.started().decision().members().contains(target(fencing))
-        && !fencing.started().decision().members().contains(target(fencing));
-  }
-
-  private static boolean hasSucceeded(Observed fencing, StepReport report) {
-    return report.performedActions().stream()
-        .anyMatch(
-            performed ->
-                performed.succeeded()
-                    && performed.startTime().equals(fencing.started().startTime())
-                    && performed.action().equals(fencing.started().action()));
-  }
-
-  private Duration longestRandomDelay(String node) {
-    return devices.stream()
-        .filter(device -> device.mayFence(node))
-        .flatMap(device -> configuration.findResource(device.id()).stream())
-        .map(FencingTargetOptions::delayMax)
-        .map(text -> Duration.ofMillis(DurationParser.parseMillisOrZero(text)))
-        .max(Comparator.naturalOrder())
-        .orElse(Duration.ZERO);
   }
 }

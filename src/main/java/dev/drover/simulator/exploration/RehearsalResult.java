@@ -65,7 +65,8 @@ public final class RehearsalResult {
             List.of(),
             List.of(),
             List.of(),
-            last.chainHistory());
+            last.chainHistory(),
+            last.trace());
   }
 
   /** Returns where a service runs afterwards, or why it does not. The effect has no downtime. */

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public record ScenarioWriter(
     YamlNode.Mapping settings, List<YamlNode> invariants, List<YamlNode.Mapping> setupSteps) {
   private static final List<String> SETTINGS =
-      List.of("cluster", "start", "witnesses", "quorum", "clock");
+      List.of("cluster", "start", "witnesses", "quorum", "clock", "remote-nodes");
 
   /** Creates a writer for the findings that follow a scenario file. */
   public static ScenarioWriter forScenario(YamlNode.Mapping scenario) {

@@ -119,7 +119,8 @@ public record StartingPoint(
                 .distinct()
                 .toList(),
             scenario.steps(),
-            Scenario.Origin.NONE),
+            Scenario.Origin.NONE,
+            scenario.usesConnections()),
         assumptions,
         gaps,
         attributes);
@@ -149,7 +150,8 @@ public record StartingPoint(
             scenario.startTime(),
             scenario.permanentExpectations(),
             scenario.steps(),
-            scenario.origin());
+            scenario.origin(),
+            scenario.usesConnections());
     return new StartingPoint(withWitnesses, assumptions, List.copyOf(allGaps), attributes);
   }
 

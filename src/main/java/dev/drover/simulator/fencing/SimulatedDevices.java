@@ -128,11 +128,12 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
     FencingDevice device = Objects.requireNonNull(devices.get(call.agent()));
     Predicate<FenceAgentAction> is =
         each -> call.actionName().equals(device.options().actionName(each));
-    Health state = health.apply(device.id());
     if (is.test(FenceAgentAction.METADATA)) {
       // A node runs no program with a slash in its name, such as a plugin of cluster-glue.
       return exit(Duration.ZERO, device.agent().contains("/") ? 1 : 0, "");
-    } else if (state != Health.WORKS) {
+    }
+    Health state = health.apply(device.id());
+    if (state != Health.WORKS) {
       return exit(state == Health.HANGS ? call.timeout() : FAILURE_DURATION, 1, "");
     } else if (is.test(FenceAgentAction.LIST)) {
       return exit(Duration.ZERO, 0, device.options().hosts().portFor(request.node()));

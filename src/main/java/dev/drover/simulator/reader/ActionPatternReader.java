@@ -39,9 +39,9 @@ final class ActionPatternReader {
     } else if (!hasNode && words.length != 2) {
       problemCollector.add(
           text, "an action such as `start web`, `start web on node1` or `fence node1`");
-    } else if (type.get() == ActionPattern.ActionType.FENCE) {
+    } else if (type.get().targetsNode()) {
       names.checkNode(words[1], text.position());
-      return new ActionPattern(ActionPattern.ActionType.FENCE, words[1], null);
+      return new ActionPattern(type.get(), words[1], null);
     } else {
       names.checkResource(words[1], text.position());
       if (hasNode) {

@@ -14,6 +14,7 @@ import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.Expectation.NodeCondition;
 import dev.drover.simulator.scenario.Expectation.ResourceCondition;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,10 @@ final class ExpectationReader {
           Map.entry("in-order", List.of()),
           Map.entry("never", List.of("after", "within")),
           Map.entry("never-active-twice", List.of()),
+          Map.entry("never-promoted-twice", List.of()),
           Map.entry("never-signed-twice", List.of()),
+          Map.entry("in-this-step", List.of()),
+          Map.entry("unnoticed", List.of()),
           Map.entry("never-together", List.of("by")),
           Map.entry("at-most", List.of("of", "on")),
           Map.entry("because", List.of("says")),
@@ -88,6 +92,13 @@ final class ExpectationReader {
           readForEachResource(mapReader, type, Expectation.NeverActiveTwice::new);
       case "never-signed-twice" ->
           readForEachResource(mapReader, type, Expectation.NeverSignedTwice::new);
+      case "never-promoted-twice" ->
+          readForEachResource(mapReader, type, Expectation.NeverPromotedTwice::new);
+      case "in-this-step" -> readInThisStep(mapReader.requiredNode(type));
+      case "unnoticed" ->
+          mapReader.texts(type).stream()
+              .<Expectation>map(name -> new Expectation.FaultUnnoticed(name.value()))
+              .toList();
       case "node" -> readNodeCondition(mapReader);
       case "resource" -> readResourceCondition(mapReader);
       case "failures" -> readFailureCount(mapReader);
@@ -114,6 +125,21 @@ final class ExpectationReader {
   private List<Expectation> readForEachResource(
       MapReader mapReader, String key, Function<String, Expectation> factory) {
     return mapReader.names(key, names::checkResource).stream().map(factory).toList();
+  }
+
+  private List<Expectation> readInThisStep(YamlNode node) {
+    List<Expectation> expectations = new ArrayList<>();
+    for (Expectation each : read(node)) {
+      if (each instanceof Expectation.Invariant invariant) {
+        expectations.add(new Expectation.InThisStep(invariant));
+      } else {
+        problemCollector.add(
+            node.position(),
+            each.description(),
+            "one of `never-active-twice`, `never-together`, `at-most` and `safety`");
+      }
+    }
+    return expectations;
   }
 
   private List<Expectation> readRuns(MapReader mapReader, String type) {

@@ -228,8 +228,12 @@ public final class FeatureReader {
           "lines that begin with `Given`, `When` or `Then`");
     }
     FeatureScenarioBuilder builder = new FeatureScenarioBuilder(file, position, problems);
+    boolean isOutcome = false;
     for (PickleStep step : pickle.getSteps()) {
-      addStep(step, builder, problems);
+      PickleStepType type = step.getType().orElse(PickleStepType.UNKNOWN);
+      // An asterisk continues the step before it, as `And` does.
+      isOutcome = type == PickleStepType.OUTCOME || (isOutcome && type == PickleStepType.UNKNOWN);
+      addStep(step, isOutcome, builder, problems);
     }
     Scenario scenario = builder.build(name, warnings::add);
     // The last id of an outline's scenario is that of its row.
@@ -240,11 +244,15 @@ public final class FeatureReader {
             position.line(),
             example.getLine().intValue(),
             pickle.getTags().stream().map(PickleTag::getName).toList(),
-            scenario.origin().clusterFile()));
+            scenario.origin().clusterFile(),
+            scenario.origin().warnings()));
   }
 
   private void addStep(
-      PickleStep pickleStep, FeatureScenarioBuilder builder, ProblemCollector problems)
+      PickleStep pickleStep,
+      boolean isOutcome,
+      FeatureScenarioBuilder builder,
+      ProblemCollector problems)
       throws InputException {
     Step step = Objects.requireNonNull(steps.get(pickleStep.getAstNodeIds().get(0)));
     if (step.getDataTable().isPresent()) {
@@ -268,7 +276,7 @@ public final class FeatureReader {
         pickleStep.getText(),
         SentenceParameter.moveRight(positionOf(step.getLocation()), step.getKeyword().length()),
         attachedText,
-        pickleStep.getType().orElse(null) == PickleStepType.OUTCOME);
+        isOutcome);
   }
 
   private static TextPosition positionOf(Location location) {

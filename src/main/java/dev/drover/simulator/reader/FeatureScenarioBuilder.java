@@ -10,6 +10,7 @@ import dev.drover.format.yaml.YamlNodes;
 import dev.drover.simulator.reader.FeatureSentences.SentenceKind;
 import dev.drover.simulator.reader.FeatureSentences.Translation;
 import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.scenario.ScenarioWarning;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public final class FeatureScenarioBuilder {
   private final Path file;
   private final ProblemCollector problems;
   private final ScenarioDraft draft;
+  private final List<ScenarioWarning> warnings = new ArrayList<>();
 
   /**
    * Creates a builder for the scenario at a position of a feature file.
@@ -54,7 +56,7 @@ public final class FeatureScenarioBuilder {
    * Adds a step.
    *
    * @param text the step without its keyword
-   * @param isOutcome whether the step follows {@code Then}; selects the hint for an unknown step
+   * @param isOutcome whether the step follows {@code Then}
    * @return the kind of the step; empty if it is unknown, which {@link #build} reports
    */
   public Optional<SentenceKind> addStep(
@@ -64,6 +66,8 @@ public final class FeatureScenarioBuilder {
         sentences.translate(
             text, position, attachedText == null ? null : parse(attachedText), problems);
     if (translation.isPresent()) {
+      findMisplacement(text, position.line(), translation.get(), isOutcome)
+          .ifPresent(warnings::add);
       draft.add(withClusterFile(translation.get()));
     } else {
       Set<SentenceKind> kinds =
@@ -73,6 +77,35 @@ public final class FeatureScenarioBuilder {
       sentences.addUnknown(text, position, kinds, problems);
     }
     return translation.map(Translation::kind);
+  }
+
+  /** Finds an event that reads like a check, or a setting that reads like a check or an event. */
+  private Optional<ScenarioWarning> findMisplacement(
+      String text, int line, Translation step, boolean isOutcome) {
+    boolean isSetting = step.kind() == SentenceKind.SETTING;
+    if (step.kind() == SentenceKind.EXPECTATION
+        || (isSetting && YamlNodes.get(step.meaning(), "always") != null)) {
+      return Optional.empty();
+    }
+    String problem;
+    String advice;
+    if (isSetting && (isOutcome || draft.hasEvents())) {
+      problem = "`%s` checks nothing, and applies from the start of the scenario".formatted(text);
+      advice = "write it after `Given`, before the first event";
+    } else if (isOutcome) {
+      problem = "`%s` is an event, so the test performs it instead of checking it".formatted(text);
+      advice = "to cause it, begin the line with `When`";
+    } else {
+      return Optional.empty();
+    }
+    String check = sentences.findCheckFor(text).orElse(null);
+    return Optional.of(
+        new ScenarioWarning(
+            line,
+            ScenarioWarning.Kind.MISPLACED_STEP,
+            problem,
+            check == null ? advice : advice + "; to check it, write",
+            check));
   }
 
   /**
@@ -89,7 +122,8 @@ public final class FeatureScenarioBuilder {
           new Prose("a scenario without a cluster"),
           "`Given the cluster in \"FILE\"`");
     }
-    return ScenarioReader.read(draft.toNode(), name, problems, onWarning);
+    Scenario scenario = ScenarioReader.read(draft.toNode(), name, problems, onWarning);
+    return scenario.withOrigin(scenario.origin().withWarnings(warnings));
   }
 
   private YamlNode parse(AttachedText text) throws InputException {
@@ -136,6 +170,10 @@ public final class FeatureScenarioBuilder {
 
     ScenarioDraft(TextPosition position) {
       this.position = position;
+    }
+
+    boolean hasEvents() {
+      return steps.size() > 1;
     }
 
     /** Adds a sentence. All events before an expectation happen together. */

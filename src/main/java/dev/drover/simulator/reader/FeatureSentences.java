@@ -55,9 +55,14 @@ public final class FeatureSentences {
    *
    * @param meaning what it stands for in a scenario file, with a place for each parameter
    * @param example empty for the wording of an earlier release
+   * @param check the step that checks what this one causes, with a place for each parameter
    */
   public record Sentence(
-      SentenceKind kind, Expression expression, YamlNode meaning, String example) {
+      SentenceKind kind,
+      Expression expression,
+      YamlNode meaning,
+      String example,
+      @Nullable String check) {
     /** Returns whether the sentence needs a text below it. */
     public boolean takesText() {
       return meaning instanceof YamlNode.Mapping map
@@ -118,7 +123,8 @@ public final class FeatureSentences {
                     kind,
                     expressions.createExpression(text(entry, "sentence")),
                     meaning,
-                    Objects.requireNonNullElse(YamlNodes.getText(entry, "example"), "")));
+                    Objects.requireNonNullElse(YamlNodes.getText(entry, "example"), ""),
+                    YamlNodes.getText(entry, "check")));
           }
         }
       }
@@ -169,6 +175,39 @@ public final class FeatureSentences {
         "a step that `drover test --steps` lists",
         SpellingSuggestion.didYouMean(
             kinds.contains(closest.kind()) ? closest.exampleWithText() : closest.line()));
+  }
+
+  /** Returns the step that checks what another step causes; empty if there is none. */
+  Optional<String> findCheckFor(String text) {
+    for (Sentence sentence : sentences) {
+      List<Argument<?>> arguments = sentence.expression().match(text);
+      if (arguments != null) {
+        List<YamlNode> written =
+            arguments.stream()
+                .map(argument -> Objects.requireNonNull(argument.getGroup().getValue()))
+                .<YamlNode>map(value -> SentenceParameter.scalar(value, TextPosition.START))
+                .toList();
+        SentenceFiller filler = new SentenceFiller(written, null, TextPosition.START);
+        return Optional.ofNullable(sentence.check()).map(filler::fill);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a step as a feature or a scenario file contains it; empty if it is invalid. */
+  public Optional<String> format(String text, boolean isForFeature) {
+    try {
+      return translate(text, TextPosition.START, null, new ProblemCollector(text))
+          .map(step -> isForFeature ? step.kind().keyword() + " " + text : formatAsYaml(step));
+    } catch (InputException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  private static String formatAsYaml(Translation step) {
+    String map = YamlNodes.toLine(step.meaning());
+    // A setting is a key of the scenario, so it has no braces.
+    return step.kind() == SentenceKind.SETTING ? map.substring(1, map.length() - 1) : map;
   }
 
   /** Returns whether a text is a known sentence. Its parameters may be invalid. */

@@ -34,6 +34,7 @@ final class ScenarioEventReader {
       List.of(
           "comes-up",
           "loses-power",
+          "reboots",
           "stops-answering",
           "answers-again",
           "shuts-down",
@@ -99,6 +100,9 @@ final class ScenarioEventReader {
           "fence-device-breaks", "fence-device-fails",
           "fence-device-mended", "fence-device-repaired");
 
+  /** How long a machine is away when it reboots, after the cluster has reacted to its loss. */
+  private static final Duration BOOT_TIME = Duration.ofMinutes(1);
+
   private final ProblemCollector problemCollector;
   private final KnownNames names;
   private final List<String> witnesses;
@@ -136,6 +140,7 @@ final class ScenarioEventReader {
     return switch (eventName) {
       case "comes-up" -> readMachineEvents(mapReader, eventName, NodeEvent.Boots::new);
       case "loses-power" -> readMachineEvents(mapReader, eventName, NodeEvent.LosesPower::new);
+      case "reboots" -> readReboot(mapReader, eventName);
       case "stops-answering" -> readMachineEvents(mapReader, eventName, NodeEvent.DaemonFails::new);
       case "answers-again" -> readMachineEvents(mapReader, eventName, NodeEvent.AnswersAgain::new);
       case "shuts-down" -> readNodeEvents(mapReader, eventName, NodeEvent.ShutsDown::new);
@@ -226,6 +231,15 @@ final class ScenarioEventReader {
   private List<ScenarioEvent> readMachineEvents(
       MapReader mapReader, String key, Function<String, ScenarioEvent> event) {
     return mapReader.names(key, this::checkNodeOrWitness).stream().map(event).toList();
+  }
+
+  private List<ScenarioEvent> readReboot(MapReader mapReader, String key) {
+    List<String> nodes = mapReader.names(key, this::checkNodeOrWitness);
+    List<ScenarioEvent> events = new ArrayList<>();
+    nodes.forEach(node -> events.add(new NodeEvent.LosesPower(node)));
+    events.add(new ScenarioEvent.TimePasses(BOOT_TIME));
+    nodes.forEach(node -> events.add(new NodeEvent.Boots(node)));
+    return events;
   }
 
   private void checkNodeOrWitness(String name, TextPosition position) {

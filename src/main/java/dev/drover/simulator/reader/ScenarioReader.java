@@ -64,6 +64,7 @@ public final class ScenarioReader {
           "witnesses",
           "quorum",
           "clock",
+          "remote-nodes",
           "always",
           "steps");
 
@@ -187,7 +188,9 @@ public final class ScenarioReader {
                 readTags(mapReader),
                 mapReader.node("cluster") instanceof YamlNode.Scalar file
                     ? folder.resolve(file.value()).toString()
-                    : null));
+                    : null,
+                List.of()),
+            mapReader.oneOf("remote-nodes", List.of("connections")) != null);
     problemCollector.throwIfAny();
     return scenario;
   }
@@ -259,8 +262,11 @@ public final class ScenarioReader {
     MapReader mapReader =
         MapReader.open(node, "a step", List.of("step", "when", "then"), problemCollector);
     List<ScenarioEvent> stepEvents = new ArrayList<>();
+    Map<ScenarioEvent, Integer> eventLines = new HashMap<>();
     for (YamlNode each : readOneOrMore(mapReader, "when")) {
-      stepEvents.addAll(events.read(each));
+      List<ScenarioEvent> read = events.read(each);
+      addLines(read, each.position().line(), eventLines);
+      stepEvents.addAll(read);
     }
     Map<Expectation, Integer> lines = new HashMap<>(permanentLines);
     List<Expectation> stepExpectations =
@@ -269,7 +275,17 @@ public final class ScenarioReader {
         mapReader.text("step"),
         List.copyOf(stepEvents),
         stepExpectations,
-        new StepLines(node.position().line(), lines));
+        new StepLines(node.position().line(), lines, eventLines));
+  }
+
+  private static void addLines(
+      List<ScenarioEvent> events, int line, Map<ScenarioEvent, Integer> lines) {
+    for (ScenarioEvent event : events) {
+      lines.put(event, line);
+      if (event instanceof ScenarioEvent.During during) {
+        addLines(during.events(), line, lines);
+      }
+    }
   }
 
   private static List<YamlNode> readOneOrMore(MapReader mapReader, String key) {

@@ -54,7 +54,7 @@ final class SentenceFiller {
         : SentenceParameter.scalar(fill(text), positionOf(text));
   }
 
-  private String fill(String text) {
+  String fill(String text) {
     return PARAMETER
         .matcher(text)
         .replaceAll(found -> Matcher.quoteReplacement(textOf(parameter(found))));

@@ -3,7 +3,6 @@ package dev.drover.simulator.report;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlWriter;
 import dev.drover.model.Grouping;
-import dev.drover.simulator.report.TestResult.Failure;
 import java.io.Writer;
 import java.time.Duration;
 import java.util.List;
@@ -67,17 +66,18 @@ public final class JUnitReport {
             .with("name", result.scenario().name())
             .with("classname", result.file())
             .with("time", seconds(result.duration()));
-    List<Failure> failures = result.failures();
-    if (failures.isEmpty()) {
+    if (result.holds()) {
       xml.writeTree(testCase);
       return;
     }
-    Failure first = failures.get(0);
+    String message =
+        result.failures().stream()
+            .findFirst()
+            .map(first -> "expected: " + first.expected() + ", found: " + first.found())
+            .orElseGet(() -> result.warnings().get(0).problem());
     xml.startElement(testCase);
     xml.writeTextElement(
-        XmlElement.of("failure")
-            .with("message", "expected: " + first.expected() + ", found: " + first.found()),
-        TestReport.failure(result));
+        XmlElement.of("failure").with("message", message), TestReport.failure(result));
     xml.endElement();
   }
 

@@ -27,6 +27,9 @@ public final class TestReport {
                   failure.expected(),
                   failure.found()));
     }
+    if (result.isStrict()) {
+      result.describeWarnings().forEach(warning -> text.append(("warning: " + warning).indent(2)));
+    }
     return text.toString();
   }
 

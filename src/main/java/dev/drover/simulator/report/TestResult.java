@@ -3,6 +3,7 @@ package dev.drover.simulator.report;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.scenario.ScenarioWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +14,15 @@ import java.util.Objects;
  *
  * @param file the file of the scenario, as the user gave it
  * @param duration how long the simulation took
+ * @param isStrict whether a warning fails the scenario
  */
 public record TestResult(
-    String file, Scenario scenario, List<StepReport> steps, Duration duration) {
+    String file,
+    Scenario scenario,
+    List<StepReport> steps,
+    Duration duration,
+    List<ScenarioWarning> warnings,
+    boolean isStrict) {
 
   /**
    * Something in a scenario that is not as expected.
@@ -28,10 +35,15 @@ public record TestResult(
   public record Failure(int line, String step, String expected, String found) {}
 
   public boolean holds() {
-    return steps.stream().allMatch(StepReport::holds);
+    return steps.stream().allMatch(StepReport::holds) && (!isStrict || warnings.isEmpty());
   }
 
-  /** Returns the failures in their order; empty if the scenario passes. */
+  /** Describes each warning with its position and a hint. */
+  public List<String> describeWarnings() {
+    return WarningReport.describe(file, scenario, warnings);
+  }
+
+  /** Returns the failures in their order, without warnings. */
   public List<Failure> failures() {
     List<Failure> failures = new ArrayList<>();
     for (StepReport report : steps) {

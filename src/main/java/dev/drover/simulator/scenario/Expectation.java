@@ -14,6 +14,29 @@ public sealed interface Expectation {
   /** Describes the condition in a sentence without a full stop. */
   String description();
 
+  /** A condition on every moment of a step, whose wording suggests the whole scenario. */
+  sealed interface Invariant extends Expectation {}
+
+  /** An invariant holds in this step, and says nothing about earlier ones. */
+  record InThisStep(Invariant invariant) implements Expectation {
+    @Override
+    public String description() {
+      return "in this step, " + invariant.description();
+    }
+  }
+
+  /**
+   * The cluster has not met a fault that the scenario has caused so far.
+   *
+   * @param subject the resource, fencing device or health check that the event names
+   */
+  record FaultUnnoticed(String subject) implements Expectation {
+    @Override
+    public String description() {
+      return "a fault of " + subject + " goes unnoticed";
+    }
+  }
+
   /**
    * A resource runs on exactly these nodes.
    *
@@ -185,10 +208,18 @@ public sealed interface Expectation {
   }
 
   /** A resource, or any member of a group, never ran on two nodes at the same time in this step. */
-  record NeverActiveTwice(String resource) implements Expectation {
+  record NeverActiveTwice(String resource) implements Invariant {
     @Override
     public String description() {
       return resource + " is never active twice";
+    }
+  }
+
+  /** No primitive of a resource was promoted on two nodes at once, in this or an earlier step. */
+  record NeverPromotedTwice(String resource) implements Expectation {
+    @Override
+    public String description() {
+      return resource + " is never promoted twice";
     }
   }
 
@@ -210,7 +241,7 @@ public sealed interface Expectation {
    *     either; null if only the nodes count
    */
   record NeverTogether(String resource, String other, @Nullable String attribute)
-      implements Expectation {
+      implements Invariant {
     @Override
     public String description() {
       return resource
@@ -230,7 +261,7 @@ public sealed interface Expectation {
    * @param node the node that is limited; null for every node
    */
   record AtMostOnNode(int count, List<String> resources, @Nullable String node)
-      implements Expectation {
+      implements Invariant {
     @Override
     public String description() {
       String noun = count == 1 ? " resource" : " resources";
@@ -244,7 +275,7 @@ public sealed interface Expectation {
   }
 
   /** The safety checks pass, and nothing is stopped underneath a service that must stop first. */
-  record StrictSafety() implements Expectation {
+  record StrictSafety() implements Invariant {
     @Override
     public String description() {
       return "the cluster does nothing unsafe";
@@ -267,6 +298,17 @@ public sealed interface Expectation {
    *     those of the plan, and the facts and rules that led to it.
    */
   record ReasonGiven(String subject, String reason) implements Expectation {
+    /** Returns the subject as an action; empty if it is a resource or node. */
+    public Optional<ActionPattern> action() {
+      String[] words = subject.split(" ");
+      if (words.length == 1) {
+        return Optional.empty();
+      }
+      String node = words.length == 4 ? words[3] : null;
+      return ActionPattern.ActionType.parse(words[0])
+          .map(type -> new ActionPattern(type, words[1], node));
+    }
+
     @Override
     public String description() {
       return "the reason for " + subject + " contains \"" + reason + "\"";
@@ -324,7 +366,9 @@ public sealed interface Expectation {
       PROBE,
       /** A live migration; the node is the target of the migration. */
       MIGRATE,
+      /** A fencing, or an unfencing. */
       FENCE,
+      UNFENCE,
       /** A notification, as are all that follow. */
       PRE_START,
       POST_START,
@@ -334,6 +378,10 @@ public sealed interface Expectation {
       POST_PROMOTE,
       PRE_DEMOTE,
       POST_DEMOTE;
+
+      public boolean targetsNode() {
+        return this == FENCE || this == UNFENCE;
+      }
 
       /** Returns the word for the type in scenario files. */
       public String label() {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster before the first step
  * @param quorumRule how quorum is determined until a step overrides it
  * @param permanentExpectations expectations that are checked after every step
+ * @param usesConnections whether the scenario asks for remote nodes as Pacemaker has them
  */
 public record Scenario(
     String name,
@@ -28,11 +29,42 @@ public record Scenario(
     Instant startTime,
     List<Expectation> permanentExpectations,
     List<Step> steps,
-    Origin origin) {
+    Origin origin,
+    boolean usesConnections) {
+
+  /** Creates a scenario that leaves the model of remote nodes to the simulator. */
+  public Scenario(
+      String name,
+      String description,
+      ClusterState cluster,
+      QuorumRule quorumRule,
+      Instant startTime,
+      List<Expectation> permanentExpectations,
+      List<Step> steps,
+      Origin origin) {
+    this(
+        name,
+        description,
+        cluster,
+        quorumRule,
+        startTime,
+        permanentExpectations,
+        steps,
+        origin,
+        false);
+  }
 
   public Scenario withOrigin(Origin other) {
     return new Scenario(
-        name, description, cluster, quorumRule, startTime, permanentExpectations, steps, other);
+        name,
+        description,
+        cluster,
+        quorumRule,
+        startTime,
+        permanentExpectations,
+        steps,
+        other,
+        usesConnections);
   }
 
   /** Returns the expectations of all steps, and the permanent ones. */
@@ -50,10 +82,20 @@ public record Scenario(
    *     {@code line}
    * @param tags each with its {@code @}
    * @param clusterFile the path of its cluster file; null if the scenario contains its cluster
+   * @param warnings about the keywords and the order of its Gherkin steps
    */
-  public record Origin(int line, int exampleLine, List<String> tags, @Nullable String clusterFile) {
+  public record Origin(
+      int line,
+      int exampleLine,
+      List<String> tags,
+      @Nullable String clusterFile,
+      List<ScenarioWarning> warnings) {
     /** The origin of a scenario that is in no file. */
-    public static final Origin NONE = new Origin(0, 0, List.of(), null);
+    public static final Origin NONE = new Origin(0, 0, List.of(), null, List.of());
+
+    public Origin withWarnings(List<ScenarioWarning> others) {
+      return new Origin(line, exampleLine, tags, clusterFile, List.copyOf(others));
+    }
 
     /** Ignores the path, so that a copy of a scenario in another directory equals the original. */
     @Override
@@ -114,7 +156,7 @@ public record Scenario(
     /** Creates a step that is in no file. */
     public Step(
         @Nullable String title, List<ScenarioEvent> events, List<Expectation> expectations) {
-      this(title, events, expectations, new StepLines(0, Map.of()));
+      this(title, events, expectations, new StepLines(0, Map.of(), Map.of()));
     }
 
     /** Returns the title, or a description of the events. */
@@ -134,8 +176,15 @@ public record Scenario(
    *
    * @param first the line in which the step begins; 0 if it is in no file
    * @param byExpectation the line of each expectation, including permanent ones
+   * @param byEvent the line of each event, including those during an action
    */
-  public record StepLines(int first, Map<Expectation, Integer> byExpectation) {
+  public record StepLines(
+      int first, Map<Expectation, Integer> byExpectation, Map<ScenarioEvent, Integer> byEvent) {
+    /** Returns the line of an event, or of the step if the event has none. */
+    public int of(ScenarioEvent event) {
+      return byEvent.getOrDefault(event, first);
+    }
+
     /** Returns the line of an expectation, or of the step if the expectation has none. */
     public int of(Expectation expectation) {
       return byExpectation.getOrDefault(expectation, first);

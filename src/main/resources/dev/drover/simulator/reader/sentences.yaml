@@ -2,7 +2,7 @@
 #
 # `sentence` is a Cucumber expression. `setting` is a part of the scenario, `event` an event, and `expectation` an
 # expectation of a step. `$1` is the first parameter, `$text` the text below the step. The first entry that matches
-# counts. `example` is in docs/reference/gherkin-steps.md.
+# counts. `example` is in docs/reference/gherkin-steps.md. `check` is suggested if an event follows `Then`.
 #
 # `when` and `then` are those of a scenario step: as a setting `when` belongs to the first one, and an empty list gives a step
 # without events or expectations.
@@ -37,6 +37,9 @@
 - setting: {clock: $1}
   sentence: the time is {string}
   example: the time is "2026-01-31T12:00:00Z"
+- setting: {remote-nodes: connections}
+  sentence: remote nodes are simulated as connections
+  example: remote nodes are simulated as connections
 - setting: {always: [$1]}
   sentence: "after every step, {expectation}"
   example: after every step, "web" was never active twice
@@ -47,27 +50,41 @@
 - event: {comes-up: $1}
   sentence: node(s) {names} come(s) up
   example: node "node1" comes up
+  check: node $1 is online
 - event: {loses-power: $1}
   sentence: node(s) {names} lose(s) power
   example: node "node1" loses power
+  check: node $1 is offline
+- event: {loses-power: $1}
+  sentence: node(s) {names} crash(es)
+  example: node "node1" crashes
+  check: node $1 is offline
+- event: {reboots: $1}
+  sentence: node(s) {names} reboot(s)
+  example: node "node1" reboots
+  check: node $1 was fenced
 - event: {stops-answering: $1}
   sentence: node(s) {names} stop(s) answering
   example: node "node1" stops answering
 - event: {answers-again: $1}
   sentence: node(s) {names} answer(s) again
   example: node "node1" answers again
+  check: node $1 is online
 - event: {shuts-down: $1}
   sentence: node(s) {names} is/are shut down
   example: node "node1" is shut down
+  check: node $1 is offline
 - event: {confirmed-down: $1}
   sentence: an operator confirms that node(s) {names} is/are off
   example: an operator confirms that node "node1" is off
 - event: {fencing-requested: $1}
   sentence: an operator fences node(s) {names}
   example: an operator fences node "node1"
+  check: node $1 was fenced
 - event: {standby: $1}
   sentence: node(s) {names} go(es) into standby
   example: node "node1" goes into standby
+  check: node $1 is in standby
 - event: {unstandby: $1}
   sentence: node(s) {names} leave(s) standby
   example: node "node1" leaves standby
@@ -96,6 +113,7 @@
 - event: {fails: {resource: $1, operation: monitor, on: $2, code: 7}}
   sentence: the monitor of {names} fails on {names}
   example: the monitor of "web" fails on "node1"
+  check: $1 has failed 1 time on $2
 - event: {fails: {resource: $2, operation: $1, on: $3}}
   sentence: the {word} of {names} fails on {names}
   example: the start of "web" fails on "node1"
@@ -132,12 +150,15 @@
 - event: {repaired: $1}
   sentence: "{names} work(s) again"
   example: '"web" works again'
+  check: $1 was started
 - event: {dies: $1}
   sentence: "{names} die(s)"
   example: '"web" dies'
+  check: $1 runs nowhere
 - event: {dies: {resource: $1, on: $2}}
   sentence: "{names} die(s) on {names}"
   example: '"ntp" dies on "node1"'
+  check: $1 does not run on $2
 - event: {started-manually: {resource: $1, on: $2}}
   sentence: an operator starts {names} manually on {names}
   example: an operator starts "web" manually on "node2"
@@ -183,6 +204,7 @@
 - event: {cleaned-up: {resource: $1, on: $2}}
   sentence: failures of {names} on {names} are cleaned up
   example: failures of "web" on "node1" are cleaned up
+  check: $1 has failed 0 times on $2
 
 - event: {fence-device-fails: $1}
   sentence: fencing device(s) {names} fail(s)
@@ -209,9 +231,11 @@
 - event: {quorum: lost}
   sentence: quorum is lost
   example: quorum is lost
+  check: the cluster has no quorum
 - event: {quorum: regained}
   sentence: quorum is regained
   example: quorum is regained
+  check: the cluster has quorum
 - event: {ticket: {name: $1, is: $2}}
   sentence: ticket {string} is {ticket}
   example: ticket "siteA" is granted
@@ -275,6 +299,7 @@
 - event: {when: []}
   sentence: nothing happens
   example: nothing happens
+  check: nothing was done
 - event: $1
   sentence: the event {map} happens
   example: 'the event {hangs: {resource: [web, db], operation: start, times: 2}} happens'
@@ -334,6 +359,9 @@
 - expectation: {happens: fence $1}
   sentence: node {string} was fenced
   example: node "node1" was fenced
+- expectation: {happens: unfence $1}
+  sentence: node {string} was unfenced
+  example: node "node1" was unfenced
 - expectation: {happens: $2 $1 on $3}
   sentence: "{string} received the notification {word} on {string}"
   example: '"web" received the notification post-start on "node2"'
@@ -404,6 +432,9 @@
 - expectation: {never-active-twice: $1}
   sentence: "{names} was/were never active twice"
   example: '"web" was never active twice'
+- expectation: {never-promoted-twice: $1}
+  sentence: "{names} was/were never promoted twice"
+  example: '"db" was never promoted twice'
 - expectation: {never-signed-twice: $1}
   sentence: "{names} never signed twice"
   example: '"web" never signed twice'
@@ -425,6 +456,12 @@
 - expectation: {at-most: $1, of: $2, on: $3}
   sentence: at most {int} of {names} ran on node {string} at a time
   example: at most 1 of "web" and "db" ran on node "node1" at a time
+- expectation: {in-this-step: $1}
+  sentence: since the latest events, {expectation}
+  example: since the latest events, "web" was never active twice
+- expectation: {unnoticed: $1}
+  sentence: a fault of {names} went unnoticed
+  example: a fault of "web" went unnoticed
 
 - expectation: {then: []}
   sentence: the cluster has settled

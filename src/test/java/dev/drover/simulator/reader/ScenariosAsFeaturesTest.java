@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,11 +23,18 @@ import org.junit.jupiter.api.io.TempDir;
 class ScenariosAsFeaturesTest {
   private static final Map<String, String> SETTINGS =
       Map.of(
-          "start: online", "all members are up",
-          "start: unseen", "the state of the nodes is unknown",
-          "quorum: majority", "quorum needs a majority",
-          "quorum: two-node", "one of two members is enough for quorum",
-          "quorum: given", "quorum is as the cluster file says");
+          "start: online",
+          "all members are up",
+          "start: unseen",
+          "the state of the nodes is unknown",
+          "remote-nodes: connections",
+          "remote nodes are simulated as connections",
+          "quorum: majority",
+          "quorum needs a majority",
+          "quorum: two-node",
+          "one of two members is enough for quorum",
+          "quorum: given",
+          "quorum is as the cluster file says");
 
   @TempDir private Path folder;
 
@@ -40,6 +48,7 @@ class ScenariosAsFeaturesTest {
       Scenario expected = TestScenarioFiles.read(file);
       Scenario read = FeatureReader.read(feature, warning -> {}).get(0);
       assertEquals(expected.quorumRule(), read.quorumRule(), file::toString);
+      assertEquals(expected.usesConnections(), read.usesConnections(), file::toString);
       assertEquals(expected.startTime(), read.startTime(), file::toString);
       assertEquals(expected.cluster(), read.cluster(), file::toString);
       assertEquals(expected.permanentExpectations(), read.permanentExpectations(), file::toString);
@@ -74,11 +83,19 @@ class ScenariosAsFeaturesTest {
     } else {
       lines.addAll(List.of("Given the cluster", "```", YamlNodes.toLine(cluster), "```"));
     }
-    for (String setting : List.of("start", "quorum")) {
+    for (String setting : List.of("start", "quorum", "remote-nodes")) {
       String value = YamlNodes.getText(scenario, setting);
       if (value != null) {
         lines.add("And " + SETTINGS.get(setting + ": " + value));
       }
+    }
+    if (YamlNodes.get(scenario, "witnesses") instanceof YamlNode.Sequence witnesses) {
+      String names =
+          witnesses.items().stream()
+              .map(name -> "'" + YamlNodes.toLine(name) + "'")
+              .collect(Collectors.joining(", "));
+      lines.add(
+          "And the cluster has " + (names.isEmpty() ? "no witness" : "the witnesses " + names));
     }
     String clock = YamlNodes.getText(scenario, "clock");
     if (clock != null) {

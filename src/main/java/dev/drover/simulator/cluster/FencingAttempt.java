@@ -1,0 +1,33 @@
+package dev.drover.simulator.cluster;
+
+import java.time.Instant;
+import java.util.Objects;
+
+/**
+ * A fencing that has started.
+ *
+ * @param endTime when it ends, unless something interrupts it
+ * @param canSucceed whether it then succeeds
+ */
+public record FencingAttempt(StartedAction started, Instant endTime, boolean canSucceed) {
+  public String target() {
+    return Objects.requireNonNull(started.action().node());
+  }
+
+  /**
+   * Returns whether the target belongs to another partition, which has started the other attempt.
+   */
+  public boolean targetsPartitionOf(FencingAttempt other) {
+    return other.started.decision().members().contains(target())
+        && !started.decision().members().contains(target());
+  }
+
+  public boolean hasSucceeded() {
+    return started.decision().performedActions().stream()
+        .anyMatch(
+            performed ->
+                performed.succeeded()
+                    && performed.startTime().equals(started.startTime())
+                    && performed.action().equals(started.action()));
+  }
+}
