@@ -1,6 +1,6 @@
 scenario: validator-pair
 about: A hold, ban or preference for the signer alone acts on its address too, and the citizen makes way.
-cluster: ../../../../scenarios/validator-pair/cluster.yaml
+cluster: ../../simulation/validators/unprotected/validator-pair.yaml
 always:
   - never-active-twice: peerservice
 steps:

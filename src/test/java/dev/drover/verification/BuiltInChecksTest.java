@@ -396,7 +396,8 @@ class BuiltInChecksTest {
               .unless(WEB_SIGNS)
               .butNot("systemd:web => systemd:validator-exporter")
               .butNot("systemd:web => systemd:peertube"),
-          reports("signer-without-handover", "web", ofWeb("x-drover-other-signer-exit-codes: 2")),
+          reports("signer-without-handover", "web", ofWeb("x-drover-other-signer-exit-codes: 2"))
+              .butNot(WEB_SIGNS),
           reports("handover-margin-invalid", "web", ofWeb("x-drover-handover-margin: 0s"))
               .butNot(WEB_SIGNS),
           reports("handover-without-follower", "web", WEB_SIGNS, checkOfWeb("block-time: icon"))

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the tools find mistakes in a policy for the shipped pair, without a test for them. */
 class PolicyMistakesTest {
-  private static final String PAIR = "scenarios/validator-pair/cluster.yaml";
+  private static final String PAIR =
+      "src/test/simulation/validators/unprotected/validator-pair.yaml";
 
   @TempDir Path policy;
 

@@ -26,13 +26,14 @@ class TimelineOptionTest {
     String timeline = onTerminal(FAILOVER);
     assertThat(timeline).isEqualTo(piped("--timeline " + FAILOVER)).doesNotContain("fence-pcmk");
     assertThat(timeline.lines())
-        .hasSizeLessThan(24)
+        .hasSizeLessThan(27)
         .containsSubsequence(
-            "0:00:04 pcmk1 loses power",
-            "0:00:22 stop ctzservice pcmk2 it must stay apart from Peer",
-            "0:00:25 start peerservice pcmk2 pcmk1 was lost",
-            "Downtime: VIP1 20 s, peerservice 21 s, VIP2 6 s, ctzservice 8 s",
-            "28 of 28 expectations passed in active-node-loses-power",
+            "0:00:14 pcmk1 loses power",
+            "0:00:31 peerservice waits pcmk2 the handover needs a block made after 0:00:36 (margin 5s)",
+            "0:00:40 stop ctzservice pcmk2 it must stay apart from Peer",
+            "0:00:43 start peerservice pcmk2 it follows VIP1",
+            "Downtime: VIP1 28 s, peerservice 29 s, VIP2 8 s, ctzservice 12 s",
+            "31 of 31 expectations passed in active-node-loses-power",
             "exit 0");
   }
 
@@ -69,13 +70,13 @@ class TimelineOptionTest {
   void foldsRepeatedFailures() {
     assertThat(onTerminal(PAIR + "fencing-fails.yaml"))
         .containsOnlyOnce("fence: failed pcmk1")
-        .contains("(repeated 9 times)", "VIP2 4 s (still down)");
+        .contains("(repeated 9 times)", "VIP2 6 s (still down)");
   }
 
   @Test
   void addsOutagesWithoutTheTimeBetweenThem() {
     assertThat(onTerminal(PAIR + "peerservice-past-its-threshold.yaml"))
-        .contains("Downtime: VIP1 2 s, peerservice 8 s,", "migration-threshold=3");
+        .contains("Downtime: VIP1 11 s, peerservice 17 s,", "migration-threshold=3");
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.Map;
  * machine catches up at once when it runs a node of the chain, and has its network.
  */
 public final class SimulatedChain {
-  static final Duration BLOCK_TIME = Duration.ofSeconds(2);
+  public static final Duration BLOCK_TIME = Duration.ofSeconds(2);
   static final int LAG_BLOCKS = 200;
   private static final long FIRST_HEIGHT = 5000;
 

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class PastMovesTest {
   private static final Scheduler SCHEDULER =
       SchedulerLoader.create(Path.of("src/test/resources/explanations/attributes"));
-  private static final String PAIR = "scenarios/validator-pair/cluster.yaml";
+  private static final String PAIR =
+      "src/test/simulation/validators/unprotected/validator-pair.yaml";
   private static final String HOT = "reports: {node: pcmk1, name: temperature, value: 95}";
   private static final String COOL = "reports: {node: pcmk1, name: temperature, value: 40}";
   private static final String SITE =

@@ -33,7 +33,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledIfSystemProperty(named = "drover.edits", matches = ".+")
 @Tag(TestLevel.SLOW)
 class UnsafeRuleEditsTest {
-  private static final String PAIR = "scenarios/validator-pair/cluster.yaml";
+  private static final String PAIR =
+      "src/test/simulation/validators/unprotected/validator-pair.yaml";
   private static final String REDIS = "scenarios/redis/cluster.yaml";
   private static final String POSTGRESQL = "scenarios/postgresql/cluster.yaml";
   private static final String PLAIN =

@@ -88,9 +88,9 @@ class SimulationPageTest {
     }
     assertEquals(
         List.of(
-            "pcmk1, step 1, from 3000: start peerservice on pcmk1",
-            "pcmk2, step 2, from 25000: start peerservice on pcmk2",
-            "pcmk2, step 3, from 26000: as before"),
+            "pcmk1, step 1, from 13000: start peerservice on pcmk1",
+            "pcmk2, step 2, from 43000: start peerservice on pcmk2",
+            "pcmk2, step 3, from 44000: as before"),
         spans);
   }
 

@@ -112,7 +112,7 @@ class ReadinessTest {
           .startsWith(
               "Nothing is wrong.\n" + READY + ", except Ctz, for which no other node is intended.")
           .contains("Peer, after a failure on pcmk1: runs on pcmk1 after about 4 s")
-          .containsPattern("Peer, if pcmk1 loses power: runs on pcmk2 after about 2\\d s");
+          .containsPattern("Peer, if pcmk1 loses power: runs on pcmk2 after about 3\\d s");
       assertThat(predict(cluster, new StopNodes(List.of("pcmk1"), false, false)))
           .startsWith("Ctz would be down")
           .doesNotContain("\n");
@@ -139,13 +139,13 @@ class ReadinessTest {
   void laggingBackupIsReportedWithinSecondsOfItsHeight() throws IOException {
     try (ScriptedCluster cluster = startShipped(LAGGING_BACKUP)) {
       awaitStatus(cluster, READY);
-      Runnable catchUp = cluster.begin(Kind.LAG, "pcmk2");
+      Runnable catchUp = cluster.begin(Kind.LOSE_DATABASE, "pcmk2");
       cluster.await(
           "the lower height is published",
           () ->
               cluster
                   .succeed("attribute-show", Map.of("node", "pcmk2"))
-                  .contains("block-height=48"));
+                  .contains("block-height=0"));
       cluster.runFor(Duration.ofSeconds(3));
       assertThat(status(cluster))
           .startsWith("Peer cannot fail over.")

@@ -47,8 +47,12 @@ class SickSignerTest {
   private static String withCodes(String codes) {
     return PAIR.text()
         .replace(
-            "{x-drover-",
-            "{failure-timeout: 30s, x-drover-other-signer-exit-codes: " + codes + ", x-drover-");
+            "x-drover-handover-margin",
+            String.join(
+                "\n          ",
+                "failure-timeout: 30s",
+                "x-drover-other-signer-exit-codes: " + codes,
+                "x-drover-handover-margin"));
   }
 
   /** The option is added while the signer runs, which must not restart it. */
@@ -133,11 +137,30 @@ class SickSignerTest {
     }
   }
 
+  /** Lets the signer's machine lose five blocks every 12 s, so that its height never stalls. */
+  private static void fallBehind(ScriptedCluster cluster, int blocks) {
+    for (int lag = 5; lag <= blocks; lag += 5) {
+      Step step = new Step(0, Step.Trigger.NOW, Step.Kind.LAG, "pcmk1", Integer.toString(lag), 0);
+      cluster.simulation.faults.begin(step, cluster.machine("pcmk1"));
+      cluster.runFor(Duration.ofSeconds(12));
+    }
+  }
+
+  @Test
+  void shippedPairGivesWayByItsBlockTime() {
+    try (ScriptedCluster cluster = started(PAIR)) {
+      fallBehind(cluster, 100);
+      cluster.runFor(Duration.ofMinutes(3));
+      cluster.awaitRunning(PEER, "pcmk2");
+      cluster.assertFenced();
+    }
+  }
+
   @Test
   void signerThatStaysBehindIsUnhealthyAndGivesWay() {
     try (ScriptedCluster cluster = started(GivenFile.at(WITH_HEIGHTS))) {
       assertThat(cluster.status()).doesNotContain("x-max-lag");
-      cluster.begin(Step.Kind.LAG, "pcmk1");
+      fallBehind(cluster, 110);
 
       cluster.awaitProblem("more than 100 behind that of another node");
       cluster.awaitRunning(PEER, "pcmk2");

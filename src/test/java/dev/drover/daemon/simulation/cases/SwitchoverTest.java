@@ -48,6 +48,7 @@ class SwitchoverTest {
   private static final String VALIDATOR_PAIR = "scenarios/validator-pair/cluster.yaml";
   private static final String LAGGING_BACKUP = "docs/policies/no-lagging-backup/cluster.yaml";
   private static final String ROLE_COMMANDS = "scenarios/role-commands/cluster.yaml";
+  private static final String UNPROTECTED = "src/test/simulation/validators/unprotected/";
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private static final String WEB =
@@ -252,7 +253,7 @@ class SwitchoverTest {
   @Test
   void signerWithRoleCommandsIsNotSwitchedToALaggingInstance() throws Exception {
     String file =
-        Files.readString(Path.of(ROLE_COMMANDS))
+        Files.readString(Path.of(UNPROTECTED + "role-commands.yaml"))
             .replace(
                 "      roles:",
                 """
@@ -308,7 +309,7 @@ class SwitchoverTest {
   void laggingBackupIsRejectedUntilItHasCaughtUp() throws IOException {
     try (ScriptedCluster cluster = startShipped(LAGGING_BACKUP)) {
       Runnable catchUp = cluster.begin(Kind.LAG, "pcmk2");
-      cluster.runFor(Duration.ofSeconds(30));
+      cluster.runFor(Duration.ofSeconds(90));
       assertThat(reject(cluster, "Peer", "pcmk2")).contains("caught up");
       assertThat(reject(cluster, "Peer", null)).contains("no other node can take Peer over");
 
@@ -338,7 +339,7 @@ class SwitchoverTest {
 
   @Test
   void switchoverThatLeavesAnotherServiceNoPlaceIsRejected() throws IOException {
-    try (ScriptedCluster cluster = startShipped(VALIDATOR_PAIR)) {
+    try (ScriptedCluster cluster = startShipped(UNPROTECTED + "validator-pair.yaml")) {
       cluster.succeed("locate", Map.of("subject", "Ctz", "name", "pcmk1", "value", "-INFINITY"));
       cluster.runFor(Duration.ofSeconds(5));
 

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 /** Tests that a pair without fencing does not take over from a member that has no vote. */
 @Tag(TestLevel.SWEEPS)
 class UnfencedPairTest {
-  private static final GivenFile SHIPPED = GivenFile.at("scenarios/validator-pair/cluster.yaml");
+  private static final GivenFile SHIPPED =
+      GivenFile.at("src/test/simulation/validators/unprotected/validator-pair.yaml");
   private static final String UNFENCED =
       SHIPPED.text().replace("priority-fencing-delay: 15s", "fencing-enabled: false");
   private static final String WAITING = "pcmk1 is lost, and fencing is disabled";

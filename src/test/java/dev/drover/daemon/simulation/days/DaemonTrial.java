@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.SimulatedChain;
 import dev.drover.daemon.simulation.SimulatedCluster;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.SimulatedRequests;
@@ -14,6 +15,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.exploration.Fault;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
@@ -63,6 +65,7 @@ final class DaemonTrial implements AutoCloseable {
 
   private final Map<String, List<State>> lastStates = new HashMap<>();
   private final Set<String> disturbed = new TreeSet<>();
+  private final Set<String> nodesWithoutBlocks = new TreeSet<>();
   private long lastChangeMillis;
 
   DaemonTrial(Setup setup, List<String> serviceNames, Consumer<String> trace) {
@@ -83,7 +86,7 @@ final class DaemonTrial implements AutoCloseable {
     cluster.powerSwitch.leavesOff = true;
     nodes.forEach(this::adoptAssumptions);
     cluster.boot();
-    cluster.time.runFor(START_TIME);
+    cluster.time.runFor(START_TIME.plus(file.handoverTime()));
     observe();
     disturbed.clear();
     cluster.time.every(INTERVAL, this::observe);
@@ -177,6 +180,7 @@ final class DaemonTrial implements AutoCloseable {
   private boolean serves(SimulatedMachine node, String primitive) {
     State wanted = file.maxPromoted(primitive) > 0 ? State.PROMOTED : State.STARTED;
     return stateOf(node, primitive) == wanted
+        && !(nodesWithoutBlocks.contains(node.name) && file.chainServices().contains(primitive))
         && !node.services.requests.refusingServices.contains(primitive)
         && !node.services.requests.stalledHeights.containsKey(primitive);
   }
@@ -214,6 +218,8 @@ final class DaemonTrial implements AutoCloseable {
           .services
           .hangingOnce
           .add(hangs.operation() + " " + hangs.resource());
+    } else if (event instanceof ChainEvent.NodeLags lags) {
+      beginLag(lags);
     } else if (event instanceof AgentEvent.FencingDeviceFails) {
       begin(Step.Kind.DEVICE_FAILS, nodes.get(0).name, "");
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
@@ -242,6 +248,14 @@ final class DaemonTrial implements AutoCloseable {
     pending.put(
         result.resource(), () -> nodes.forEach(node -> breakCheck(node.services.requests, result)));
     assertTrue(cluster.time.runUntil(pending::isEmpty, REACTION_TIME), "the check does not run");
+  }
+
+  private void beginLag(ChainEvent.NodeLags lags) {
+    if (lags.lag() == null) {
+      nodesWithoutBlocks.add(lags.node());
+    }
+    Duration lag = lags.lag() == null ? Duration.ofDays(1) : lags.lag();
+    begin(Step.Kind.LAG, lags.node(), Long.toString(lag.dividedBy(SimulatedChain.BLOCK_TIME)));
   }
 
   private void breakCheck(SimulatedRequests requests, ScenarioEvent.CheckReturns result) {
