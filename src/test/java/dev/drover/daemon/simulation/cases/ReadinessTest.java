@@ -136,16 +136,19 @@ class ReadinessTest {
   }
 
   @Test
-  void laggingBackupIsReportedWithinSecondsOfItsHeight() throws IOException {
-    try (ScriptedCluster cluster = startShipped(LAGGING_BACKUP)) {
+  void laggingBackupIsReportedWithinSecondsOfItsHeight() throws Exception {
+    // Without the handover, only the policy notices the lag.
+    GivenFile shipped = GivenFile.at(LAGGING_BACKUP);
+    GivenFile file = shipped.withText(shipped.text().replace("x-drover-handover-margin: 5s", ""));
+    try (ScriptedCluster cluster = start(Setup.of(1, file, Set.of()), file.text())) {
       awaitStatus(cluster, READY);
-      Runnable catchUp = cluster.begin(Kind.LOSE_DATABASE, "pcmk2");
+      Runnable catchUp = cluster.begin(Kind.LAG, "pcmk2");
       cluster.await(
           "the lower height is published",
           () ->
               cluster
                   .succeed("attribute-show", Map.of("node", "pcmk2"))
-                  .contains("block-height=0"));
+                  .contains("block-height=48"));
       cluster.runFor(Duration.ofSeconds(3));
       assertThat(status(cluster))
           .startsWith("Peer cannot fail over.")
