@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.drools.model.Condition;
 import org.drools.model.Model;
 import org.drools.model.Pattern;
@@ -30,11 +32,23 @@ public final class RuleCoverage {
 
   private final Set<String> matches = ConcurrentHashMap.newKeySet();
 
+  private final Predicate<String> hasCompanions;
+
+  /** Records the conditions of all rules. */
+  public RuleCoverage() {
+    hasCompanions = rule -> true;
+  }
+
+  /** Records the conditions of only some rules, which hardly slows decisions down. */
+  public RuleCoverage(List<RuleDescription> rules) {
+    hasCompanions = rules.stream().map(RuleDescription::name).collect(Collectors.toSet())::contains;
+  }
+
   /** Creates the companions of all rules in a model. */
   Model createCompanions(Model model) {
     List<Rule> companions = new ArrayList<>();
     for (Rule rule : model.getRules()) {
-      List<Integer> ends = conditionEnds(rule);
+      List<Integer> ends = hasCompanions.test(rule.getName()) ? conditionEnds(rule) : List.of();
       for (int count = 1; count < ends.size(); count++) {
         CompositePatterns firstConditions =
             new CompositePatterns(

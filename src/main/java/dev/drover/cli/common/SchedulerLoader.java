@@ -163,10 +163,11 @@ public final class SchedulerLoader {
   }
 
   private static FutureTask<RuleEngine> startLoading(Path rules) {
+    Supplier<RuleEngine> loader = RuleReview.loaderOf(rules);
     FutureTask<RuleEngine> loading =
         new FutureTask<>(
             () -> {
-              RuleEngine engine = RuleEngine.load(rules);
+              RuleEngine engine = loader.get();
               engine.openSession().close();
               return engine;
             });

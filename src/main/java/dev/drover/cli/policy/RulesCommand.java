@@ -240,6 +240,11 @@ public final class RulesCommand implements Callable<Integer> {
       return Optional.of(checkedFolder());
     }
 
+    @Override
+    public boolean checksRules() {
+      return true;
+    }
+
     private Path checkedFolder() {
       return folder != null ? folder : parent.folder();
     }

@@ -1,8 +1,7 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.UnfiredRules;
 import dev.drover.rules.RuleCoverage;
-import dev.drover.rules.compiler.RuleConditions;
-import dev.drover.rules.compiler.RuleConditions.WrittenCondition;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
@@ -11,10 +10,6 @@ import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StageNames;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Describes which parts of rules had no effect in any test.
@@ -33,13 +28,8 @@ record CoverageReport(String text, int percent) {
   static CoverageReport of(RuleCoverage coverage, Path folder, Path shippedFolder) {
     RuleFolder rules = RuleFolder.read(folder);
     RuleFolder shippedRules = RuleFolder.read(shippedFolder);
-    Set<String> shippedTexts =
-        RuleCatalogue.of(shippedRules).rules().stream()
-            .map(RuleDescription::text)
-            .collect(Collectors.toSet());
     List<RuleDescription> tested = RuleCatalogue.of(rules).rules();
-    List<RuleDescription> own =
-        tested.stream().filter(rule -> !shippedTexts.contains(rule.text())).toList();
+    List<RuleDescription> own = UnfiredRules.findOwn(rules, shippedRules);
     List<RuleDescription> all =
         own.isEmpty()
             ? tested.stream().filter(rule -> !rule.stage().equals(StageNames.VERIFY)).toList()
@@ -47,18 +37,7 @@ record CoverageReport(String text, int percent) {
     List<RuleDescription> silent = all.stream().filter(rule -> !coverage.hasFired(rule)).toList();
     StringBuilder text = new StringBuilder(own.isEmpty() ? "" : "Your own rules:\n");
     text.append("%d of %d rules never fired\n".formatted(silent.size(), all.size()));
-    Map<String, List<WrittenCondition>> conditions = RuleConditions.read(rules);
-    for (RuleDescription rule : silent) {
-      text.append("  %s:%d: %s\n".formatted(rule.file(), rule.line(), rule.name()));
-      if (StageNames.WITH_CHECKS.contains(rule.stage())) {
-        WrittenCondition condition =
-            Objects.requireNonNull(conditions.get(rule.name()))
-                .get(coverage.countTrueConditions(rule));
-        text.append("    never true: %s (line %d)\n".formatted(condition.text(), condition.line()));
-      } else {
-        text.append("    its directory is not a stage\n");
-      }
-    }
+    text.append(UnfiredRules.describe(silent, rules, coverage));
     List<RuleProblem> unread = SuspiciousRuleFinder.of(shippedRules).findUnreadFacts(rules);
     text.append(unread.isEmpty() ? "Every fact is read\n" : "These facts are never read:\n");
     for (RuleProblem conclusion : unread) {

@@ -1,6 +1,8 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.RuleReview;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.watch.WatchLoop;
 import dev.drover.format.InputException;
@@ -20,6 +22,7 @@ final class TestWatch {
   private final Path rules;
   private final WatchLoop loop;
   private final PrintWriter err;
+  private final RuleReview review;
 
   /** Null until the current rules were loaded. */
   private @Nullable Scheduler scheduler;
@@ -28,6 +31,7 @@ final class TestWatch {
     this.suite = suite;
     this.rules = rules;
     this.err = err;
+    review = new RuleReview(rules);
     loop = new WatchLoop(Stream.concat(paths.stream(), Stream.of(rules)).toList(), out);
   }
 
@@ -54,7 +58,14 @@ final class TestWatch {
 
   private void runTests() {
     try {
-      suite.run(this::loadScheduler, loop::hasChanges);
+      boolean hasResult =
+          suite
+              .run(this::loadScheduler, loop::hasChanges)
+              .filter(code -> code != ExitCode.BAD_DATA)
+              .isPresent();
+      if (hasResult) {
+        review.print(suite.clusters(), true, err);
+      }
     } catch (InputException | IOException | RuntimeException failure) {
       Diagnostics.error(err, failure);
     }
@@ -65,7 +76,9 @@ final class TestWatch {
     // From now on, a cluster file may change after it was read.
     loop.alsoWatch(suite.sources());
     Scheduler loaded =
-        scheduler == null ? SchedulerLoader.loadInBackground(rules, err).get() : scheduler;
+        scheduler == null
+            ? review.observe(() -> SchedulerLoader.loadInBackground(rules, err).get())
+            : scheduler;
     scheduler = loaded;
     return loaded;
   }

@@ -3,6 +3,7 @@ package dev.drover.cli.watch;
 import dev.drover.cli.common.ColorWriter;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.common.RuleReview;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -55,14 +56,13 @@ final class CommandWatch {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     ByteArrayOutputStream diagnostics = new ByteArrayOutputStream();
     int exitCode =
-        run.run(
+        runAndReview(
             ColorWriter.like(out, output),
             command.showsProgress() ? err : ColorWriter.like(err, diagnostics));
     Result result =
         new Result(
             output.toString(StandardCharsets.UTF_8), diagnostics.toString(StandardCharsets.UTF_8));
-    // A scenario whose expectations fail has a result, too.
-    boolean isError = exitCode > ExitCode.EXPECTATION_FAILED.number();
+    boolean isError = isError(exitCode);
     Result before = previous;
     if (isError || before == null) {
       print(result);
@@ -72,6 +72,23 @@ final class CommandWatch {
     if (!isError) {
       previous = result;
     }
+  }
+
+  private int runAndReview(PrintWriter output, PrintWriter diagnostics) {
+    if (command.watchedRules().isEmpty() || command.checksRules()) {
+      return run.run(output, diagnostics);
+    }
+    RuleReview review = new RuleReview(command.watchedRules().orElseThrow());
+    int exitCode = review.observe(() -> run.run(output, diagnostics));
+    if (!isError(exitCode)) {
+      review.print(InputSources.readClusters(inputs), false, diagnostics);
+    }
+    return exitCode;
+  }
+
+  /** A scenario whose expectations fail has a result, too. */
+  private static boolean isError(int exitCode) {
+    return exitCode > ExitCode.EXPECTATION_FAILED.number();
   }
 
   private void printChanges(Result before, Result after) {

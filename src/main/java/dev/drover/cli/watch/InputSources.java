@@ -3,11 +3,13 @@ package dev.drover.cli.watch;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +45,23 @@ public final class InputSources {
       filesIn(input).forEach(file -> sources.addAll(read(file)));
     }
     return sources;
+  }
+
+  /** Returns the clusters of all inputs; empty if one of them cannot be read. */
+  static List<ClusterState> readClusters(List<Path> inputs) {
+    List<ClusterState> clusters = new ArrayList<>();
+    try {
+      for (Path file : inputs.stream().flatMap(input -> filesIn(input).stream()).toList()) {
+        if (FeatureReader.isFeature(file)) {
+          FeatureReader.read(file, warning -> {}).forEach(each -> clusters.add(each.cluster()));
+        } else {
+          clusters.add(SimulationInput.read(file).cluster());
+        }
+      }
+    } catch (InputException | IOException reportedByCommand) {
+      return List.of();
+    }
+    return clusters;
   }
 
   private static List<Path> filesIn(Path input) {

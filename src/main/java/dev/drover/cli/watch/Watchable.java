@@ -12,6 +12,11 @@ public interface Watchable {
   /** Returns the directory of its rules; empty for the built-in ones. */
   Optional<Path> watchedRules();
 
+  /** Returns whether it prints the warnings about its rules by itself. */
+  default boolean checksRules() {
+    return false;
+  }
+
   /** Returns whether it reports its progress, which must appear at once. */
   default boolean showsProgress() {
     return false;

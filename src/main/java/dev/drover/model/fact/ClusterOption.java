@@ -23,7 +23,15 @@ public record ClusterOption(String name, String value) {
         name.startsWith("x-") ? CompoundDuration.simplify(value) : value);
   }
 
-  /** The value as a whole number, limited to ±1 000 000; 0 if it is not a number. */
+  /**
+   * The value as a number with its fraction, such as 99.5. If it is not a number, no comparison
+   * with it is true.
+   */
+  public double decimal() {
+    return ValueParser.parseDecimal(value);
+  }
+
+  /** The whole part of the value, limited to ±1 000 000; 0 if it is not a number. */
   public int count() {
     return score().value();
   }

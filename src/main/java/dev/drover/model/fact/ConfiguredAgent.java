@@ -61,11 +61,16 @@ public record ConfiguredAgent(
   }
 
   /**
-   * The value of a parameter as a whole number; the fallback if it is not set or is not a whole
-   * number.
+   * The value of a parameter as a number with its fraction. If it is not set or is not a number, no
+   * comparison with it is true.
    */
+  public double decimal(String parameter) {
+    return ValueParser.parseDecimal(parameter(parameter));
+  }
+
+  /** The whole part of a parameter's value; the fallback if it is not set or is not a number. */
   public long number(String parameter, int fallback) {
-    return ValueParser.parseLong(parameter(parameter), fallback);
+    return ValueParser.parseWholePart(parameter(parameter), fallback);
   }
 
   /** The names of the parameters that have the given value. */

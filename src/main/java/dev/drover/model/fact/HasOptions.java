@@ -35,11 +35,19 @@ public interface HasOptions {
   }
 
   /**
-   * The value of an option as a number, limited to ±1 000 000; the fallback if it is not set or is
-   * not a number.
+   * The value of an option as a whole number, limited to ±1 000 000; the fallback if it is not set
+   * or is not a number.
    */
   default int count(String name, int fallback) {
     return Score.parse(option(name)).map(Score::value).orElse(fallback);
+  }
+
+  /**
+   * The value of an option as a number with its fraction. If it is not set or is not a number, no
+   * comparison with it is true.
+   */
+  default double decimal(String name) {
+    return ValueParser.parseDecimal(option(name));
   }
 
   /** The value of an option as a role; {@link Role#UNKNOWN} if it is not set or is not a role. */

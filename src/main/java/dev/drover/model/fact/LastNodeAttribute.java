@@ -17,7 +17,8 @@ import dev.drover.model.contract.Stage;
  * @param age the number of seconds since the attribute got this value
  * @param erasedAt when it was erased or its node was lost, in seconds since 1970; 0 if it is still
  *     valid
- * @param lastPositiveNumber the last of its values that was a positive whole number; 0 if none was
+ * @param lastPositiveNumber the whole part of the last of its values that was at least 1; 0 if none
+ *     was
  */
 @InputFact(from = Stage.ASSESS)
 public record LastNodeAttribute(
@@ -28,9 +29,17 @@ public record LastNodeAttribute(
     long age,
     long erasedAt,
     long lastPositiveNumber) {
-  /** The value as a whole number; 0 for any other value, including a fraction such as 1.5. */
+  /**
+   * The value as a number with its fraction, such as 99.5. If it is not a number, no comparison
+   * with it is true.
+   */
+  public double decimal() {
+    return ValueParser.parseDecimal(value);
+  }
+
+  /** The whole part of the value, such as 99 of 99.5; 0 if it is not a number. */
   public long number() {
-    return ValueParser.parseLong(value, 0);
+    return ValueParser.parseWholePart(value, 0);
   }
 
   /** Whether the node no longer has the attribute, or is lost. */

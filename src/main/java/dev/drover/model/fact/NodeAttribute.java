@@ -6,6 +6,7 @@ import java.util.List;
 
 /**
  * The value of a node attribute. A transient value replaces a permanent one of the same name.
+ * Transient values vanish when their node is lost; {@link LastNodeAttribute} keeps them.
  *
  * @param node the node's id
  * @param name the attribute's name
@@ -13,9 +14,17 @@ import java.util.List;
  */
 @InputFact(from = Stage.ASSESS)
 public record NodeAttribute(String node, String name, String value) {
-  /** The value as a whole number; 0 for any other value, including a fraction such as 1.5. */
+  /**
+   * The value as a number with its fraction, such as 99.5. If it is not a number, no comparison
+   * with it is true.
+   */
+  public double decimal() {
+    return ValueParser.parseDecimal(value);
+  }
+
+  /** The whole part of the value, such as 99 of 99.5; 0 if it is not a number. */
   public long number() {
-    return ValueParser.parseLong(value, 0);
+    return ValueParser.parseWholePart(value, 0);
   }
 
   /** Whether the value is any spelling of "true". */
@@ -28,8 +37,8 @@ public record NodeAttribute(String node, String name, String value) {
     return List.of(value.split(" ")).contains(word);
   }
 
-  /** Whether the value is a whole number above 0. */
+  /** Whether the value is a number above 0. */
   public boolean isPositive() {
-    return number() > 0;
+    return decimal() > 0;
   }
 }

@@ -1,14 +1,23 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Parses values that people write: booleans in all their spellings, and numbers with a fallback.
  */
 @FormerName("Words")
 public final class ValueParser {
+  /** The exponent is limited, so that no text makes a conversion slow. */
+  private static final Pattern DECIMAL =
+      Pattern.compile("[-+]?(\\d{1,100}(\\.\\d{0,100})?|\\.\\d{1,100})([eE][-+]?\\d{1,3})?");
+
+  private static final BigDecimal MIN_LONG = BigDecimal.valueOf(Long.MIN_VALUE);
+  private static final BigDecimal MAX_LONG = BigDecimal.valueOf(Long.MAX_VALUE);
+
   private ValueParser() {}
 
   /** Reads a boolean in any spelling that Pacemaker accepts; empty for any other text. */
@@ -29,6 +38,27 @@ public final class ValueParser {
   /** Whether the value is any spelling of "false". */
   public static boolean isFalse(String value) {
     return !parseBoolean(value).orElse(true);
+  }
+
+  /**
+   * Reads a number such as {@code 85}, {@code -0.5} or {@code 1e3}. Any other text gives NaN, for
+   * which no comparison in a rule's condition is true.
+   */
+  public static double parseDecimal(String value) {
+    return parseExactly(value).map(BigDecimal::doubleValue).orElse(Double.NaN);
+  }
+
+  /**
+   * Reads the whole part of a number, such as 99 of 99.5; returns the fallback for any other text.
+   */
+  public static long parseWholePart(String value, long fallback) {
+    return parseExactly(value)
+        .map(number -> number.max(MIN_LONG).min(MAX_LONG).longValue())
+        .orElse(fallback);
+  }
+
+  private static Optional<BigDecimal> parseExactly(String value) {
+    return Optional.of(value.strip()).filter(DECIMAL.asMatchPredicate()).map(BigDecimal::new);
   }
 
   /** Reads a whole number; returns the fallback for any other text. */

@@ -28,8 +28,8 @@ public record RememberedAttributes(Map<String, Value> values) {
    *
    * @param changedAt when the attribute got this value, in milliseconds since 1970
    * @param erasedAt when it was erased or its node was lost, likewise; 0 if it is still valid
-   * @param earlierPositive the last positive whole number before this value; null if there was
-   *     none, or if this value is one
+   * @param earlierPositive the last number of at least 1 before this value; null if there was none,
+   *     or if this value is one
    */
   public record Value(
       String text, long changedAt, long erasedAt, @Nullable String earlierPositive) {
@@ -38,13 +38,13 @@ public record RememberedAttributes(Map<String, Value> values) {
       return new Value(text, changedAt, erasedAt, null);
     }
 
-    /** Returns this value if it is a positive whole number, or else the last one that was. */
+    /** Returns this value if it is a number of at least 1, or else the last one that was. */
     public @Nullable String lastPositive() {
       return isPositive(text) ? text : earlierPositive;
     }
 
     private static boolean isPositive(String text) {
-      return ValueParser.parseLong(text, 0) > 0;
+      return ValueParser.parseWholePart(text, 0) > 0;
     }
 
     private Value followedBy(String next, long now) {

@@ -8,7 +8,6 @@ import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.rules.compiler.ExpressionTypes.ValueKind;
 import dev.drover.rules.compiler.ExpressionTypes.ValueKind.Form;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,9 +19,6 @@ record Comparison(
     Expression left, ValueKind leftKind, String operator, Expression right, ValueKind rightKind) {
   private static final Set<String> ORDER_OPERATORS = Set.of("<", "<=", ">", ">=");
   private static final Set<String> SYMBOL_OPERATORS = Set.of("==", "!=", "<", "<=", ">", ">=");
-
-  /** The names of methods that return the value of a fact as a number. */
-  private static final List<String> NUMBER_METHODS = List.of("number", "count");
 
   /**
    * Describes how to correct a comparison.
@@ -64,7 +60,7 @@ record Comparison(
       String limit = isLiteral(constant) ? unquote(constant) : PrintUtil.printNode(constant);
       boolean hasNumber = !isLiteral(constant) || isNumber(limit);
       if (constant.isStringLiteralExpr() && limit.contains(".")) {
-        // Such a text is no whole number.
+        // A fraction would have no quotes, so this is probably a version.
         number = "TextOrder.compareVersions(%s, \"%s\")".formatted(valueText, limit);
         limit = "0";
       }
@@ -112,7 +108,7 @@ record Comparison(
 
   private static @Nullable String formatConversion(String text, Form form) {
     return switch (form) {
-      case NUMBER -> "ValueParser.parseLong(" + text + ", 0)";
+      case NUMBER -> "ValueParser.parseDecimal(" + text + ")";
       case BOOLEAN -> "ValueParser.isTrue(" + text + ")";
       default -> null;
     };
@@ -120,18 +116,15 @@ record Comparison(
 
   /** Formats an expression that reads a value as a number. */
   private static String formatAsNumber(String value, @Nullable Class<?> fact) {
-    Optional<String> method =
-        fact == null || !value.equals("value")
-            ? Optional.empty()
-            : NUMBER_METHODS.stream()
-                .filter(
-                    name ->
-                        Stream.of(fact.getMethods())
-                            .anyMatch(
-                                each ->
-                                    each.getName().equals(name) && each.getParameterCount() == 0))
-                .findFirst();
-    return method.orElse("ValueParser.parseLong(" + value + ", 0)");
+    boolean hasAccessor =
+        fact != null
+            && value.equals("value")
+            && Stream.of(fact.getMethods())
+                .anyMatch(
+                    each ->
+                        each.getName().equals(DecimalGuard.ACCESSOR)
+                            && each.getParameterCount() == 0);
+    return hasAccessor ? DecimalGuard.ACCESSOR : "ValueParser.parseDecimal(" + value + ")";
   }
 
   /** Formats a constant as another kind; empty if that is impossible. */

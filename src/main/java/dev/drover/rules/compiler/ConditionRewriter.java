@@ -52,6 +52,7 @@ final class ConditionRewriter {
       String guard = "";
       if (pattern.getSource() instanceof AccumulateDescr accumulate) {
         rewrite(accumulate.getInput());
+        DecimalGuard.addTo(accumulate);
         guard = createGuard(accumulate);
       }
       separateBindingsFromMatches(pattern);
@@ -69,6 +70,7 @@ final class ConditionRewriter {
           encloseBinding(constraint, pattern);
         }
       }
+      DecimalGuard.addTo(pattern);
     }
   }
 
@@ -207,7 +209,7 @@ final class ConditionRewriter {
   }
 
   /** Parses an expression so that it can be printed: {@code in (-1)} would lose its parentheses. */
-  private static @Nullable DrlxExpression parse(String text) {
+  static @Nullable DrlxExpression parse(String text) {
     DrlxExpression parsed = RuleConditionWalker.parse(text);
     if (parsed != null) {
       parsed

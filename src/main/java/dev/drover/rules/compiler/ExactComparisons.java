@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
 public final class ExactComparisons extends EvaluationUtil {
   private ExactComparisons() {}
 
+  /** Whether a value is anything but NaN, which stands for text that is not a number. */
+  public static boolean isComparable(@Nullable Object value) {
+    return !(value instanceof Double number && number.isNaN());
+  }
+
   public static boolean areNumbersNullSafeEquals(@Nullable Number left, @Nullable Number right) {
     return left instanceof Long && right instanceof Long
         ? left.equals(right)

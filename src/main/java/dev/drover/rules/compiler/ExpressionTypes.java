@@ -198,7 +198,7 @@ final class ExpressionTypes {
       List<Type> types =
           Stream.of(owner.getMethods())
               .filter(each -> each.getName().equals(method) && !each.isBridge())
-              .filter(each -> each.getParameterCount() == arguments.size())
+              .filter(each -> each.isVarArgs() || each.getParameterCount() == arguments.size())
               .map(Method::getGenericReturnType)
               .distinct()
               .toList();

@@ -80,6 +80,10 @@ record RuleExpression(Node root, int start, ExpressionTypes types, @Nullable Cla
 
   /** Returns all parts of a class, at any depth. */
   <T extends Node> List<T> findAll(Class<T> type) {
+    return findAll(root, type);
+  }
+
+  static <T extends Node> List<T> findAll(Node root, Class<T> type) {
     List<Node> nodes = new ArrayList<>();
     collect(root, nodes);
     return nodes.stream().filter(type::isInstance).map(type::cast).toList();

@@ -9,6 +9,7 @@ import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Finds the resources, nodes and attributes that a user's rules name literally. */
@@ -26,7 +26,8 @@ public final class RuleLiterals {
   private static final Pattern COMPARISON =
       Pattern.compile("(?<![\\w$.])(\\w+?)(?:[=!]=(\"[^\"]*\")|(?:not)?in\\(([^)]*)\\))");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
-  private static final Pattern THRESHOLD = Pattern.compile("(?:[<>]=?|[=!]=)(-?\\d{1,18})\\b");
+  private static final Pattern THRESHOLD =
+      Pattern.compile("(?:[<>]=?|[=!]=)(-?\\d{1,18}(?:\\.\\d{1,18})?)\\b");
   private static final Pattern RESOURCE_FIELD =
       Pattern.compile(
           "Resource\\.id|\\w+\\.(resource|dependent|provider|group|member|parent|outermost|baseName|whole)|Precedes\\.(first|next)|PlacedWith\\.primary");
@@ -91,11 +92,11 @@ public final class RuleLiterals {
     List<String> values = new ArrayList<>(List.of("", "n/a", "0", "1"));
     texts(condition, ".value").forEach(values::add);
     for (String expression : condition.expressions()) {
-      if (expression.contains("number") || expression.contains("value")) {
+      if (Stream.of(DecimalGuard.ACCESSOR, "number", "value").anyMatch(expression::contains)) {
         for (Matcher found = THRESHOLD.matcher(expression); found.find(); ) {
-          long limit = Long.parseLong(found.group(1));
-          LongStream.rangeClosed(limit - 1, limit + 1)
-              .forEach(near -> values.add(Long.toString(near)));
+          BigDecimal limit = new BigDecimal(found.group(1));
+          Stream.of(limit.subtract(limit.ulp()), limit, limit.add(limit.ulp()))
+              .forEach(near -> values.add(near.toPlainString()));
         }
         if (expression.contains("$")) {
           values.add("1000000"); // beyond a threshold that is only known at run time

@@ -108,7 +108,8 @@ public final class SuspiciousRuleFinder {
   }
 
   /**
-   * Reads the rules of a directory, and checks the names of options and the order of text in them.
+   * Reads the rules of a directory, and checks their names of options, orders of text and discarded
+   * facts.
    *
    * @param problems receives the problems
    */
@@ -120,6 +121,7 @@ public final class SuspiciousRuleFinder {
         (file, parsed) -> {
           problems.addAll(OptionCheck.check(file, parsed, vocabulary));
           problems.addAll(TextOrderCheck.check(file, parsed, vocabulary));
+          problems.addAll(DiscardedFactCheck.check(file, parsed, vocabulary));
           outlines.addAll(RuleOutline.read(file, parsed, vocabulary));
         });
     return outlines;

@@ -130,7 +130,7 @@ public final class MemoryFacts {
               long changedAt = seconds(last.changedAt());
               long age = Math.max(0, now.getEpochSecond() - changedAt);
               long lastPositive =
-                  ValueParser.parseLong(Objects.toString(last.lastPositive(), ""), 0);
+                  ValueParser.parseWholePart(Objects.toString(last.lastPositive(), ""), 0);
               facts.add(
                   new LastNodeAttribute(
                       node.id(),

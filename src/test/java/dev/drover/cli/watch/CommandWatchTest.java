@@ -76,6 +76,22 @@ class CommandWatchTest {
     assertThat(nextReport()).contains("The result has not changed.").doesNotContain("\n+ ");
   }
 
+  @ParameterizedTest
+  @CsvSource({"simulate", "why web", "test"})
+  void reportsRulesWithoutEffect(String command) throws IOException {
+    save(
+        "policy/3-score/own.drl",
+        BAN.replace("\"a\"", "\"z\"").replace("insertLogical(", "").replace("));", ");"));
+    assertThat(start(command + " --rules DIR/policy DIR/tests/start.yaml"))
+        .contains(
+            "own.drl:5:3: found `new Ban(",
+            "found `z`",
+            "1 of your rules never fired",
+            "never true: Node($n : id, name == \"z\") (line 3)");
+    save("policy/3-score/own.drl", BAN);
+    assertThat(nextReport()).doesNotContainPattern("(?m)^[+ ]*warning: .*(own.drl|never fired)");
+  }
+
   @Test
   void whyFollowsTheClusterFileOfAScenario() throws IOException {
     assertThat(start("why web DIR/tests/start.yaml")).startsWith("web runs on a");

@@ -30,7 +30,7 @@ class ComparisonCheckTest {
         "ClusterOption(true == value) ~ 4:15 `true` ~ \"true\" == value",
         "ClusterOption($v : value, $v == true) ~ 4:33 `true` ~ $v == \"true\"",
         "$o : ClusterOption() Node($o.value == true) ~ 4:39 `true` ~ $o.value == \"true\"",
-        "ClusterOption($v : value) Node(position == $v) ~ 4:32 `position` ~ position == ValueParser.parseLong($v, 0)",
+        "ClusterOption($v : value) Node(position == $v) ~ 4:32 `position` ~ position == ValueParser.parseDecimal($v)",
         "ClusterOption($v : value) Quorum(held == $v) ~ 4:34 `held` ~ held == ValueParser.isTrue($v)",
         "Quorum(held == \"true\") ~ 4:16 `\"true\"` ~ held == true",
         "Quorum(held == \"yes\") ~ 4:16 `\"yes\"` ~ held == true",
@@ -38,10 +38,10 @@ class ComparisonCheckTest {
         "Placed(role == \"Started\") ~ 4:16 `\"Started\"` ~ role == Role.STARTED",
         "Placed(resource == Role.STARTED) ~ 4:8 `resource` ~",
         "Placed(role == ResourceKind.GROUP) ~ 4:8 `role` ~",
-        "ClusterOption(value > 80) ~ 4:23 `80` ~ count > 80",
-        "NodeAttribute(value >= \"80\") ~ 4:24 `\"80\"` ~ number >= 80",
-        "NodeAttribute(80 < value) ~ 4:15 `80` ~ 80 < number",
-        "Node(name < 3) ~ 4:13 `3` ~ ValueParser.parseLong(name, 0) < 3",
+        "ClusterOption(value > 80) ~ 4:23 `80` ~ decimal > 80",
+        "NodeAttribute(value >= \"80\") ~ 4:24 `\"80\"` ~ decimal >= 80",
+        "NodeAttribute(80 < value) ~ 4:15 `80` ~ 80 < decimal",
+        "Node(name < 3) ~ 4:13 `3` ~ ValueParser.parseDecimal(name) < 3",
         "ClusterOption(value == 80) ~ 4:24 `80` ~ value == \"80\"",
         "TotalFailCount(count >= \"three\") ~ 4:25 `\"three\"` ~",
         "TotalFailCount(count >= \"3\") ~ 4:25 `\"3\"` ~ count >= 3",
@@ -93,7 +93,7 @@ class ComparisonCheckTest {
                 + "hint: did you mean `value == \"true\"`?",
             "rules/3-score/a.drl:4:38: found `9`, expected numbers on both sides, because `value`"
                 + " is text, and as text 9 is above 80 in rule `A rule`\n"
-                + "hint: did you mean `count > 9`?"),
+                + "hint: did you mean `decimal > 9`?"),
         check("ClusterOption(value == true, value > 9)").stream()
             .map(RuleProblem::toString)
             .toList());
