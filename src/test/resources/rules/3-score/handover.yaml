@@ -100,13 +100,27 @@
     - with: {PromotionScoreOnNode: [Peer, n1, INFINITY]}
     - changed: {HandoverState: {claimedElsewhere: true}}
 
-"The cluster decides again when the handover of a promoted role becomes overdue":
+"The cluster decides again when a handover becomes overdue":
   fires:
     given:
-      - Signer: [peer, Peer, PROMOTED, 5000]
       - HandoverState: {resource: peer, node: n1, awaitedTimeMs: 9000}
     concludes:
-      - RecheckAt: 69
+      - RecheckAt: [69]
   silent:
-    - changed: {Signer: {role: STARTED}}
+    - changed: {HandoverState: {claimedElsewhere: true}}
     - with: {MaySign: [peer, n1]}
+
+"A signer keeps waiting while the cloned follower on the node that signed last is over a minute behind":
+  fires:
+    given:
+      - Signer: [peer, Peer, STARTED, 5000]
+      - ChainFollower: [peer, beacon, followers]
+      - CloneOptions: {resource: followers}
+      - HandoverState: {resource: peer, node: n2, awaitedTimeMs: 90000, blockTimeMs: 70000}
+      - HandoverState: {resource: peer, node: n1, signedLast: true}
+      - CurrentTime: {seconds: 149}
+    concludes:
+      - PrefersNode: [Peer, n2, 150000, its newer blocks]
+  silent:
+    - changed: {CurrentTime: {seconds: 150}}
+    - changed: {CloneOptions: {resource: others}}

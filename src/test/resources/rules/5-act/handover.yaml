@@ -2,7 +2,7 @@
   fires:
     given:
       - Signer: [peer, Peer, STARTED, 5000]
-      - Placed: [peer, n1, STARTED, peer]
+      - Node: n1
       - ChainFollower: [peer, citizen, citizen]
       - Resource: citizen
       - RecordedFailCount: [citizen, citizen, n1, 3, 100]
@@ -10,8 +10,9 @@
       - CurrentTime: {seconds: 115}
     concludes: [{ClearFailCount: [citizen@n1, n1, peer waits for a block there]}]
   silent:
-    - with: {MaySign: [peer, n1]}
+    - with: {TargetRole: [Peer, STOPPED]}
+    - with: {OtherSignerDetected: [peer, n2]}
     - with: {Placed: [citizen, n1, STARTED, citizen]}
-    - changed: {Placed: {node: n2}}
+    - with: {Placed: [peer, n2, STARTED, peer]}
     - changed: {FailureResponse: {onFail: STOP}}
     - with: {FailureResponse: [{historyId: citizen@n1, operation: stop}, RESTART]}

@@ -3,6 +3,7 @@
     given:
       - UnresolvedCheckFailure: [peer, n1]
       - Resource: {id: peer, options: {drover-check.height.advances-within: 30s, migration-threshold: "2"}}
+      - CurrentTime: {seconds: 100}
       - CurrentFailCount: [peer, n1, 2]
       - FailureResponse: [{historyId: peer@n1, failCountName: peer, node: n1, operation: monitor, intervalMs: 1000}, RESTART]
     concludes: [{ClearFailCount: [peer@n1, n1, "it has no other node, and its progress may depend on it"]}]

@@ -115,7 +115,7 @@ final class SwitchoverHandler {
         ignored -> {
           if (isBlockLate(accepted, request)) {
             request.reject(
-                "nothing was changed: the chain seems to be halted, because no node has reported a new block for %d s%nhint: try again when it advances"
+                "nothing was changed: the chain seems to be halted, or the target does not follow it: no new block has arrived for %d s%nhint: try again when it advances"
                     .formatted(MAX_BLOCK_WAIT.toSeconds()));
           } else {
             then.run();
@@ -128,11 +128,14 @@ final class SwitchoverHandler {
     ClusterState state = request.leader().clusterController().state();
     return finisher.isLeading(request.leader())
         && accepted.handovers().stream()
-            .flatMap(wait -> ChainSource.ofSigner(wait.resource(), state.configuration()).stream())
             .anyMatch(
-                source ->
-                    new ObservedChain(source, state.status(), context.clock().instant())
-                        .isBlockLate());
+                wait ->
+                    ChainSource.ofSigner(wait.resource(), state.configuration()).stream()
+                        .map(
+                            source ->
+                                new ObservedChain(
+                                    source, state.status(), context.clock().instant()))
+                        .anyMatch(chain -> chain.isBlockLate(wait.node())));
   }
 
   private void carryOut(

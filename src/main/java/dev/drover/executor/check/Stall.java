@@ -21,11 +21,16 @@ final class Stall {
   private static final Duration FAR_AHEAD_IN_TIME = Duration.ofMinutes(10);
 
   private final BigDecimal farAhead;
+  private final boolean readsBlockTime;
 
   /** The first value of another node that was seen to be ahead. */
   private @Nullable BigDecimal firstAhead;
 
+  /** Whether no other node was ahead at some time during this stall. */
+  private boolean wasLevel;
+
   Stall(CheckConfig check) {
+    readsBlockTime = check.readsBlockTime();
     farAhead =
         check.readsBlockTime() ? BigDecimal.valueOf(FAR_AHEAD_IN_TIME.toMillis()) : FAR_AHEAD;
   }
@@ -39,12 +44,15 @@ final class Stall {
     }
     BigDecimal highest = others.highest().orElse(value);
     if (highest.compareTo(value) <= 0) {
+      wasLevel = true;
       return false;
     }
     if (firstAhead == null) {
       firstAhead = highest;
     }
-    return highest.compareTo(firstAhead) > 0 || isFarAhead(highest, value);
+    // After a long halt, a single block is far ahead in time.
+    boolean mayBeOneBlock = readsBlockTime && wasLevel;
+    return highest.compareTo(firstAhead) > 0 || (isFarAhead(highest, value) && !mayBeOneBlock);
   }
 
   private boolean isFarAhead(BigDecimal other, BigDecimal value) {

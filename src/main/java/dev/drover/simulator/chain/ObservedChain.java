@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,11 +76,13 @@ public final class ObservedChain {
   }
 
   /**
-   * Whether the next block should have been reported by now, so that a halt may have just begun.
+   * Whether the next block should have been reported by now, so that a halt, or a stall of the
+   * given node, may have just begun.
    */
-  public boolean isBlockLate() {
+  public boolean isBlockLate(String node) {
     Instant earliest = now.minus(source.blockInterval()).minus(source.reportDelay());
-    return findNewest().filter(report -> report.since.isBefore(earliest)).isPresent();
+    return Stream.concat(findNewest().stream(), Stream.ofNullable(reports.get(node)))
+        .anyMatch(report -> report.since.isBefore(earliest));
   }
 
   private Optional<Report> findNewest() {

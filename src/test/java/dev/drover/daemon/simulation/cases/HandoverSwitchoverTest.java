@@ -145,6 +145,13 @@ class HandoverSwitchoverTest {
       assertThat(reject(cluster, "Peer", TIMEOUT)).contains("the chain seems to be halted");
       resume.run();
 
+      cluster.runFor(Duration.ofSeconds(15));
+      Runnable catchUp = cluster.begin(Kind.LAG, backup);
+      cluster.runFor(Duration.ofSeconds(15));
+      assertThat(reject(cluster, "Peer", TIMEOUT)).contains("the target does not follow it");
+      catchUp.run();
+      cluster.runFor(Duration.ofSeconds(30));
+
       // The backup falls behind gradually, so that its check keeps passing.
       for (int blocks = 10; blocks <= 40; blocks += 10) {
         cluster.begin(Kind.LAG, backup, Integer.toString(blocks));
