@@ -4,6 +4,10 @@
 #   default  the value if none is configured; omitted if it depends on something else, which the meaning explains
 #   was      former names that still work
 #   meaning  one sentence
+#   applies  where in its scope the option has an effect, if not everywhere: a constant of OptionUse.Target
+#   needs    a cluster option without which it has no effect, followed by the values that suffice; without them, any but false and 0
+#   instead  what to do in place of setting it where it has no effect
+#   protects true if it keeps a service from running or signing twice, so that `status` reports its absence
 # Names are Pacemaker's. This file is the only list of them: readers, JSON Schemas and the reference page use it.
 
 cluster:
@@ -22,47 +26,47 @@ cluster:
   fencing-action: {type: choice, values: [reboot, "off"], default: reboot, was: [stonith-action], meaning: "What a fencing device does to a node."}
   fencing-timeout: {type: duration, default: 60s, was: [stonith-timeout], meaning: "How long a fencing device may take."}
   fencing-max-attempts: {type: score, default: "10", was: [stonith-max-attempts], meaning: "How often fencing a node may fail before it is no longer tried again at once."}
-  fencing-reaction: {type: choice, values: [stop, panic], default: stop, was: [fence-reaction], meaning: "In Pacemaker: what a node does when it learns of its own fencing; Drover ignores it."}
+  fencing-reaction: {type: choice, values: [stop, panic], default: stop, was: [fence-reaction], applies: nowhere, meaning: "In Pacemaker: what a node does when it learns of its own fencing; Drover ignores it."}
   fencing-watchdog-timeout: {type: signed-duration, default: "0", was: [stonith-watchdog-timeout], meaning: "How long fencing waits for the watchdog of a node that no device can fence; 0 not to rely on watchdogs, negative for as long as the node and the leader need."}
   have-watchdog: {type: boolean, default: "false", meaning: "Whether watchdogs count as a means of fencing regardless of what nodes report; for configurations from Pacemaker."}
-  startup-fencing: {type: boolean, default: "true", meaning: "Fence nodes that have never been seen since the cluster came up."}
+  startup-fencing: {type: boolean, default: "true", needs: [fencing-enabled], meaning: "Fence nodes that have never been seen since the cluster came up."}
   concurrent-fencing: {type: boolean, default: "true", meaning: "Fence several nodes at the same time."}
-  fence-remote-without-quorum: {type: boolean, default: "false", meaning: "In Pacemaker: whether remote nodes are fenced without quorum; Drover ignores it."}
+  fence-remote-without-quorum: {type: boolean, default: "false", applies: nowhere, meaning: "In Pacemaker: whether remote nodes are fenced without quorum; Drover ignores it."}
   priority-fencing-delay: {type: duration, default: "0", meaning: "How long to wait before fencing the node whose resources have the highest priority, so that it wins when the cluster splits."}
-  priority-fencing-power-check: {type: boolean, default: "false", meaning: "Ask the fencing devices for the power status during priority-fencing-delay, and skip the rest of that delay if the node is off."}
+  priority-fencing-power-check: {type: boolean, default: "false", needs: [priority-fencing-delay], meaning: "Ask the fencing devices for the power status during priority-fencing-delay, and skip the rest of that delay if the node is off."}
   node-timeout: {type: duration, default: "0", meaning: "How long a node may be silent before it is lost, at most 10 minutes; 0 for the periods of the site file."}
-  node-pending-timeout: {type: duration, default: "0", meaning: "How long a node may take from joining the membership to being ready before it is fenced; 0 for no limit."}
+  node-pending-timeout: {type: duration, default: "0", applies: simulated-cib, instead: "set `grace-periods` in the site files", meaning: "How long a node may take from joining the membership to being ready before it is fenced; 0 for no limit."}
   node-return-timeout: {type: duration, default: 5s, meaning: "How long a node that left with running services may take to return, once the cluster may act on them again, before it is fenced; daemons use restart of grace-periods in their site file instead."}
   pacemaker-migration: {type: choice, values: [none, started, finished], default: none, meaning: "The phase of a migration from or to Pacemaker; the cluster manages nothing while it is started, or while Pacemaker runs after it."}
   shutdown-lock: {type: boolean, default: "false", meaning: "Keep the resources of a node that was shut down cleanly for its return."}
-  shutdown-lock-limit: {type: duration, default: "0", meaning: "How long resources are kept for a node that was shut down; 0 for no limit."}
+  shutdown-lock-limit: {type: duration, default: "0", needs: [shutdown-lock], meaning: "How long resources are kept for a node that was shut down; 0 for no limit."}
   stop-removed-resources: {type: boolean, default: "true", was: [stop-orphan-resources], meaning: "Stop a resource that is active but no longer configured."}
   cancel-removed-actions: {type: boolean, default: "true", was: [stop-orphan-actions], meaning: "Cancel a recurring monitor that is no longer configured."}
   placement-strategy: {type: choice, values: [default, utilization, minimal, balanced], default: default, meaning: "Whether and how the capacity of nodes counts in placement."}
   batch-limit: {type: integer, default: "0", meaning: "How many actions of resource agents may run at the same time in the whole cluster; 0 for no limit."}
   migration-limit: {type: integer, default: "-1", meaning: "How many live migrations to or from a node may run at the same time; 0 or less for no limit."}
   node-action-limit: {type: integer, default: "0", meaning: "How many actions of resource agents may run at the same time on a node; 0 for no limit."}
-  load-threshold: {type: percentage, default: 80%, meaning: "In Pacemaker: the load of nodes above which recovery slows down; Drover ignores it."}
-  cluster-delay: {type: duration, default: 60s, meaning: "In Pacemaker: how much later than its timeout a result may arrive; Drover ignores it."}
-  transition-delay: {type: duration, default: 0s, meaning: "In Pacemaker: how long to wait for more events before acting; Drover ignores it."}
+  load-threshold: {type: percentage, default: 80%, applies: nowhere, meaning: "In Pacemaker: the load of nodes above which recovery slows down; Drover ignores it."}
+  cluster-delay: {type: duration, default: 60s, applies: nowhere, meaning: "In Pacemaker: how much later than its timeout a result may arrive; Drover ignores it."}
+  transition-delay: {type: duration, default: 0s, applies: nowhere, meaning: "In Pacemaker: how long to wait for more events before acting; Drover ignores it."}
   cluster-recheck-interval: {type: duration, default: 15min, meaning: "The time without any event after which the cluster decides again, for rules that depend on the time; a running cluster waits at most one minute."}
-  dc-deadtime: {type: duration, default: 20s, meaning: "In Pacemaker: how long to wait for other nodes at the start; Drover ignores it."}
-  election-timeout: {type: duration, default: 2min, meaning: "In Pacemaker: how long the election of a leader may take; in Drover, the replicated log elects the leader."}
-  join-integration-timeout: {type: duration, default: 3min, meaning: "In Pacemaker: how long nodes may take to answer a request to join; Drover ignores it."}
-  join-finalization-timeout: {type: duration, default: 30min, meaning: "In Pacemaker: how long nodes may take to finish joining; Drover ignores it."}
-  shutdown-escalation: {type: duration, default: 20min, meaning: "In Pacemaker: how long a node waits for its shutdown before it leaves anyway; Drover ignores it."}
+  dc-deadtime: {type: duration, default: 20s, applies: nowhere, instead: "set `grace-periods` in the site files", meaning: "In Pacemaker: how long to wait for other nodes at the start; Drover ignores it."}
+  election-timeout: {type: duration, default: 2min, applies: nowhere, meaning: "In Pacemaker: how long the election of a leader may take; in Drover, the replicated log elects the leader."}
+  join-integration-timeout: {type: duration, default: 3min, applies: nowhere, meaning: "In Pacemaker: how long nodes may take to answer a request to join; Drover ignores it."}
+  join-finalization-timeout: {type: duration, default: 30min, applies: nowhere, meaning: "In Pacemaker: how long nodes may take to finish joining; Drover ignores it."}
+  shutdown-escalation: {type: duration, default: 20min, applies: nowhere, meaning: "In Pacemaker: how long a node waits for its shutdown before it leaves anyway; Drover ignores it."}
   node-health-strategy: {type: choice, values: [none, migrate-on-red, only-green, progressive, custom], default: none, meaning: "How node attributes whose names start with #health influence placement."}
-  node-health-base: {type: score, default: "0", meaning: "The score every node starts from, with the strategy progressive."}
-  node-health-green: {type: score, default: "0", meaning: "The score for green, with the strategies progressive and custom."}
-  node-health-yellow: {type: score, default: "0", meaning: "The score for yellow, with the strategies progressive and custom."}
-  node-health-red: {type: score, default: "-INFINITY", meaning: "The score for red, with the strategies progressive and custom."}
-  enable-acl: {type: boolean, default: "false", meaning: "In Pacemaker: whether access control lists apply; Drover uses the role in the certificate."}
-  pe-error-series-max: {type: integer, default: "-1", meaning: "In Pacemaker: how many scheduler inputs with errors are kept; Drover ignores it."}
-  pe-warn-series-max: {type: integer, default: "5000", meaning: "In Pacemaker: how many scheduler inputs with warnings are kept; Drover ignores it."}
-  pe-input-series-max: {type: integer, default: "4000", meaning: "In Pacemaker: how many other scheduler inputs are kept; Drover ignores it."}
-  dc-version: {type: version, meaning: "In Pacemaker: the version of the leader; set by the cluster; Drover ignores it."}
-  cluster-infrastructure: {type: text, meaning: "In Pacemaker: the membership layer; set by the cluster; Drover ignores it."}
-  cluster-ipc-limit: {type: integer, meaning: "Without effect, in Pacemaker too."}
+  node-health-base: {type: score, default: "0", needs: [node-health-strategy, progressive], meaning: "The score every node starts from, with the strategy progressive."}
+  node-health-green: {type: score, default: "0", needs: [node-health-strategy, progressive, custom], meaning: "The score for green, with the strategies progressive and custom."}
+  node-health-yellow: {type: score, default: "0", needs: [node-health-strategy, progressive, custom], meaning: "The score for yellow, with the strategies progressive and custom."}
+  node-health-red: {type: score, default: "-INFINITY", needs: [node-health-strategy, progressive, custom], meaning: "The score for red, with the strategies progressive and custom."}
+  enable-acl: {type: boolean, default: "false", applies: nowhere, instead: "give each operator a certificate with a role", meaning: "In Pacemaker: whether access control lists apply; Drover uses the role in the certificate."}
+  pe-error-series-max: {type: integer, default: "-1", applies: nowhere, meaning: "In Pacemaker: how many scheduler inputs with errors are kept; Drover ignores it."}
+  pe-warn-series-max: {type: integer, default: "5000", applies: nowhere, meaning: "In Pacemaker: how many scheduler inputs with warnings are kept; Drover ignores it."}
+  pe-input-series-max: {type: integer, default: "4000", applies: nowhere, meaning: "In Pacemaker: how many other scheduler inputs are kept; Drover ignores it."}
+  dc-version: {type: version, applies: nowhere, meaning: "In Pacemaker: the version of the leader; set by the cluster; Drover ignores it."}
+  cluster-infrastructure: {type: text, applies: nowhere, meaning: "In Pacemaker: the membership layer; set by the cluster; Drover ignores it."}
+  cluster-ipc-limit: {type: integer, applies: nowhere, meaning: "Without effect, in Pacemaker too."}
 
 resource:
   priority: {type: score, default: "0", meaning: "If not all resources can run, those with lower priority are stopped."}
@@ -78,37 +82,37 @@ resource:
   requires: {type: choice, values: [nothing, quorum, fencing, unfencing], meaning: "What the resource needs before it may start; by default fencing if fencing is enabled, and quorum otherwise and for fencing devices."}
   migration-threshold: {type: score, default: INFINITY, meaning: "After how many failures on a node the resource may no longer run there; 0 for never."}
   failure-timeout: {type: duration, default: "0", meaning: "After how long a failure is forgotten; 0 for never."}
-  x-drover-other-signer-exit-codes: {type: text, meaning: "For a systemd unit: the exit codes, separated by commas, with which its process says that it has detected another signer; it then signs nowhere until a cleanup."}
+  x-drover-other-signer-exit-codes: {type: text, applies: unit, protects: true, instead: "run the service as a systemd unit, and set the option there", meaning: "For a systemd unit: the exit codes, separated by commas, with which its process says that it has detected another signer; it then signs nowhere until a cleanup."}
   multiple-active: {type: choice, values: [block, stop_only, stop_start, stop_unexpected], default: stop_start, meaning: "What to do with a resource that is found active on more than one node."}
-  x-drover-handover-margin: {type: duration, meaning: "For a signer: it starts, or is promoted, on a node only when that node holds a block that was made this long after its end on all other nodes."}
-  x-drover-handover-attribute: {type: text, meaning: "For a signer: the node attribute with the time of a node's newest block; that of its own block-time check, or block-time, unless it is set."}
-  x-drover-refuse-foreign-starts: {type: boolean, default: "false", meaning: "For a systemd unit: whether systemd refuses each start that does not come from Drover, on every node."}
-  x-drover-safe-to-run-twice: {type: boolean, default: "false", meaning: "For a primitive: whether it may run on both members of a pair while they are apart, which a signer or a service with data never may; if all services have it, a pair fails over without fencing."}
-  allow-migrate: {type: boolean, meaning: "Whether the resource is migrated live where it has to move; true for connections to remote nodes, false for others unless it is set."}
+  x-drover-handover-margin: {type: duration, applies: service, protects: true, meaning: "For a signer: it starts, or is promoted, on a node only when that node holds a block that was made this long after its end on all other nodes."}
+  x-drover-handover-attribute: {type: text, applies: signer, protects: true, instead: "set `x-drover-handover-margin` too, which turns the handover on", meaning: "For a signer: the node attribute with the time of a node's newest block; that of its own block-time check, or block-time, unless it is set."}
+  x-drover-refuse-foreign-starts: {type: boolean, default: "false", applies: unit, protects: true, instead: "run the service as a systemd unit, and set the option there", meaning: "For a systemd unit: whether systemd refuses each start that does not come from Drover, on every node."}
+  x-drover-safe-to-run-twice: {type: boolean, default: "false", applies: service, needs: [fencing-enabled, "false"], meaning: "For a primitive: whether it may run on both members of a pair while they are apart, which a signer or a service with data never may; if all services have it, a pair fails over without fencing."}
+  allow-migrate: {type: boolean, applies: ocf-agent, meaning: "Whether the resource is migrated live where it has to move; true for connections to remote nodes, false for others unless it is set."}
   allow-unhealthy-nodes: {type: boolean, default: "false", meaning: "Whether the resource may run on a node whose health would keep it away."}
   container: {type: text, meaning: "The resource that this one runs inside; that one starts first, and failures count against both."}
   container-attribute-target: {type: choice, values: [host], meaning: "With host, the node attributes of a container's host count instead of the container's own."}
-  remote-node: {type: text, meaning: "The name of the guest node that this resource makes available."}
-  remote-addr: {type: text, meaning: "The address of the guest node; its name unless it is set."}
-  remote-port: {type: port, default: "3121", meaning: "The port of the guest node."}
-  remote-connect-timeout: {type: duration, default: 60s, meaning: "How long connecting to the guest node may take."}
-  remote-monitor-interval: {type: duration, default: 30s, meaning: "How often the connection to the guest node is checked."}
-  remote-allow-migrate: {type: boolean, default: "true", meaning: "Whether the connection to the guest node may be migrated live."}
-  provides: {type: choice, values: [unfencing], meaning: "For a fencing device: whether it must unfence nodes before they may run anything."}
-  x-drover-allow-leftover-processes: {type: boolean, default: "false", meaning: "For a systemd unit: whether it counts as stopped while processes that its KillMode spares still run."}
-  x-drover-allow-unconfirmed-stop: {type: boolean, default: "false", meaning: "For a systemd unit: whether it counts as stopped although its stop commands fail, or its container engine does not answer."}
+  remote-node: {type: text, applies: single-primitive, meaning: "The name of the guest node that this resource makes available."}
+  remote-addr: {type: text, applies: nowhere, meaning: "The address of the guest node; its name unless it is set."}
+  remote-port: {type: port, default: "3121", applies: nowhere, meaning: "The port of the guest node."}
+  remote-connect-timeout: {type: duration, default: 60s, applies: guest-machine, meaning: "How long connecting to the guest node may take."}
+  remote-monitor-interval: {type: duration, default: 30s, applies: guest-machine, meaning: "How often the connection to the guest node is checked."}
+  remote-allow-migrate: {type: boolean, default: "true", applies: guest-machine, meaning: "Whether the connection to the guest node may be migrated live."}
+  provides: {type: choice, values: [unfencing], applies: fence-device, meaning: "For a fencing device: whether it must unfence nodes before they may run anything."}
+  x-drover-allow-leftover-processes: {type: boolean, default: "false", applies: unit-or-script, meaning: "For a systemd unit: whether it counts as stopped while processes that its KillMode spares still run."}
+  x-drover-allow-unconfirmed-stop: {type: boolean, default: "false", applies: unit-or-script, meaning: "For a systemd unit: whether it counts as stopped although its stop commands fail, or its container engine does not answer."}
 
 clone:
-  clone-max: {type: integer, meaning: "How many instances there are; one for each node unless it is set."}
-  clone-node-max: {type: integer, default: "1", meaning: "How many instances may be active on one node, if the clone is globally unique."}
-  clone-min: {type: integer, default: "0", meaning: "How many instances must be able to run before resources that depend on the clone may start; with 0, one is enough."}
-  globally-unique: {type: boolean, meaning: "Whether each instance has a task of its own; by default true if clone-node-max is above 1."}
+  clone-max: {type: integer, applies: clone, instead: "set `replicas` of the container", meaning: "How many instances there are; one for each node unless it is set."}
+  clone-node-max: {type: integer, default: "1", applies: clone, instead: "set `replicas-per-host` of the container", meaning: "How many instances may be active on one node, if the clone is globally unique."}
+  clone-min: {type: integer, default: "0", applies: cloned-resource, meaning: "How many instances must be able to run before resources that depend on the clone may start; with 0, one is enough."}
+  globally-unique: {type: boolean, applies: clone, meaning: "Whether each instance has a task of its own; by default true if clone-node-max is above 1."}
   interleave: {type: boolean, default: "false", meaning: "Whether instances wait only for the instance on their own node, and not for all instances, of a clone that they follow."}
-  ordered: {type: boolean, default: "false", meaning: "Whether instances start one after the other."}
-  notify: {type: boolean, default: "false", meaning: "Whether active instances are notified before and after others start, stop, are promoted or demoted."}
-  promotable: {type: boolean, default: "false", meaning: "Whether instances have two active roles, unpromoted and promoted."}
-  promoted-max: {type: integer, default: "1", was: [master-max], meaning: "How many instances may be promoted."}
-  promoted-node-max: {type: integer, default: "1", was: [master-node-max], meaning: "How many instances may be promoted on one node."}
+  ordered: {type: boolean, default: "false", applies: clone, meaning: "Whether instances start one after the other."}
+  notify: {type: boolean, default: "false", applies: ocf-agent, meaning: "Whether active instances are notified before and after others start, stop, are promoted or demoted."}
+  promotable: {type: boolean, default: "false", applies: cloned-resource, meaning: "Whether instances have two active roles, unpromoted and promoted."}
+  promoted-max: {type: integer, default: "1", was: [master-max], applies: promotable-clone, meaning: "How many instances may be promoted."}
+  promoted-node-max: {type: integer, default: "1", was: [master-node-max], applies: promotable-clone, meaning: "How many instances may be promoted on one node."}
 
 group:
   ordered: {type: boolean, default: "true", meaning: "Whether members start one after the other; to switch this off is discouraged."}
@@ -120,16 +124,16 @@ operation:
     type: choice
     values: [ignore, block, stop, demote, restart, migrate, standby, fence, restart-container]
     meaning: "The reaction to a failure; by default restart, but after a failed stop fence if fencing is enabled and block otherwise."
-  enabled: {type: boolean, default: "true", meaning: "Whether this definition applies; false pauses a recurring monitor."}
-  role: {type: choice, values: [Stopped, Started, Unpromoted, Promoted], meaning: "In which role a recurring monitor runs."}
+  enabled: {type: boolean, default: "true", applies: recurring-operation, meaning: "Whether this definition applies; false pauses a recurring monitor."}
+  role: {type: choice, values: [Stopped, Started, Unpromoted, Promoted], applies: recurring-operation, meaning: "In which role a recurring monitor runs."}
   start-delay: {type: duration, default: "0", meaning: "How long to wait before the operation runs."}
-  interval-origin: {type: instant, meaning: "The time from which recurring runs are counted."}
-  record-pending: {type: boolean, default: "true", meaning: "Whether the operation is recorded as soon as it begins."}
+  interval-origin: {type: instant, applies: recurring-operation, meaning: "The time from which recurring runs are counted."}
+  record-pending: {type: boolean, default: "true", applies: nowhere, meaning: "Whether the operation is recorded as soon as it begins."}
 
 node:
   standby: {type: boolean, default: "false", meaning: "The node stays a member, but runs nothing."}
   maintenance: {type: boolean, default: "false", meaning: "Leave the resources on this node alone."}
-  resource-discovery-enabled: {type: boolean, default: "true", meaning: "Whether to look for active resources on a remote node when it appears."}
+  resource-discovery-enabled: {type: boolean, default: "true", applies: remote-node, instead: "use a location constraint with `discovery: never`", meaning: "Whether to look for active resources on a remote node when it appears."}
   site-name: {type: text, meaning: "Where the node is; rules can read it as #site-name."}
   terminate: {type: text, meaning: "Fence the node; set by tools."}
 

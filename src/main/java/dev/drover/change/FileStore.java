@@ -4,14 +4,20 @@ import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
 import dev.drover.format.Prose;
+import dev.drover.format.StatePositionFinder;
 import dev.drover.format.foreign.ForeignFormat;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.verification.Verification;
+import dev.drover.verification.VerificationReport;
+import dev.drover.verification.settings.IneffectiveSettings;
+import dev.drover.verification.settings.PolicyOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps a configuration in a file. */
 public final class FileStore implements ConfigurationStore {
+  private static final int MAX_NEW_FINDINGS = 20;
+
   private final Path file;
   private final @Nullable LocalParameterCheck parameterCheck;
   private final Supplier<Scheduler> rules;
@@ -83,7 +91,35 @@ public final class FileStore implements ConfigurationStore {
       return CommandResponse.invalid(check.error());
     }
     ClusterState state = configuration.readState();
-    return ChangeEffect.of(this::decide, state, timeOf(state)).toResponse(List.of());
+    return ChangeEffect.of(this::decide, state, timeOf(state))
+        .toResponse(describeNewIneffectiveSettings(configuration));
+  }
+
+  private List<String> describeNewIneffectiveSettings(ConfigurationText configuration)
+      throws IOException, InputException {
+    Verification after = findIneffectiveSettings(configuration.readState());
+    if (after.findings().isEmpty()) {
+      return List.of();
+    }
+    List<Finding> added =
+        after.findingsSince(
+            findIneffectiveSettings(new ConfigurationText(configuration.name(), text).readState()));
+    if (added.isEmpty()) {
+      return List.of();
+    }
+    StatePositionFinder positions =
+        ConfigurationTextReader.positions(configuration.name(), configuration.text());
+    return VerificationReport.describe(added, positions, MAX_NEW_FINDINGS).stream()
+        .flatMap(String::lines)
+        .toList();
+  }
+
+  /** A file does not say which policy its cluster has, so all shipped ones count as applied. */
+  private static Verification findIneffectiveSettings(ClusterState state) {
+    Instant now = timeOf(state);
+    IneffectiveSettings settings =
+        new IneffectiveSettings(state, now, name -> PolicyOption.find(name).isEmpty(), null);
+    return Verification.ofFindings(settings.findAll(), state, now);
   }
 
   @Override
@@ -130,9 +166,11 @@ public final class FileStore implements ConfigurationStore {
     if (!check.error().isEmpty()) {
       return CommandResponse.invalid(check.error());
     }
+    List<String> ineffective = describeNewIneffectiveSettings(configuration);
     DurableFiles.replaceContent(file, configuration.text().getBytes(StandardCharsets.UTF_8));
     List<String> lines = new ArrayList<>(List.of("changed " + file));
     check.warnings().forEach(warning -> lines.add("warning: " + warning));
+    lines.addAll(ineffective);
     return CommandResponse.ok(String.join("\n", lines));
   }
 

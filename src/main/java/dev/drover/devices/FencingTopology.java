@@ -29,14 +29,16 @@ public record FencingTopology(
    * those with a matching attribute.
    */
   public List<List<String>> levelsFor(String node) {
+    return applicableLevels(node).stream().map(FencingLevel::devices).toList();
+  }
+
+  /** Returns the levels whose devices {@link #levelsFor} lists. */
+  public List<FencingLevel> applicableLevels(String node) {
     return Arrays.stream(FencingLevelTarget.values())
         .map(target -> matchingLevels(node, target))
         .filter(matching -> !matching.isEmpty())
         .findFirst()
-        .orElse(List.of())
-        .stream()
-        .map(FencingLevel::devices)
-        .toList();
+        .orElse(List.of());
   }
 
   /**

@@ -118,7 +118,22 @@ public final class OptionCatalogue {
         texts(fields.get("values")),
         defaultValue == null ? null : text(defaultValue),
         texts(fields.get("was")),
-        requiredText(fields, "meaning", name));
+        requiredText(fields, "meaning", name),
+        readUse(fields));
+  }
+
+  private static OptionUse readUse(Map<String, Node> fields) {
+    Node target = fields.get("applies");
+    List<String> needs = texts(fields.get("needs"));
+    Node replacement = fields.get("instead");
+    Node protects = fields.get("protects");
+    return new OptionUse(
+        target == null ? OptionUse.Target.EVERYWHERE : OptionUse.Target.ofLabel(text(target)),
+        needs.isEmpty()
+            ? null
+            : new OptionUse.Prerequisite(needs.get(0), needs.subList(1, needs.size())),
+        replacement == null ? null : text(replacement),
+        protects != null && Boolean.parseBoolean(text(protects)));
   }
 
   private static Map<String, Node> entries(Node mapping) {

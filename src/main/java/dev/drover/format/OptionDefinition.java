@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param defaultValue the value if none is configured; null if it depends on something else
  * @param formerNames earlier names that still work
  * @param meaning one sentence
+ * @param use where it has an effect
  */
 public record OptionDefinition(
     OptionScope scope,
@@ -27,7 +28,8 @@ public record OptionDefinition(
     List<String> values,
     @Nullable String defaultValue,
     List<String> formerNames,
-    String meaning) {
+    String meaning,
+    OptionUse use) {
 
   /** Returns whether a value is valid for this option in a cluster file. */
   public boolean accepts(String value) {

@@ -46,7 +46,8 @@ public final class SpellingSuggestion {
     return closest(word, candidates, Integer.MAX_VALUE);
   }
 
-  private static Optional<String> closest(String word, Collection<String> candidates, int limit) {
+  /** Finds the closest candidate that needs at most {@code limit} edits. */
+  public static Optional<String> closest(String word, Collection<String> candidates, int limit) {
     record Near(String candidate, int distance) {}
     return candidates.stream()
         .map(candidate -> new Near(candidate, distance(shorten(word), shorten(candidate))))

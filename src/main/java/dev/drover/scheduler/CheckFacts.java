@@ -46,7 +46,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,7 +84,7 @@ final class CheckFacts {
     CheckFacts all = new CheckFacts(state, input, now);
     all.facts.addAll(known);
     if (known.stream().noneMatch(Voters.class::isInstance)) {
-      all.addVotersOfFile();
+      all.facts.add(StatedWitnesses.votersOf(state.configuration()));
     }
     all.addAgentsAndOperations();
     all.addDevices();
@@ -93,12 +92,6 @@ final class CheckFacts {
     all.addLocationConditions();
     all.addMisleadingConstraints();
     return List.copyOf(all.facts);
-  }
-
-  private void addVotersOfFile() {
-    List<String> members = configuration.memberNodes().stream().map(NodeConfig::name).toList();
-    Optional<List<String>> witnesses = StatedWitnesses.of(configuration);
-    facts.add(new Voters(members, witnesses.orElse(List.of()), witnesses.isEmpty()));
   }
 
   private void addMisleadingConstraints() {

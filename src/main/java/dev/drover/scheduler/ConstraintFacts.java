@@ -16,8 +16,6 @@ import dev.drover.scheduler.constraints.OrderFacts;
 import dev.drover.scheduler.constraints.TicketFacts;
 import dev.drover.scheduler.facts.DecisionInput;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -55,26 +53,9 @@ final class ConstraintFacts {
     Set<Object> facts = new LinkedHashSet<>(locations.preferences());
     locations.exclusiveResources().forEach(resource -> facts.add(new ExclusiveDiscovery(resource)));
     facts.addAll(colocations);
-    facts.addAll(effectiveOrders());
+    facts.addAll(OrderFacts.withoutHidden(orders));
     facts.addAll(tickets);
     return List.copyOf(facts);
-  }
-
-  /** Returns the orders without those that follow an optional order of the same actions. */
-  private List<OrderPair> effectiveOrders() {
-    Set<List<String>> optional = new HashSet<>();
-    List<OrderPair> effective = new ArrayList<>();
-    for (OrderPair pair : orders) {
-      List<String> actions =
-          Arrays.asList(pair.first(), pair.firstAction(), pair.next(), pair.nextAction());
-      if (!optional.contains(actions)) {
-        effective.add(pair);
-      }
-      if (pair.kind() != OrderPair.Kind.MANDATORY && !actions.contains(null)) {
-        optional.add(actions);
-      }
-    }
-    return effective;
   }
 
   /** Returns the colocations that the rules concluded without a configured constraint. */

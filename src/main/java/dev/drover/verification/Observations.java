@@ -4,11 +4,13 @@ import dev.drover.model.AgentId;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.fact.ParameterMistake;
+import dev.drover.model.fact.Voters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds what agents, nodes and site files tell about a cluster.
@@ -22,6 +24,15 @@ public record Observations(
   /** Nothing is known but the cluster state. */
   public static final Observations NONE =
       new Observations(List.of(), List.of("agents and units"), Secrets.WITHOUT_METADATA);
+
+  /** Returns the machines that vote according to a site file; null if none was read. */
+  @Nullable Voters voters() {
+    return facts.stream()
+        .filter(Voters.class::isInstance)
+        .map(Voters.class::cast)
+        .findFirst()
+        .orElse(null);
+  }
 
   /**
    * Returns the missing agents and wrong parameters that were not observed before a change. Without

@@ -8,6 +8,7 @@ import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.verification.settings.IneffectiveSettings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Holds what the checks have found in a cluster, the worst first, and without secrets.
@@ -59,17 +61,61 @@ public record Verification(
     List<Suppression> suppressions = new ArrayList<>(Suppression.allOf(state.configuration(), now));
     suppressions.addAll(further);
     Set<String> checks = new TreeSet<>(result.checks());
-    checks.addAll(List.of(INVALID, UNUSED));
-    List<Finding> all = new ArrayList<>(result.findings());
+    checks.addAll(
+        List.of(
+            INVALID,
+            UNUSED,
+            IneffectiveSettings.WITHOUT_EFFECT,
+            IneffectiveSettings.PROTECTION_ABSENT));
+    IneffectiveSettings settings =
+        new IneffectiveSettings(
+            state, now, decision.checks()::isIgnoredByRules, observations.voters());
+    List<Finding> found = combine(result.findings(), settings.findAll());
+    List<Finding> all = new ArrayList<>(found);
     for (Suppression suppression : suppressions) {
       boolean wasChecked =
           !suppression.check().equals(UNUSED)
               && (observations.unchecked().isEmpty()
                   || !result.checksOfReports().contains(suppression.check()));
-      boolean isUnused = wasChecked && result.findings().stream().noneMatch(suppression::covers);
+      boolean isUnused = wasChecked && found.stream().noneMatch(suppression::covers);
       judge(suppression, checks, isUnused).ifPresent(all::add);
     }
-    all.sort(ORDER);
+    return summarize(all, suppressions, state, observations, checks);
+  }
+
+  /** Sorts, suppresses and masks findings that were found without the rules. */
+  public static Verification ofFindings(List<Finding> found, ClusterState state, Instant now) {
+    if (found.isEmpty()) {
+      return new Verification(List.of(), List.of(), Observations.NONE.unchecked(), Set.of());
+    }
+    return summarize(
+        found, Suppression.allOf(state.configuration(), now), state, Observations.NONE, Set.of());
+  }
+
+  /** Leaves out a parameter without effect if its agent's metadata have led to a finding too. */
+  private static List<Finding> combine(List<Finding> ofRules, List<Finding> ofSettings) {
+    Set<List<String>> unknown =
+        ofRules.stream()
+            .filter(finding -> finding.check().equals("parameter-unknown"))
+            .map(finding -> List.of(finding.subject(), finding.partName()))
+            .collect(Collectors.toSet());
+    List<Finding> all = new ArrayList<>(ofRules);
+    ofSettings.stream()
+        .filter(
+            finding ->
+                finding.check().equals(IneffectiveSettings.PROTECTION_ABSENT)
+                    || !unknown.contains(List.of(finding.subject(), finding.partName())))
+        .forEach(all::add);
+    return all;
+  }
+
+  private static Verification summarize(
+      List<Finding> found,
+      List<Suppression> suppressions,
+      ClusterState state,
+      Observations observations,
+      Set<String> checks) {
+    List<Finding> all = found.stream().sorted(ORDER).toList();
     Secrets secrets =
         Secrets.of(
             state.configuration(),

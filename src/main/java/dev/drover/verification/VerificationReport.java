@@ -8,6 +8,7 @@ import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.FindingText;
 import dev.drover.verification.Verification.Suppressed;
+import dev.drover.verification.settings.IneffectiveSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -82,8 +83,11 @@ public final class VerificationReport {
       List<Finding> findings, StatePositionFinder positions, int limit) {
     Map<List<String>, List<Finding>> groups = new LinkedHashMap<>();
     for (Finding finding : findings) {
-      boolean isAdvice = finding.severity() == Finding.Severity.ADVICE;
-      List<String> key = List.of(finding.check(), isAdvice ? "" : finding.text());
+      // Settings without effect share their id, but not their cause.
+      boolean isSummarized =
+          finding.severity() == Finding.Severity.ADVICE
+              && !finding.check().equals(IneffectiveSettings.WITHOUT_EFFECT);
+      List<String> key = List.of(finding.check(), isSummarized ? "" : finding.text());
       groups.computeIfAbsent(key, first -> new ArrayList<>()).add(finding);
     }
     List<String> texts = new ArrayList<>();

@@ -30,6 +30,8 @@ class OptionNamesTest {
           "fencing/device/",
           "simulator/reader/",
           "model/config/",
+          // says which settings nothing reads
+          "verification/settings/",
           // typed views of a fact's options, for rules and mechanism alike
           "model/fact/Operation.java",
           // the attribute of a recorded history has the option's name

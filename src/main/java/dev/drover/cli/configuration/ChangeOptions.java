@@ -24,6 +24,7 @@ import dev.drover.model.Role;
 import dev.drover.protocol.LocationRequest;
 import dev.drover.protocol.OperatorRequest.SetTicket;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +71,13 @@ public final class ChangeOptions {
   /** Creates options that check changes of files with the given agents. */
   public ChangeOptions(AgentCatalogue agents) {
     this.agents = agents;
+  }
+
+  /** Prints a remark on a change, apart from the output that programs read. */
+  void printNote(String text) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.println("note: " + text);
+    err.flush();
   }
 
   /** Carries out a change in a store. */

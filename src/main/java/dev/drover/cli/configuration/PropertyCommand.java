@@ -3,6 +3,7 @@ package dev.drover.cli.configuration;
 import dev.drover.change.edit.ClusterDocument;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionCatalogue;
@@ -85,12 +86,19 @@ public final class PropertyCommand extends CommandWithSubcommands {
       @Parameters(arity = "1..*", paramLabel = "NAME=VALUE", description = "The options.")
           List<String> words)
       throws IOException, InputException {
-    return change.apply(
-        document ->
-            set(
-                document,
-                document.parseOptions(
-                    words, PropertyCommand::findReplacement, OptionScope.CLUSTER)));
+    int exitCode =
+        change.apply(
+            document ->
+                set(
+                    document,
+                    document.parseOptions(
+                        words, PropertyCommand::findReplacement, OptionScope.CLUSTER)));
+    if (exitCode == ExitCode.OK.number()
+        && words.stream().anyMatch(word -> word.matches(Configuration.NODE_TIMEOUT + "=.+"))) {
+      change.printNote(
+          "unlike `cluster init --node-timeout`, this option leaves the heartbeat and election timeouts in the site files as they are, so a pause can still cause an election; see docs/tuning.md");
+    }
+    return exitCode;
   }
 
   /** Names the default that has replaced a property of Pacemaker 1, or else a similar option. */

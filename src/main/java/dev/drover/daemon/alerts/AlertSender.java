@@ -3,6 +3,7 @@ package dev.drover.daemon.alerts;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.StartTimeCheck;
+import dev.drover.executor.SecretFiles;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRunner;
@@ -219,7 +220,13 @@ public final class AlertSender implements AutoCloseable {
             "timestamp_epoch", String.valueOf(now.getEpochSecond()),
             "timestamp_usec", "%06d".formatted(now.getNano() / 1000))
         .forEach((name, value) -> environment.put(AlertEvent.PREFIX + name, value));
-    environment.putAll(resolve(recipient.parameters(), alert.parameters(), now));
+    SecretFiles secrets =
+        SecretFiles.read(resolve(recipient.parameters(), alert.parameters(), now));
+    if (secrets.problem() != null) {
+      // The agent may still reach somebody without that parameter.
+      logger.warn("alert %s: %s".formatted(alert.id(), secrets.problem()));
+    }
+    environment.putAll(secrets.parameters());
     Duration timeout =
         DurationParser.parse(options.getOrDefault("timeout", ""))
             .filter(configured -> !configured.isZero() && !configured.isNegative())

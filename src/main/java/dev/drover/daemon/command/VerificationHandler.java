@@ -442,9 +442,11 @@ final class VerificationHandler {
           run.decision() == null ? planner.plan(state, start).decision() : run.decision();
       Decision decision;
       if (isIsolated) {
-        decision = planned.withChecks(run.isolated());
+        decision = planned.withChecks(planned.checks().runningInstead(run.isolated()));
       } else if (rules.loader().isolatesChecks(files)) {
-        decision = planned.withChecks(rules.builtInChecks(files, state, start));
+        decision =
+            planned.withChecks(
+                planned.checks().runningInstead(rules.builtInChecks(files, state, start)));
       } else {
         decision = planned;
       }

@@ -35,7 +35,7 @@ public final class ClusterProblemFinder {
             new HandoverProblems(observation).find(),
             new ResourceProblems(observation).find(),
             new LocationProblems(observation).find(),
-            new RecipeProblems(observation).find(),
+            new ProtectionProblems(observation).find(),
             Instability.findAll(observation.state().status(), observation.now()).stream()
                 .map(ClusterProblemFinder::toProblem)
                 .toList(),

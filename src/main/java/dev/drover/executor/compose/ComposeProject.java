@@ -2,6 +2,7 @@ package dev.drover.executor.compose;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.model.AgentId;
+import dev.drover.model.config.ComposeParameters;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +28,6 @@ record ComposeProject(
     @Nullable Path file,
     List<String> services) {
   private static final Set<String> RUNTIMES = Set.of("docker", "podman");
-  private static final Set<String> PARAMETERS =
-      Set.of("project_directory", "file", "project", "services", "runtime");
 
   /** The names that Compose accepts. */
   private static final Pattern PROJECT_NAME = Pattern.compile("[a-z0-9][a-z0-9_-]*");
@@ -44,9 +43,9 @@ record ComposeProject(
     Map<String, String> parameters = call.parameters();
     for (String parameter : parameters.keySet()) {
       require(
-          PARAMETERS.contains(parameter),
+          ComposeParameters.NAMES.contains(parameter),
           parameter,
-          "one of " + PARAMETERS.stream().sorted().toList());
+          "one of " + ComposeParameters.NAMES);
     }
     String runtime = runtimeOf(call.agent(), parameters);
     require(RUNTIMES.contains(runtime), runtime, "`docker` or `podman` as `runtime`");

@@ -26,7 +26,7 @@ final class UnitDropIns {
   private static final String SERVICE_FILE_NAME = "~drover.conf";
 
   /** Drop-ins apply in the order of their names, and this one must follow {@code override.conf}. */
-  private static final String EMPTY_START_FILE_NAME = "zzz-drover-stop.conf";
+  static final String EMPTY_START_FILE_NAME = "zzz-drover-stop.conf";
 
   private static final String EMPTY_START =
       """

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,12 +95,19 @@ public final class UnitGuards {
     for (Map.Entry<String, String> each : resources.entrySet()) {
       hasChanged |= write(each.getKey(), each.getValue());
     }
+    Map<String, UnitProperties> loaded = hasChanged ? Map.of() : showLoaded(resources.keySet());
     // A reload without need would make systemd forget failed stop commands.
-    if (hasChanged || !findUnguarded(resources.keySet()).isEmpty()) {
+    if (hasChanged || !loaded.values().stream().allMatch(UnitGuards::isGuarded)) {
       reloadSystemd();
-      List<String> unguarded = findUnguarded(resources.keySet());
-      if (!unguarded.isEmpty()) {
-        throw new IOException("systemd does not read `%s`".formatted(fileOf(unguarded.get(0))));
+      loaded = showLoaded(resources.keySet());
+    }
+    for (Map.Entry<String, UnitProperties> unit : loaded.entrySet()) {
+      if (!isGuarded(unit.getValue())) {
+        throw new IOException("systemd does not read `%s`".formatted(fileOf(unit.getKey())));
+      }
+      Optional<String> bypass = GuardBypass.find(unit.getValue());
+      if (bypass.isPresent()) {
+        throw new IOException(bypass.get());
       }
     }
   }
@@ -156,20 +163,21 @@ public final class UnitGuards {
         : failure.toString();
   }
 
-  /** Returns the units that systemd could start without their guard. */
-  private List<String> findUnguarded(Set<String> units) throws IOException {
-    List<String> unguarded = new ArrayList<>();
+  /** Returns the files of those units that systemd could start. */
+  private Map<String, UnitProperties> showLoaded(Set<String> units) throws IOException {
+    Map<String, UnitProperties> loaded = new LinkedHashMap<>();
     for (String unit : units) {
       CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
-      UnitDefinitions.show(programs, List.of(unit), "LoadState,DropInPaths", answer::complete);
+      UnitDefinitions.show(
+          programs, List.of(unit), "LoadState,FragmentPath,DropInPaths", answer::complete);
       String text = answer.join().orElseThrow(() -> new IOException("systemd does not answer"));
       for (UnitProperties properties : UnitProperties.readAll(text)) {
-        if (properties.value("LoadState").equals("loaded") && !isGuarded(properties)) {
-          unguarded.add(unit);
+        if (properties.value("LoadState").equals("loaded")) {
+          loaded.put(unit, properties);
         }
       }
     }
-    return unguarded;
+    return loaded;
   }
 
   static boolean isGuarded(UnitProperties unit) {

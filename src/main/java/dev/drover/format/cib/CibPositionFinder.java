@@ -97,7 +97,13 @@ public final class CibPositionFinder implements StatePositionFinder {
               subjectOf(finding)
                   .flatMap(resource -> resource.grandchildren("operations"))
                   .filter(operation -> part.equals(operation.get("name")));
-          case CONSTRAINT, RESOURCE -> withId(part);
+          case CONSTRAINT, RESOURCE, FENCING_LEVEL, ALERT, TICKET -> withId(part);
+          case KEY ->
+              subjectOf(finding)
+                  .flatMap(XmlElement::selfAndDescendants)
+                  .filter(element -> part.equals(element.get("name")) || element.get(part) != null);
+          case DEFAULT ->
+              values(Stream.concat(elements("rsc_defaults"), elements("op_defaults")), part);
         };
     XmlElement found = parts.findFirst().or(() -> subjectOf(finding).findFirst()).orElse(root);
     return Optional.of(new Position(name, found.line(), found.column()));

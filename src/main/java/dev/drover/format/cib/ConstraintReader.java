@@ -125,7 +125,7 @@ final class ConstraintReader {
             document.word(element, "then-action", ConstraintWords.ACTIONS),
             readOrderKind(element),
             document.booleanValue(element, "symmetrical"),
-            document.booleanValue(element, "require-all", true),
+            document.booleanValue(element, "require-all"),
             sets);
     requireBoth(element, sets, "first", "then");
     return order;

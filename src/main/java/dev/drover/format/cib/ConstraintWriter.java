@@ -70,7 +70,7 @@ final class ConstraintWriter {
         .with("then-action", order.thenAction())
         .with("kind", order.kind())
         .with("symmetrical", order.symmetrical())
-        .with("require-all", nullIfTrue(order.requireAll()));
+        .with("require-all", order.requireAll());
   }
 
   private static XmlElement ticketElement(TicketConstraint ticket) {

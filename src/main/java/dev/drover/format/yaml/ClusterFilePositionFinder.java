@@ -4,6 +4,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.Configuration.FencingLevel;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.ResourceSet;
 import dev.drover.model.fact.Finding;
@@ -25,6 +26,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
   private final String name;
   private final YamlNode root;
   private final Map<String, TextPosition> constraints = new HashMap<>();
+  private final List<String> levelIds;
 
   /**
    * Reads the text of a cluster file, or of a scenario that contains a whole cluster.
@@ -37,7 +39,9 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
     ProblemCollector problems = ProblemCollector.forStoredText(name);
     YamlNode file = YamlTreeReader.parse(text, problems);
     this.root = entry(file, "cluster").filter(YamlNode.Mapping.class::isInstance).orElse(file);
-    readConstraints(ClusterFileReader.read(root, problems, null).configuration());
+    Configuration configuration = ClusterFileReader.read(root, problems, null).configuration();
+    readConstraints(configuration);
+    this.levelIds = configuration.fencingLevels().stream().map(FencingLevel::id).toList();
     problems.throwIfAny();
   }
 
@@ -93,9 +97,9 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
     return findPosition(reference).map(position -> name + ":" + position.line());
   }
 
-  /** Returns the position of a parameter, or of its primitive if the parameter is not set there. */
-  private Optional<TextPosition> findParameter(String primitive, String parameter) {
-    return findResource(root, List.of("primitive"), primitive)
+  /** Returns the position of a parameter, or of its resource if the parameter is not set there. */
+  private Optional<TextPosition> findParameter(String resource, String parameter) {
+    return findResource(root, RESOURCE_KEYS, resource)
         .map(
             found ->
                 entry(found, "parameters")
@@ -215,6 +219,22 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
                                       .map(YamlNode::position)));
       case CONSTRAINT -> Optional.ofNullable(constraints.get(part));
       case RESOURCE -> findResource(root, RESOURCE_KEYS, part).map(YamlNode::position);
+      case KEY -> contentOfSubject(finding).flatMap(content -> findKey(content, part));
+      case DEFAULT -> findPosition(new StateReference(Kind.RESOURCE_OPTION, "", part));
+      case FENCING_LEVEL ->
+          entry(root, "fencing")
+              .filter(levels -> levelIds.contains(part))
+              .map(levels -> YamlNodes.items(levels).get(levelIds.indexOf(part)).position());
+      case ALERT -> findResource(root, List.of("alert"), part).map(YamlNode::position);
+      case TICKET -> findPosition(new StateReference(Kind.TICKET, "", part));
+    };
+  }
+
+  private Optional<YamlNode> contentOfSubject(Finding finding) {
+    return switch (finding.subjectKind()) {
+      case CLUSTER -> Optional.of(root);
+      case NODE -> entry(root, "nodes").flatMap(nodes -> entry(nodes, finding.subject()));
+      case RESOURCE -> findResource(root, RESOURCE_KEYS, finding.subject());
     };
   }
 

@@ -302,7 +302,7 @@ public final class ConstraintReader {
         thenAction,
         mapReader.oneOf("kind", ConstraintWords.ORDER_KINDS),
         mapReader.booleanValue("symmetrical"),
-        mapReader.booleanValue("require-all", true),
+        mapReader.booleanValue("require-all"),
         first == null ? resourceSetReader.read(id, mapReader.items(constraintKey)) : List.of());
   }
 

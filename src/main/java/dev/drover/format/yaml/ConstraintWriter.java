@@ -173,7 +173,7 @@ final class ConstraintWriter {
                     order.firstAction(), order.first(), order.thenAction(), order.then())))
         .put("kind", kind(order.kind()))
         .put("symmetrical", text(order.symmetrical()))
-        .put("require-all", order.requireAll() ? null : "false");
+        .put("require-all", text(order.requireAll()));
     constraints.add(map.build());
   }
 

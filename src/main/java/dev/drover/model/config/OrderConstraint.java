@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param kind {@code Mandatory}, {@code Optional} or {@code Serialize}; null for the default
  * @param symmetrical whether the opposite actions have the opposite order; null for the default of
  *     the kind
+ * @param requireAll whether restarts of all instances of a first clone count; null if not stated,
+ *     which means true
  * @param sets the resource sets, in the order of the configuration; empty for a constraint on two
  *     resources
  */
@@ -25,5 +27,5 @@ public record OrderConstraint(
     @Nullable String thenAction,
     @Nullable String kind,
     @Nullable Boolean symmetrical,
-    boolean requireAll,
+    @Nullable Boolean requireAll,
     List<ResourceSet> sets) {}

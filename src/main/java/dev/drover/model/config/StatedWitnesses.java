@@ -1,5 +1,6 @@
 package dev.drover.model.config;
 
+import dev.drover.model.fact.Voters;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,13 @@ public final class StatedWitnesses {
   public static Optional<List<String>> of(Configuration configuration) {
     return Optional.ofNullable(SettingSet.combine(configuration.options()).get(OPTION))
         .map(value -> Stream.of(value.split(" ")).filter(StatedWitnesses::isName).toList());
+  }
+
+  /** Returns the machines that vote, as far as a configuration tells. */
+  public static Voters votersOf(Configuration configuration) {
+    List<String> members = configuration.memberNodes().stream().map(NodeConfig::name).toList();
+    Optional<List<String>> witnesses = of(configuration);
+    return new Voters(members, witnesses.orElse(List.of()), witnesses.isEmpty());
   }
 
   private static boolean isName(String word) {

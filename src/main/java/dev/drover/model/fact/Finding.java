@@ -100,7 +100,17 @@ public record Finding(
     /** A constraint. */
     CONSTRAINT,
     /** A resource other than the subject. */
-    RESOURCE
+    RESOURCE,
+    /** Any key within the subject. */
+    KEY,
+    /** An option among the defaults of resources or operations. */
+    DEFAULT,
+    /** A fencing level. */
+    FENCING_LEVEL,
+    /** An alert. */
+    ALERT,
+    /** The state of a ticket. */
+    TICKET
   }
 
   /** Creates a warning about the whole cluster. */
@@ -199,7 +209,8 @@ public record Finding(
     return at(Part.RESOURCE, name);
   }
 
-  private Finding at(Part newPart, String name) {
+  /** Returns a copy whose report points to the part with this name or id. */
+  public Finding at(Part newPart, String name) {
     return new Finding(
         check,
         subjectKind,

@@ -22,6 +22,22 @@ public interface ConfigurationChecks {
     return false;
   }
 
+  /** Returns checks that know the same rules of the decision, but run other checks. */
+  default ConfigurationChecks runningInstead(ConfigurationChecks others) {
+    ConfigurationChecks original = this;
+    return new ConfigurationChecks() {
+      @Override
+      public Result run(List<Object> reportedFacts) {
+        return others.run(reportedFacts);
+      }
+
+      @Override
+      public boolean isIgnoredByRules(String option) {
+        return original.isIgnoredByRules(option);
+      }
+    };
+  }
+
   /**
    * What the checks have found.
    *

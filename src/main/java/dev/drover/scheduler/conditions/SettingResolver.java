@@ -12,9 +12,10 @@ public final class SettingResolver {
   private static final String BOOTSTRAP_SET_ID = "cib-bootstrap-options";
 
   /** The value that removes an option set by a set with a higher score. */
-  private static final String DEFAULT_MARKER = "#default";
+  public static final String DEFAULT_MARKER = "#default";
 
-  private static final Comparator<SettingSet> BY_PRECEDENCE =
+  /** Sorts sets so that the one whose values count comes first. */
+  public static final Comparator<SettingSet> BY_PRECEDENCE =
       Comparator.<SettingSet, Boolean>comparing(set -> !set.id().equals(BOOTSTRAP_SET_ID))
           .thenComparing(Comparator.comparing(SettingSet::score).reversed());
 

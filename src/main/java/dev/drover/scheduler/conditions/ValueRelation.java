@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Lists how an attribute can relate to the value of a condition, and which operators then hold. */
-enum ValueRelation {
+public enum ValueRelation {
   LESS("ne", "lt", "lte"),
   EQUAL("eq", "lte", "gte"),
   GREATER("ne", "gt", "gte"),
@@ -19,7 +19,9 @@ enum ValueRelation {
   BOTH_MISSING("eq");
 
   private static final Pattern INTEGER = Pattern.compile("\\s*([+-]?\\d{1,18})");
-  private static final Pattern NUMBER =
+
+  /** The form of a value of the type {@code number}. */
+  public static final Pattern NUMBER =
       Pattern.compile("\\s*[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
 
   private final Set<String> operators;

@@ -64,7 +64,7 @@ public final class ConstraintNameResolver {
    * Returns the resource that a name refers to. Returns empty if the name is unknown or refers to
    * several resources.
    */
-  Optional<String> resolve(String name) {
+  public Optional<String> resolve(String name) {
     String resource = resourcesByName.get(name);
     if (resource != null) {
       return Optional.of(resource);
@@ -79,7 +79,7 @@ public final class ConstraintNameResolver {
   }
 
   /** Returns the resources that a template or tag refers to; empty for any other name. */
-  Optional<List<String>> resolveMembers(String name) {
+  public Optional<List<String>> resolveMembers(String name) {
     return resolve(name).isPresent()
         ? Optional.empty()
         : Optional.ofNullable(membersByName.get(name)).map(this::resolveEach);

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -68,6 +69,12 @@ public record LocationFacts(List<LocationPreference> preferences, Set<String> ex
     } else if (constraint.pattern() != null) {
       addMatching(constraint, constraint.pattern(), nameResolver, context, input);
     }
+  }
+
+  /** Returns the test of names that a location's pattern stands for. */
+  public static Predicate<String> matcherOf(String pattern) {
+    Optional<ResourceNamePattern> compiled = ResourceNamePattern.compile(pattern);
+    return name -> compiled.flatMap(valid -> valid.match(name)).isPresent();
   }
 
   private void addMatching(

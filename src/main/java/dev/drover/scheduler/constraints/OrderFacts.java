@@ -9,8 +9,11 @@ import dev.drover.model.fact.OrderPair.Symmetry;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.constraints.OrderLink.Side;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Expands order constraints into pairs of actions, including inverse orders. */
@@ -30,6 +33,27 @@ public final class OrderFacts {
     OrderFacts facts = new OrderFacts(nameResolver);
     configuration.orders().forEach(facts::add);
     return facts.pairs;
+  }
+
+  /** Returns the orders without those that follow an optional order of the same actions. */
+  public static List<OrderPair> withoutHidden(List<OrderPair> orders) {
+    Set<List<String>> optional = new HashSet<>();
+    List<OrderPair> effective = new ArrayList<>();
+    for (OrderPair pair : orders) {
+      List<String> actions = actionsOf(pair);
+      if (!optional.contains(actions)) {
+        effective.add(pair);
+      }
+      if (pair.kind() != OrderPair.Kind.MANDATORY && !actions.contains(null)) {
+        optional.add(actions);
+      }
+    }
+    return effective;
+  }
+
+  /** Returns a value that is equal for all orders of the same two actions. */
+  public static List<String> actionsOf(OrderPair pair) {
+    return Arrays.asList(pair.first(), pair.firstAction(), pair.next(), pair.nextAction());
   }
 
   private void add(OrderConstraint order) {
@@ -59,7 +83,10 @@ public final class OrderFacts {
     String firstAction = Objects.requireNonNullElse(order.firstAction(), START);
     String thenAction = Objects.requireNonNullElse(order.thenAction(), firstAction);
     OrderLink link =
-        new OrderLink(Side.of(first, firstAction), Side.of(then, thenAction), order.requireAll());
+        new OrderLink(
+            Side.of(first, firstAction),
+            Side.of(then, thenAction),
+            !Boolean.FALSE.equals(order.requireAll()));
     addLinks(order.id(), kind(order.kind()), order.symmetrical(), List.of(link));
   }
 

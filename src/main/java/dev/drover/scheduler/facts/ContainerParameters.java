@@ -109,14 +109,15 @@ record ContainerParameters(
 
   /** Returns the options that make all replicas known to each other by name. */
   private String hostEntries() {
-    boolean usesAddHost = container.addsHostEntries();
+    if (!container.addsHostEntries()) {
+      return "";
+    }
     StringBuilder hosts = new StringBuilder();
     for (int i = 0; i < addresses.size(); i++) {
       String ip = addresses.get(i);
       if (ip != null) {
         String name = bundle + "-" + i;
-        hosts.append(
-            usesAddHost ? " --add-host=" + name + ":" + ip : " --hosts-entry=" + ip + "=" + name);
+        hosts.append(" --add-host=").append(name).append(':').append(ip);
       }
     }
     return hosts.toString();

@@ -38,6 +38,7 @@ public final class ClusterFileCompatibilityCheck {
   private static final int OTHER_SIGNER_PROTOCOL_VERSION = 6;
   private static final int INFINITE_ATTEMPTS_PROTOCOL_VERSION = 3;
   private static final int SECRET_FILES_PROTOCOL_VERSION = 4;
+  private static final int ALERT_SECRET_FILES_PROTOCOL_VERSION = 6;
   private static final int COMPOUND_DURATION_PROTOCOL_VERSION = 5;
   private static final String UPGRADE = "start or upgrade every member first";
 
@@ -253,15 +254,19 @@ public final class ClusterFileCompatibilityCheck {
       String found =
           "%s: found `secret-file:` in `%s` of `%s`"
               .formatted(name, setting.name(), setting.owner().name());
+      boolean isOfAlert = setting.owner().isAlert();
+      boolean isOfAgent =
+          setting.owner().agents().stream()
+              .anyMatch(agent -> agent.isFenceDevice() || agent.standard().equals("ocf"));
       if (!Secrets.isFileReference(setting.name(), setting.value())
           || CheckConfig.isCheckOrRoleOption(setting.name())
-          || setting.owner().agents().stream()
-              .noneMatch(agent -> agent.isFenceDevice() || agent.standard().equals("ocf"))) {
+          || !(isOfAlert || isOfAgent)) {
         throw new IllegalArgumentException(
             found
-                + ", expected it before an absolute path, in a password of a check, or of an OCF or fence agent");
+                + ", expected it before an absolute path, in a password of a check, of an alert, or of an OCF or fence agent");
       }
-      List<String> older = olderNodes(SECRET_FILES_PROTOCOL_VERSION, configuration, false);
+      int version = isOfAlert ? ALERT_SECRET_FILES_PROTOCOL_VERSION : SECRET_FILES_PROTOCOL_VERSION;
+      List<String> older = olderNodes(version, configuration, false);
       if (!older.isEmpty()) {
         throw new IllegalArgumentException(
             "%s, but %s runs an older release, or has not reported its release yet%nhint: start or upgrade every node first"

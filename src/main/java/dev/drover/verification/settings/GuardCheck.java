@@ -1,0 +1,92 @@
+package dev.drover.verification.settings;
+
+import dev.drover.model.AgentId;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.GuardedUnits;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SettingSet;
+import dev.drover.model.fact.Finding;
+import dev.drover.model.fact.Finding.Severity;
+import dev.drover.model.fact.Finding.SubjectKind;
+import dev.drover.model.fact.ValueParser;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds services that lack their guard against foreign starts, although others have it. */
+final class GuardCheck {
+  /** An OCF agent is left out, because that is typically the address beside a guarded unit. */
+  private static final Set<String> UNGUARDED_STANDARDS = Set.of("compose", "lsb");
+
+  private GuardCheck() {}
+
+  /** Finds the services that inherit the option together with a unit, but cannot be guarded. */
+  static Stream<Finding> checkHeirs(Configuration configuration) {
+    return Stream.concat(
+        checkHeirs(configuration.resourceDefaults(), configuration.resources()),
+        configuration
+            .allResources()
+            .flatMap(resource -> checkHeirs(resource.meta(), resource.members())));
+  }
+
+  private static Stream<Finding> checkHeirs(
+      List<SettingSet> options, List<ResourceConfig> members) {
+    boolean guardsUnit =
+        members.stream()
+                .flatMap(ResourceConfig::selfAndDescendants)
+                .flatMap(member -> Stream.ofNullable(member.agent()))
+                .anyMatch(AgentId::mayBeUnit)
+            && ValueParser.isTrue(
+                SettingSet.combine(options).getOrDefault(GuardedUnits.OPTION, ""));
+    if (!guardsUnit) {
+      return Stream.empty();
+    }
+    return heirsAmong(members)
+        .filter(
+            heir -> heir.agent() != null && UNGUARDED_STANDARDS.contains(heir.agent().standard()))
+        .map(
+            heir ->
+                unguarded(
+                        SubjectKind.RESOURCE,
+                        heir.id(),
+                        "it inherits `%s`, which applies only to a systemd unit"
+                            .formatted(GuardedUnits.OPTION))
+                    .withRemedy(
+                        "run the service as a systemd unit, or set the option to `false` for it"));
+  }
+
+  private static Stream<ResourceConfig> heirsAmong(List<ResourceConfig> members) {
+    return members.stream()
+        .filter(member -> !SettingSet.combine(member.meta()).containsKey(GuardedUnits.OPTION))
+        .flatMap(member -> Stream.concat(Stream.of(member), heirsAmong(member.members())));
+  }
+
+  /** Finds the nodes that have reported a guard as missing or ineffective. */
+  static Stream<Finding> checkNodes(ClusterState state) {
+    if (GuardedUnits.of(state.configuration()).isEmpty()) {
+      return Stream.empty();
+    }
+    return state.status().nodes().stream()
+        .filter(node -> node.belongsToCluster() && node.get(NodeFlag.START_GUARD_FAILURE) != null)
+        .map(
+            node ->
+                unguarded(
+                        SubjectKind.NODE,
+                        node.name(),
+                        "it cannot apply `%s` (%s)"
+                            .formatted(GuardedUnits.OPTION, node.get(NodeFlag.START_GUARD_FAILURE)))
+                    .withRemedy("remove that cause; the node tries again within a minute"));
+  }
+
+  private static Finding unguarded(SubjectKind kind, String subject, String problem) {
+    return Finding.of(
+            IneffectiveSettings.PROTECTION_ABSENT,
+            kind,
+            subject,
+            problem,
+            "the protection is absent")
+        .withSeverity(Severity.DANGER);
+  }
+}
