@@ -38,6 +38,9 @@ class BuiltInChecksTest {
   private static final String DB_SIGNS =
       "promotable: true => promotable: true, x-drover-handover-margin: 5s";
   private static final String NO_FENCING = "option: fencing-enabled: false";
+  private static final String NO_EFFECT = "setting-without-effect";
+  private static final String CLONED_UNIT =
+      "resource: {clone: c, options: {clone-max: 2}, of: {primitive: p, agent: \"systemd:p\"}}";
   private static final String NO_FAILOVER = "pair-never-fails-over";
   private static final String MARK_WEB =
       "critical: true => critical: true, x-drover-safe-to-run-twice: true";
@@ -706,6 +709,30 @@ class BuiltInChecksTest {
                   "p",
                   "resource: {clone: c, of: {primitive: p, agent: \"lsb:p\", roles: {promote: a, demote: b, query: c}}}")
               .unless("clone: c, => clone: c, options: {promotable: true},"),
+          reports(NO_EFFECT, "web", "monitor: 30s => monitor: 30s, stop: {on-fail: standby}")
+              .unless("standby => block"),
+          reports(NO_EFFECT, "db", "role: Unpromoted => role: Unpromoted, on-fail: demote")
+              .butNot("10s, role: Promoted => 10s, role: Promoted, on-fail: demote"),
+          reports(NO_EFFECT, "web", "monitor: 30s => start: {on-fail: restart-container}")
+              .unless("critical: true => container: ip"),
+          reports(NO_EFFECT, "web", NO_FENCING, "monitor: 30s => start: {on-fail: fence}")
+              .unless("enabled: false => enabled: true"),
+          reports(NO_EFFECT, "db", "role: Unpromoted => role: Stopped")
+              .unless("promotable: true => promotable: true, globally-unique: true"),
+          reports(
+                  NO_EFFECT,
+                  "web",
+                  "monitor: 30s => monitor: {interval: 30s, start-delay: 7s, interval-origin: '2026-01-01'}")
+              .unless("7s => 0s"),
+          reports(NO_EFFECT, "c", CLONED_UNIT, "clone-max: 2 => globally-unique: true")
+              .unless("systemd:p => ocf:test:p"),
+          reports(NO_EFFECT, "c", CLONED_UNIT, "clone-max => clone-node-max")
+              .unless("systemd:p => ocf:test:p"),
+          reports(NO_EFFECT, "site", "priority: 10 => resource-stickiness: -5").unless("-5 => 0"),
+          reports(NO_EFFECT, "site", "{locate: site, on: a, role: Promoted, score: 5}")
+              .unless("locate: site => locate-pattern: '.*'"),
+          reports("cannot-promote", "p", CLONED_UNIT, "clone-max: 2 => promotable: true")
+              .unless("primitive: p, => primitive: p, roles: {promote: p, demote: d, query: q},"),
           reports("needs-sbd", "off-a", "fence_apc => fence_sbd").butNot(IPMI),
           reports("needs-sbd", "", "option: have-watchdog: true").butNot(WATCHDOG),
           reports(

@@ -113,6 +113,34 @@ class ConfigApplyTest {
   }
 
   @Test
+  void showsAProtectionThatIsAbsent() throws Exception {
+    String unread = "`x-wait-after-fencing` has no effect, because no rule reads it";
+    String misspelt = "did you mean `x-drover-refuse-foreign-starts`?";
+    assertThat(
+            apply(
+                CONFIGURATION.replace(
+                    "operations:", "options: {x-wait-after-fencing: 2min}\n    operations:")))
+        .startsWith("0 ")
+        .contains(unread, "policy wait-after-fencing");
+    assertThat(
+            cluster.run(
+                "ann", List.of("resource", "meta", "web", "x-drover-refuse-foreign-start=true")))
+        .contains(misspelt)
+        .doesNotContain(unread);
+    assertThat(statusInOneLine()).contains(unread, misspelt);
+
+    assertThat(
+            cluster.run(
+                "ann", List.of("resource", "meta", "web", "x-suppress-protection-absent=a trial")))
+        .startsWith("0");
+    assertThat(statusInOneLine()).doesNotContain(unread, misspelt);
+  }
+
+  private String statusInOneLine() {
+    return cluster.run("ann", List.of("status")).replaceAll("\\s+", " ");
+  }
+
+  @Test
   void keepsChangesOfOthers() throws Exception {
     ShownConfiguration first = show();
     String marked = ShownConfiguration.withMark(first.text(), first.mark());

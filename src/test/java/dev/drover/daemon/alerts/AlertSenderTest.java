@@ -1,5 +1,6 @@
 package dev.drover.daemon.alerts;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,8 +21,11 @@ import dev.drover.state.OperationHistoryWriter.HistoryEntry;
 import dev.drover.state.PlannedOperation;
 import dev.drover.state.StatusDraft;
 import dev.drover.state.StatusPatch;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,6 +35,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -117,6 +122,23 @@ class AlertSenderTest {
         /bin/mail {desc=lost, kind=node, node=b, node_sequence=1, nodeid=2, recipient=ann, from=x}
         /bin/mail {desc=lost, kind=node, node=b, node_sequence=2, nodeid=2, recipient=bob, from=x}""",
         calls());
+  }
+
+  @Test
+  void readsSecretFileForEachCall(@TempDir Path folder) throws InputException, IOException {
+    Path file = folder.resolve("mail");
+    AlertSender sender =
+        sender(
+            "  - {alert: mail, path: /bin/mail, parameters: {password: 'secret-file:"
+                + file
+                + "'}}");
+    sender.nodeChanged("b", false);
+    assertThat(calls()).contains("/bin/mail").doesNotContain("password");
+    assertThat(log.toString()).contains("alert mail: cannot read `password`");
+
+    Files.writeString(file, "hunter22\n");
+    sender.nodeChanged("b", true);
+    assertThat(calls()).contains("password=hunter22");
   }
 
   @Test

@@ -6,7 +6,9 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.executor.systemd.SystemdService.UnitProcess;
 import dev.drover.levels.TestLevel;
+import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.StopWaiver;
+import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -103,6 +105,19 @@ class StopEvidenceTest {
     systemd.set("StateChangeTimestampMonotonic", new Variant<>(new UInt64(5)));
     failStart();
     assertThat(run("stop").exitCode()).isEqualTo(codeOfStop);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2,true", "3,false", "'',false"})
+  void onlyAListedExitCodeMeansAnotherSigner(String codes, boolean isConflict) {
+    systemd.addUnit(unit, "failed failed").endService("exit-code", 2);
+    CompletableFuture<AgentResult> result = new CompletableFuture<>();
+    agent.start(
+        SystemdAgentTest.createCall(
+            unit, "monitor", Duration.ofSeconds(10), Map.of(OtherSignerCodes.OPTION, codes)),
+        result::complete);
+    assertThat(TestPrograms.await(result).operationResult().exitCode() == OcfExitCode.OTHER_SIGNER)
+        .isEqualTo(isConflict);
   }
 
   @Test

@@ -40,7 +40,9 @@ class UnitGuardsTest {
       reloadCount++;
       dropInPaths = readsFolder && Files.exists(guardOfPeer()) ? guardOfPeer().toString() : "";
     }
-    String output = "LoadState=loaded\nDropInPaths=" + dropInPaths + "\n";
+    String output =
+        "LoadState=loaded\nFragmentPath=%s\nDropInPaths=%s\n"
+            .formatted(folder.resolve("peer.service"), dropInPaths);
     whenEnded.accept(new ProgramResult(EndKind.EXITED, 0, output, "", Duration.ZERO));
     return () -> {};
   }
@@ -74,6 +76,22 @@ class UnitGuardsTest {
     readsFolder = false;
     assertThatThrownBy(() -> guards().replaceAll(PEER))
         .hasMessage("systemd does not read `%s`", guardOfPeer());
+  }
+
+  @Test
+  void reportsAnAssertionThatBypassesTheGuard() throws IOException {
+    Path unit =
+        Files.writeString(folder.resolve("peer.service"), "[Unit]\nAssertPathExists=|/etc\n");
+    assertThatThrownBy(() -> guards().replaceAll(PEER))
+        .hasMessageStartingWith("`AssertPathExists=|/etc` in `%s`", unit);
+    assertThat(guardOfPeer()).exists();
+
+    Files.writeString(
+        unit, "[Unit]\nAssertHost=|a\nAssertHost=\nAssertPathExists=/etc\nConditionHost=|a\n");
+    guards().replaceAll(PEER);
+
+    dropInPaths += " " + Files.writeString(folder.resolve("zzz.conf"), "[Unit]\nAssertHost=\n");
+    assertThatThrownBy(() -> guards().replaceAll(PEER)).hasMessageStartingWith("`AssertHost=`");
   }
 
   @Test

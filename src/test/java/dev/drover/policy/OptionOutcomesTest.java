@@ -1,0 +1,163 @@
+package dev.drover.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.drover.format.InputException;
+import dev.drover.format.OptionCatalogue;
+import dev.drover.format.OptionDefinition;
+import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.levels.TestLevel;
+import dev.drover.model.config.ConfigurationSettings;
+import dev.drover.simulator.ScenarioSimulator;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.TestPlanners;
+import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.report.ScenarioReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests that each option of the main shipped files, and each {@code x-drover-} option, changes an
+ * outcome.
+ *
+ * <p>Each file in {@link #TRIALS} is named after a directory of scenarios. Its first paragraph has
+ * the steps that start the cluster. Each further one names an option, followed by steps that pass
+ * only with that option. With {@code NAME: VALUE}, the option gets this other value instead of
+ * being removed.
+ */
+class OptionOutcomesTest {
+  private static final Path TRIALS = Path.of("src/test/resources/option-outcomes");
+  private static final List<String> CLUSTERS =
+      List.of("validator-pair", "haproxy", "postgresql", "postgresql-pair");
+
+  /** Further validators, whose options need a trial in any cluster. */
+  private static final List<String> VARIANTS =
+      List.of("role-commands", "ethereum-validator", "handover");
+
+  private static final String AGENT_TEST = "dev.drover.executor.systemd.StopEvidenceTest";
+
+  /** The methods of that class for the options that only the agent of units reads. */
+  private static final Map<String, String> TESTS_OF_AGENT =
+      Map.of(
+          "x-drover-allow-leftover-processes", "waiverAcceptsSparedProcessExceptTheMainOne",
+          "x-drover-allow-unconfirmed-stop", "waiverAcceptsFailedStopCommand",
+          "x-drover-other-signer-exit-codes", "onlyAListedExitCodeMeansAnotherSigner");
+
+  @TempDir Path folder;
+
+  /**
+   * A scenario that depends on an option.
+   *
+   * @param replacement the setting with another value; empty to remove it
+   */
+  private record Trial(String cluster, String option, String replacement, String steps) {
+    String withoutOption(String text) {
+      String setting = "(?<![\\w-])" + option + ": [^,}\n]+";
+      return text.replaceAll(replacement.isEmpty() ? setting + ",?" : setting, replacement);
+    }
+  }
+
+  private static List<Trial> trialsOf(String cluster) throws IOException {
+    String[] paragraphs = Files.readString(TRIALS.resolve(cluster + ".txt")).split("\n\n");
+    return Stream.of(paragraphs)
+        .skip(1)
+        .map(paragraph -> paragraph.split("\n", 2))
+        .map(
+            parts ->
+                new Trial(
+                    cluster,
+                    parts[0].split(":", 2)[0],
+                    parts[0].contains(":") ? parts[0] : "",
+                    paragraphs[0] + "\n" + parts[1]))
+        .toList();
+  }
+
+  private static List<Trial> allTrials() throws IOException {
+    List<Trial> trials = new ArrayList<>();
+    for (String cluster : CLUSTERS) {
+      trials.addAll(trialsOf(cluster));
+    }
+    return trials;
+  }
+
+  private static String fileOf(String cluster) throws IOException {
+    return Files.readString(Path.of("scenarios", cluster, "cluster.yaml"));
+  }
+
+  private static List<String> optionsOf(String cluster) throws IOException, InputException {
+    String text = fileOf(cluster);
+    return ConfigurationSettings.list(ClusterFileReader.read(text, cluster).configuration())
+        .stream()
+        .map(ConfigurationSettings.Setting::name)
+        .filter(name -> OptionCatalogue.load().find(name, OptionScope.values()).isPresent())
+        // The reader derives further options, such as cluster-name, from other keys.
+        .filter(name -> text.contains(name + ":"))
+        .distinct()
+        .toList();
+  }
+
+  @Test
+  void eachOptionHasATest() throws IOException, InputException, ClassNotFoundException {
+    Set<String> tested = new HashSet<>(TESTS_OF_AGENT.keySet());
+    allTrials().forEach(trial -> tested.add(trial.option()));
+    for (String cluster : CLUSTERS) {
+      assertThat(trialsOf(cluster))
+          .as(cluster)
+          .extracting(Trial::option)
+          .containsAll(optionsOf(cluster));
+    }
+    for (String variant : VARIANTS) {
+      assertThat(tested).as(variant).containsAll(optionsOf(variant));
+    }
+    assertThat(tested)
+        .containsAll(
+            OptionCatalogue.load().all().stream()
+                .map(OptionDefinition::name)
+                .filter(OptionCatalogue::isCustom)
+                .toList());
+    assertThat(Class.forName(AGENT_TEST))
+        .hasDeclaredMethods(TESTS_OF_AGENT.values().toArray(String[]::new));
+  }
+
+  @TestFactory
+  @Tag(TestLevel.SWEEPS)
+  Stream<DynamicTest> eachOptionChangesTheOutcome() throws IOException {
+    return allTrials().stream()
+        .map(trial -> dynamicTest(trial.cluster() + " " + trial.option(), () -> check(trial)));
+  }
+
+  private void check(Trial trial) throws IOException, InputException {
+    String file = fileOf(trial.cluster());
+    List<StepReport> with = run(file, trial.steps());
+    assertThat(with.stream().allMatch(StepReport::holds))
+        .as(() -> ScenarioReport.of(trial.option(), with, false))
+        .isTrue();
+
+    List<StepReport> without = run(trial.withoutOption(file), trial.withoutOption(trial.steps()));
+    assertThat(without.get(without.size() - 1).holds())
+        .as("the last step passes without %s", trial.option())
+        .isFalse();
+  }
+
+  private List<StepReport> run(String cluster, String steps) throws IOException, InputException {
+    Files.writeString(folder.resolve("cluster.yaml"), cluster);
+    return ScenarioSimulator.run(
+        TestPlanners.explaining(ShippedRules.scheduler(ShippedRules.rules())),
+        ScenarioReader.read(
+            "scenario: trial\ncluster: cluster.yaml\nsteps:\n" + steps, "trial.yaml", folder));
+  }
+}
