@@ -59,7 +59,10 @@ final class CheckRunner implements ConfigurationChecks {
   @Override
   public boolean isIgnoredByRules(String option) {
     String literal = "\"" + option + "\"";
-    return rules.catalogue().rules().stream().noneMatch(rule -> rule.text().contains(literal));
+    // A check may name an option, but gives it no effect.
+    return rules.catalogue().rules().stream()
+        .filter(rule -> !rule.stage().equals(StageNames.VERIFY))
+        .noneMatch(rule -> rule.text().contains(literal));
   }
 
   /** Finds the ids of the checks that read facts which nodes report. */

@@ -57,6 +57,9 @@ class OptionOutcomesTest {
           "x-drover-allow-unconfirmed-stop", "waiverAcceptsFailedStopCommand",
           "x-drover-other-signer-exit-codes", "onlyAListedExitCodeMeansAnotherSigner");
 
+  /** No expectation of a scenario tells a reboot from a power-off, so this has its own test. */
+  private static final String FENCING_ACTION = "fencing-action";
+
   @TempDir Path folder;
 
   /**
@@ -106,6 +109,7 @@ class OptionOutcomesTest {
         .filter(name -> OptionCatalogue.load().find(name, OptionScope.values()).isPresent())
         // The reader derives further options, such as cluster-name, from other keys.
         .filter(name -> text.contains(name + ":"))
+        .filter(name -> !name.equals(FENCING_ACTION))
         .distinct()
         .toList();
   }
@@ -138,6 +142,24 @@ class OptionOutcomesTest {
   Stream<DynamicTest> eachOptionChangesTheOutcome() throws IOException {
     return allTrials().stream()
         .map(trial -> dynamicTest(trial.cluster() + " " + trial.option(), () -> check(trial)));
+  }
+
+  @Test
+  @Tag(TestLevel.SWEEPS)
+  void fencingActionKeepsThePrimaryOff() throws IOException, InputException {
+    Trial trial = new Trial("postgresql", FENCING_ACTION, "", "  - when: [{loses-power: node1}]");
+    String file = fileOf(trial.cluster());
+    assertThat(fencingActionsIn(run(file, trial.steps()))).containsExactly("off");
+    assertThat(fencingActionsIn(run(trial.withoutOption(file), trial.steps())))
+        .containsExactly("reboot");
+  }
+
+  private static Stream<String> fencingActionsIn(List<StepReport> steps) {
+    return steps.stream()
+        .flatMap(step -> step.rounds().stream())
+        .flatMap(round -> round.performedActions().stream())
+        .flatMap(
+            performed -> Stream.ofNullable(performed.action().parameters().get("stonith_action")));
   }
 
   private void check(Trial trial) throws IOException, InputException {

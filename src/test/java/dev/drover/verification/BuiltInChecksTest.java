@@ -730,7 +730,7 @@ class BuiltInChecksTest {
               .unless("systemd:p => ocf:test:p"),
           reports(NO_EFFECT, "site", "priority: 10 => resource-stickiness: -5").unless("-5 => 0"),
           reports(NO_EFFECT, "site", "{locate: site, on: a, role: Promoted, score: 5}")
-              .unless("locate: site => locate-pattern: '.*'"),
+              .unless("{locate: site => {locate-pattern: '.*'"),
           reports("cannot-promote", "p", CLONED_UNIT, "clone-max: 2 => promotable: true")
               .unless("primitive: p, => primitive: p, roles: {promote: p, demote: d, query: q},"),
           reports("needs-sbd", "off-a", "fence_apc => fence_sbd").butNot(IPMI),

@@ -79,7 +79,8 @@ class IneffectiveSettingsTest {
                 "critical: true => x-max-lag: 5"));
     assertThat(SafeCluster.verify(text, List.of()).findings())
         .extracting(Finding::check)
-        .containsExactly("protection-absent");
+        .contains("protection-absent")
+        .doesNotContain("setting-without-effect", "unused-suppression");
   }
 
   @Test

@@ -109,15 +109,14 @@ record ContainerParameters(
 
   /** Returns the options that make all replicas known to each other by name. */
   private String hostEntries() {
-    if (!container.addsHostEntries()) {
-      return "";
-    }
+    boolean usesAddHost = container.addsHostEntries();
     StringBuilder hosts = new StringBuilder();
     for (int i = 0; i < addresses.size(); i++) {
       String ip = addresses.get(i);
       if (ip != null) {
         String name = bundle + "-" + i;
-        hosts.append(" --add-host=").append(name).append(':').append(ip);
+        hosts.append(
+            usesAddHost ? " --add-host=" + name + ":" + ip : " --hosts-entry=" + ip + "=" + name);
       }
     }
     return hosts.toString();

@@ -53,6 +53,15 @@ final class BundleCheck {
     container.storage().forEach(mount -> checkKeys("storage", mount.keySet(), STORAGE_KEYS));
     if (container.firstAddress() == null) {
       checkWithoutAddresses(container);
+    } else if (!container.addsHostEntries()) {
+      findings.add(
+          Finding.ofResource(
+                  IneffectiveSettings.WITHOUT_EFFECT,
+                  bundle.id(),
+                  "despite `add-host: false`, the engine gets the names of all replicas, as `--hosts-entry`",
+                  "")
+              .withRemedy("remove the key, so that the engine gets `--add-host`")
+              .at(Finding.Part.KEY, "add-host"));
     }
     return findings.stream();
   }

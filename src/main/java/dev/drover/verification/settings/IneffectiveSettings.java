@@ -74,7 +74,10 @@ public final class IneffectiveSettings {
         .toList();
   }
 
-  /** Returns the findings about configured protections, and about options of shipped policies. */
+  /**
+   * Returns the findings about protections, options of shipped policies, and unknown {@code
+   * x-drover-} names.
+   */
   public List<Finding> findAbsentProtections() {
     Stream<Finding> ofSettings =
         settings()
@@ -82,6 +85,7 @@ public final class IneffectiveSettings {
             .filter(
                 finding ->
                     finding.check().equals(PROTECTION_ABSENT)
+                        || SettingNameCheck.isUnknownToProduct(finding.partName())
                         || PolicyOption.find(finding.partName()).isPresent());
     return Stream.concat(ofSettings, GuardCheck.checkHeirs(state.configuration()))
         .distinct()

@@ -74,6 +74,11 @@ final class SettingNameCheck {
     return checkSpelling(setting).filter(finding -> isIgnored(name));
   }
 
+  /** Whether a name has the product's prefix, but is not in the catalogue. */
+  static boolean isUnknownToProduct(String name) {
+    return name.startsWith(PRODUCT_PREFIX) && !CUSTOM_NAMES.contains(name);
+  }
+
   private boolean isIgnored(String name) {
     return ignoredNames.computeIfAbsent(name, isIgnoredByRules::test);
   }
@@ -142,8 +147,7 @@ final class SettingNameCheck {
     if (intended.isEmpty() && name.startsWith(PRODUCT_PREFIX)) {
       String nearest = SpellingSuggestion.closestOfAll(name, CUSTOM_NAMES).orElseThrow();
       return Optional.of(
-          setting.hasNoEffectAs(
-              nearest,
+          setting.hasNoEffect(
               cause,
               "the most similar option is `%s`; begin your own options with `x-` alone"
                   .formatted(nearest)));

@@ -116,6 +116,14 @@ class ClusterFileCompatibilityCheckTest {
   }
 
   @Test
+  void acceptsSecretFileOfAnAlertOnceAllNodesReadIt() throws Exception {
+    String text =
+        "{nodes: [a, b], alerts: [{alert: m, path: /m, parameters: {password: 'secret-file:/a'}}]}";
+    checkNewFile(6, text);
+    assertThatThrownBy(() -> checkNewFile(5, text)).hasMessageContaining("b runs an older release");
+  }
+
+  @Test
   void acceptsSecretFilesOnlyWhereTheyAreRead() throws Exception {
     checkParameter(4, "stonith:fence_x", "password: 'secret-file:/a'");
     assertThatThrownBy(() -> checkParameter(3, "ocf:a:b", "password: 'secret-file:/a'"))
@@ -175,6 +183,10 @@ class ClusterFileCompatibilityCheckTest {
     String text =
         "{nodes: [a, b], resources: [{primitive: r, agent: '%s', parameters: {%s}}]}"
             .formatted(agent, parameter);
+    checkNewFile(version, text);
+  }
+
+  private static void checkNewFile(int version, String text) throws Exception {
     NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, version, true));
     new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions)
