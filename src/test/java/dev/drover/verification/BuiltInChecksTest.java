@@ -733,6 +733,18 @@ class BuiltInChecksTest {
               .unless("{locate: site => {locate-pattern: '.*'"),
           reports("cannot-promote", "p", CLONED_UNIT, "clone-max: 2 => promotable: true")
               .unless("primitive: p, => primitive: p, roles: {promote: p, demote: d, query: q},"),
+          reports(NO_EFFECT, "db-clone", "promotable: true => promotable: false")
+              .unless("with-role: Promoted,  => "),
+          reports(NO_EFFECT, "site", "with-role: => role:")
+              .unless("db-clone, role: Promoted => db-clone, role: Started"),
+          reports(NO_EFFECT, "site", "priority: 10 => target-role: Unpromoted")
+              .unless("target-role: Unpromoted => target-role: Stopped"),
+          reports(
+                  NO_EFFECT,
+                  "db",
+                  "promotable: true => promotable: false",
+                  ", role: Unpromoted => ")
+              .butNot(", role: Unpromoted => "),
           reports("needs-sbd", "off-a", "fence_apc => fence_sbd").butNot(IPMI),
           reports("needs-sbd", "", "option: have-watchdog: true").butNot(WATCHDOG),
           reports(
