@@ -20,8 +20,7 @@ public final class TicketFacts {
     List<TicketNeed> needs = new ArrayList<>();
     for (TicketConstraint constraint : configuration.tickets()) {
       for (ResourceSet set : constraint.sets()) {
-        Role role = set.role() == null ? constraint.role() : set.role();
-        add(needs, constraint, set.id(), set.resources(), role, nameResolver);
+        add(needs, constraint, set.id(), set.resources(), set.role(), nameResolver);
       }
       if (constraint.sets().isEmpty() && constraint.resource() != null) {
         List<String> resources = List.of(constraint.resource());

@@ -173,7 +173,7 @@ final class ConditionCheck {
     if (test.source().equals("literal")) {
       values.add(expected);
     }
-    // The suffix of a node's version, such as that of a kernel, is meant to be left out.
+    // The suffix of a node's version, such as that of a kernel, is left out on purpose.
     if (!type.equals("version")) {
       values.addAll(attributeValues.getOrDefault(test.attribute(), Set.of()));
     }

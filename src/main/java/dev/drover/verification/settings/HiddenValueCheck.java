@@ -14,7 +14,7 @@ final class HiddenValueCheck {
   private HiddenValueCheck() {}
 
   static Stream<Finding> check(SettingPlace place) {
-    // A resource is meant to hide the values of its template.
+    // A resource hides the values of its template on purpose.
     boolean hasTemplate =
         !place.owner().isEmpty()
             && place.resources().stream().anyMatch(resource -> resource.template() != null);
