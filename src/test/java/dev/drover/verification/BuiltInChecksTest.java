@@ -745,6 +745,13 @@ class BuiltInChecksTest {
                   "promotable: true => promotable: false",
                   ", role: Unpromoted => ")
               .butNot(", role: Unpromoted => "),
+          reports(
+                  NO_EFFECT,
+                  "box",
+                  "resource: {bundle: box, container: {image: i}, network: {control-port: 3121}, of: {primitive: p, agent: \"ocf:test:p\"}}",
+                  "{locate: box, on: a, role: Promoted, score: 5}",
+                  "{colocate: site, with: box, with-role: Promoted, score: 5}")
+              .unless("image: i => image: i, promoted-max: 1"),
           reports("needs-sbd", "off-a", "fence_apc => fence_sbd").butNot(IPMI),
           reports("needs-sbd", "", "option: have-watchdog: true").butNot(WATCHDOG),
           reports(
