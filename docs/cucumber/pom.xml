@@ -71,6 +71,7 @@
         <configuration>
           <systemPropertyVariables>
             <drover.policy>policy</drover.policy>
+            <drover.strict>true</drover.strict>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -5,4 +5,4 @@ about: >
 cluster: address-fails.xml
 steps:
   - then:
-      - {because: proxy, says: "only while its address does"}
+      - {rules-about: proxy, mention: "only while its address does"}

@@ -21,3 +21,4 @@ steps:
       - {runs: inside, on: box-0}
       - {runs: box-podman-0, on: b}
       - never: stop box-podman-0
+      - unnoticed: box-podman-0

@@ -14,6 +14,7 @@ cluster:
       of: {primitive: inside, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
   constraints:
     - {id: at-first, locate: box, on: far, score: INFINITY}
+remote-nodes: connections
 steps:
   - then:
       - {runs: box-podman-0, on: far}

@@ -34,6 +34,7 @@ steps:
     then:
       - happens: start part:0 on a
       - never: stop part:1
+      - unnoticed: ["part:0", "part:2"]
   - when:
       - repaired: part
       - fails: {resource: shard, operation: start}

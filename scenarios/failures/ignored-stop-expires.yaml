@@ -25,3 +25,4 @@ steps:
     then:
       - {failures: web, on: a, count: 0}
       - never: [stop web, probe web]
+      - unnoticed: web

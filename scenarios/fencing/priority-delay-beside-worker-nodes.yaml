@@ -19,4 +19,4 @@ steps:
       - loses-power: b
     then:
       - happens: fence b
-      - {because: fence b, says: priority-fencing-delay}
+      - {rules-about: b, mention: priority-fencing-delay}

@@ -11,6 +11,7 @@ cluster:
   constraints:
     - {locate: far, on: a, score: 20}
     - {locate: fencer, on: b, score: 20}
+remote-nodes: connections
 steps:
   - then:
       - {runs: far, on: a}

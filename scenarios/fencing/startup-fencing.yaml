@@ -13,4 +13,4 @@ steps:
   - then:
       - in-order: [fence c, start web on a]
       - {runs: web, on: a}
-      - {because: fence c, says: never been seen}
+      - {rules-about: c, mention: never been seen}

@@ -19,5 +19,5 @@ steps:
   - when: [{stops-answering: c}]
     then:
       - in-order: [fence c, start web]
-      - {because: fence c, says: "off"}
+      - {rules-about: c, mention: "off"}
       - {node: c, is: offline}

@@ -17,5 +17,5 @@ steps:
       - loses-power: a
     then:
       - {node: a, is: unclean}
-      - {because: fence a, says: has a fencing device or a watchdog}
+      - {rules-about: a, mention: has a fencing device or a watchdog}
       - stopped: web

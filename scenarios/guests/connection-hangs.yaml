@@ -17,6 +17,7 @@ cluster:
       locate: log
       where: {all: [{attribute: "#uname", is: b}, {date: {after: 2026-01-01T00:01:20Z}}]}
       score: 100
+remote-nodes: connections
 steps:
   - when:
       - hangs: {resource: vm, operation: start, on: a}

@@ -12,6 +12,7 @@ cluster:
   constraints:
     - {locate: machine, on: a, score: 10}
     - {locate: web, on: vm, score: 10}
+remote-nodes: connections
 steps:
   - then:
       - {runs: web, on: vm}

@@ -4,6 +4,7 @@ about: >
   Two guest nodes each report an instance of a clone, and the first of them is down. The instance on the node that is up
   keeps running, and the virtual machine of that node does not restart.
 cluster: found-on-a-guest-that-is-down.xml
+remote-nodes: connections
 steps:
   - then:
       - never: [stop web on vm2, stop machine2]

@@ -4,6 +4,7 @@ about: >
   The options remote-addr and remote-port of a virtual machine determine the address and port of its guest node. If they
   were changed, the connection to that guest node restarts. All other connections and the virtual machines keep running.
 cluster: reached-elsewhere.xml
+remote-nodes: connections
 steps:
   - then:
       - in-order: [stop moved on a, start moved on a]

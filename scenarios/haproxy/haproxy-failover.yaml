@@ -8,7 +8,7 @@ steps:
   - then:
       - {runs: address, on: node1}
       - {runs: proxies, on: [node1, node2]}
-      - {no-finding: pair-never-fails-over}
+      - {no-finding: pair-never-fails-over, from: configuration}
   - when:
       - loses-power: node1
     then:

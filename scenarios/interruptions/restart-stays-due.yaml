@@ -20,6 +20,7 @@ cluster:
     - {locate: site, on: a, score: 50}
     - {locate: report, on: a, score: 50}
     - {locate: keys, on: a, score: 50}
+witnesses: [arbiter]
 steps:
   - when:
       - loses-power: b

@@ -19,3 +19,4 @@ steps:
     then:
       - stopped: web
       - happens: nothing
+      - unnoticed: web

@@ -22,3 +22,4 @@ steps:
     then:
       - never: start web
       - stopped: web
+      - unnoticed: web

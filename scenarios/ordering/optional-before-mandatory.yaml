@@ -26,4 +26,4 @@ steps:
       - remove-constraint: weak
     then:
       - stopped: web
-      - {because: stop web, says: "id=strong"}
+      - {rules-about: web, mention: "id=strong"}

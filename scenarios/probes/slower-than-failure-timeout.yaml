@@ -13,6 +13,7 @@ cluster:
         - {primitive: web, agent: "systemd:web", operations: [{operation: monitor, interval: 0, timeout: 45s}]}
   constraints:
     - {locate: site, on: a, score: 50}
+witnesses: [arbiter]
 steps:
   - when:
       - loses-power: b
@@ -26,3 +27,8 @@ steps:
     then:
       - {happens: stop web on a, within: 2min}
       - {happens: stop app on a, within: 2min}
+  - step: the probes are repeated until they succeed
+    when:
+      - time-passes: 20min
+    then:
+      - {runs: site, on: b}

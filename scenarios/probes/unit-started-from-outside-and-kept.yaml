@@ -30,6 +30,7 @@ steps:
       - time-passes: 2s
     then:
       - happens: nothing
+      - unnoticed: [hidden, exclusive]
   - when:
       - started-manually: {resource: blocked, on: b}
       - time-passes: 2s

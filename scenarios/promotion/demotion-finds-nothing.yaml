@@ -21,3 +21,4 @@ steps:
     then:
       - happens: start db on a
       - {runs: db, on: [a, b], role: Unpromoted}
+      - unnoticed: replica

@@ -7,4 +7,4 @@ cluster: another-agent.xml
 steps:
   - then:
       - in-order: [stop web on a, start web on a]
-      - {because: stop web on a, says: "startedBy=ocf:pacemaker:Dummy"}
+      - {rules-about: web, mention: "startedBy=ocf:pacemaker:Dummy"}

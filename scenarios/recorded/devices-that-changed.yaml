@@ -5,7 +5,7 @@ about: >
 cluster: devices-that-changed.xml
 steps:
   - then:
-      - {because: fence a, says: Device parameters changed}
-      - {because: fence b, says: reload}
-      - {because: fence c, says: reschedule}
-      - {because: fence d, says: Device definition changed}
+      - {because: unfence a, says: Device parameters changed}
+      - {because: unfence b, says: reload}
+      - {because: unfence c, says: reschedule}
+      - {because: unfence d, says: Device definition changed}

@@ -4,6 +4,7 @@ about: >
   A service on a remote node failed, and the connection to the node failed too. The cluster attributes both failures to
   the node and fences it. It does not stop the service first, because the service's own failure no longer matters.
 cluster: connection-and-service-failed.xml
+remote-nodes: connections
 steps:
   - then:
       - in-order: [fence far, start web]

@@ -5,6 +5,7 @@ about: >
   because either member may hold the connection.
 cluster: connection-still-moves.xml
 clock: 2026-01-01T00:02:00Z
+remote-nodes: connections
 steps:
   - then:
       - in-order: [migrate far on b, stop web on far]

@@ -3,6 +3,7 @@ scenario: daemon-absent
 about: >
   A remote node was fenced and has not returned. Its connection stays stopped, and no resource waits for it.
 cluster: daemon-absent.xml
+remote-nodes: connections
 steps:
   - then:
       - never: start far

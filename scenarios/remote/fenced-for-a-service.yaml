@@ -12,6 +12,7 @@ cluster:
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: [{operation: monitor, interval: 10s, on-fail: fence}]}
   constraints:
     - {locate: web, on: far, score: 200}
+remote-nodes: connections
 steps:
   - then:
       - {runs: web, on: far}

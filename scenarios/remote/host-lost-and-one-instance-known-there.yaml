@@ -4,6 +4,7 @@ about: >
   The only member that can reach a remote node is lost. A probe found no instance of an anonymous clone there. Its instances
   are interchangeable, so one probe is sufficient, and the remote node is not fenced.
 cluster: host-lost-and-one-instance-known-there.xml
+remote-nodes: connections
 steps:
   - then:
       - happens: start web on b

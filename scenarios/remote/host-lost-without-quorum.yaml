@@ -5,6 +5,7 @@ about: >
   start elsewhere, so no stop or demotion is sent to the remote node.
 cluster: host-lost-without-quorum.xml
 quorum: given
+remote-nodes: connections
 steps:
   - then:
       - never: [stop web on far, demote db on far, start far, fence far]

@@ -9,6 +9,7 @@ cluster:
     - {primitive: far, agent: "ocf:pacemaker:remote", options: {target-role: Stopped}, operations: {monitor: 20s}}
   constraints:
     - {locate: far, on: a, score: 10}
+remote-nodes: connections
 steps:
   - when:
       - standby: b

@@ -16,6 +16,7 @@ cluster:
   constraints:
     - {locate: web, on: far, score: 200}
     - {locate: far, on: a, score: 10}
+remote-nodes: connections
 always:
   - never-active-twice: web
 steps:

@@ -9,6 +9,7 @@ cluster:
   resources:
     - {primitive: fencer, agent: "stonith:fence_xvm"}
     - {primitive: far, agent: "ocf:pacemaker:remote", options: {target-role: Stopped}}
+remote-nodes: connections
 steps:
   - when:
       - fails: {resource: far, operation: start, times: always}

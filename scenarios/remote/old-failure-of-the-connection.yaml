@@ -4,6 +4,7 @@ about: >
   A connection failed longer ago than its reconnect interval, and its node was fenced. The failure is forgotten, and needs no
   further action.
 cluster: old-failure-of-the-connection.xml
+remote-nodes: connections
 steps:
   - then:
       - happens: monitor far on a

@@ -12,6 +12,7 @@ cluster:
     - {primitive: web, agent: "ocf:pacemaker:Dummy", options: {target-role: Stopped}}
   constraints:
     - {id: unprobed, locate: web, on: far, score: -INFINITY, discovery: never}
+remote-nodes: connections
 steps:
   - then:
       - {runs: far, on: a}

@@ -12,6 +12,7 @@ cluster:
     - {locate: far, on: c, score: 10}
     - {locate: web, on: far, score: 10}
     - {order: [far, web]}
+remote-nodes: connections
 steps:
   - then:
       - {runs: web, on: far}

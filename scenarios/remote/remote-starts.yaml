@@ -12,6 +12,7 @@ cluster:
     - {primitive: fencer, agent: "stonith:fence_xvm"}
   constraints:
     - {locate: web, on: far, score: INFINITY}
+remote-nodes: connections
 steps:
   - then:
       - in-order: [start far on a, start web on far]

@@ -4,6 +4,7 @@ about: >
   A remote node was fenced after its connection failed. No member tries the connection until the reconnect interval has
   passed, and then it needs no cleanup.
 cluster: fenced-and-to-be-tried-later.xml
+remote-nodes: connections
 steps:
   - then:
       - happens: stop far on a

@@ -3,6 +3,7 @@ scenario: without-discovery
 about: >
   A remote node whose resource discovery is disabled is not probed.
 cluster: without-discovery.xml
+remote-nodes: connections
 steps:
   - then:
       - never: probe web on far

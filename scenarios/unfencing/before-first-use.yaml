@@ -20,13 +20,13 @@ always:
 steps:
   - then:
       - {runs: disk, on: b}
-      - in-order: [fence b, start disk on b]
-      - in-order: [fence a, start fabric on a]
-      - {because: fence b, says: required by fabric monitor}
+      - in-order: [unfence b, start disk on b]
+      - in-order: [unfence a, start fabric on a]
+      - {because: unfence b, says: required by fabric monitor}
   - step: the device has changed
     when:
       - reports: {node: b, name: "#digests-all", value: "fabric:fence_scsi:00000000000000000000000000000000,"}
       - reports: {node: b, name: "#digests-secure", value: "fabric:fence_scsi:00000000000000000000000000000000,"}
     then:
-      - in-order: [stop disk on b, fence b, start disk on b]
+      - in-order: [stop disk on b, unfence b, start disk on b]
       - never: fence c

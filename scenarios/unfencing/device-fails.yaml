@@ -23,4 +23,4 @@ steps:
       - fence-device-repaired: fabric
       - time-passes: 20min
     then:
-      - in-order: [fence a, start disk]
+      - in-order: [unfence a, start disk]

@@ -18,5 +18,5 @@ steps:
   - then:
       - {runs: web, on: vm}
       - {runs: db, on: vm, role: Promoted}
-      - in-order: [fence a, start machine on a, start web on vm]
+      - in-order: [unfence a, start machine on a, start web on vm]
       - never: fence vm

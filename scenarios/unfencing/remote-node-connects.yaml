@@ -13,5 +13,5 @@ cluster:
     - {locate: web, on: far, score: INFINITY}
 steps:
   - then:
-      - in-order: [fence far, probe web on far, start web on far]
+      - in-order: [unfence far, probe web on far, start web on far]
       - never: stop web

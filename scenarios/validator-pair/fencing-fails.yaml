@@ -23,7 +23,7 @@ steps:
       - {runs: Ctz, on: pcmk2}
       - never: [start VIP1 on pcmk2, start peerservice on pcmk2]
       - {because: pcmk1, says: no longer part of the cluster}
-      - {because: start VIP1 on pcmk2, says: pcmk1}
+      - {because: VIP1, says: pcmk1}
   - when:
       - fence-device-repaired: fence-pcmk1
     then:

@@ -173,6 +173,9 @@ final class EventApplier {
 
   private void applyNodeEvent(NodeEvent event) {
     String node = event.node();
+    if (!machines.snapshot().poweredOff().contains(node)) {
+      faults.log().occurred(event);
+    }
     if (event instanceof NodeEvent.Boots) {
       machines.boot(node, event.description());
       membership.update();

@@ -124,6 +124,8 @@ public final class ExpectationChecker {
       return checkEveryStateChange(running -> sharedNodeChecks.findTogether(running, together));
     } else if (expectation instanceof Expectation.AtMostOnNode limit) {
       return checkEveryStateChange(running -> sharedNodeChecks.findTooMany(running, limit));
+    } else if (expectation instanceof Expectation.RulesMention mention) {
+      return findMismatch(new Expectation.ReasonGiven(mention.subject(), mention.words()));
     } else if (expectation instanceof Expectation.ReasonGiven because) {
       DecisionReasons reasons = new DecisionReasons(step);
       String subject = because.subject();

@@ -38,7 +38,7 @@ final class ManualStarts {
       return;
     }
     String node = event.node();
-    if (!world.machines().machine(node).role(service).isActive()) {
+    if (world.machines().machine(node).role(service) != Role.STARTED) {
       world.faults().log().serviceChanged(event, service, node);
     }
     world.machines().setRole(node, service, Role.STARTED, event.description(), false);

@@ -9,6 +9,7 @@ import dev.drover.docs.ManualPage.CodeBlock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,37 @@ class ManualExamplesTest {
     }
   }
 
+  /** No command of their pages runs these examples, or lets them pass. */
+  @Test
+  void exampleScenariosPassStrictly(@TempDir Path directory) throws IOException {
+    List<CodeBlock> tutorial = ManualPage.read(Path.of("docs/policy-tests.md")).codeBlocks();
+    List<CodeBlock> reference =
+        ManualPage.read(Path.of("docs/reference/scenario-file.md")).codeBlocks();
+    String cluster = findBlock(tutorial, "nodes:");
+    Files.writeString(directory.resolve("banned.yaml"), cluster);
+    Files.writeString(directory.resolve("cluster.yaml"), cluster.replace("-INFINITY", "-1"));
+    Files.writeString(directory.resolve("web.feature"), findBlock(tutorial, "Feature:"));
+    Files.writeString(
+        directory.resolve("timing.feature"),
+        "Feature: f\nBackground:\nGiven the cluster in 'banned.yaml'\n"
+            + findBlock(tutorial, "  Scenario:"));
+    Files.writeString(directory.resolve("scenario.yaml"), findBlock(reference, "scenario:"));
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
+
+    assertEquals(
+        0, Drover.run(out, out, "test", "--strict", directory.toString()), output::toString);
+    assertTrue(output.toString().startsWith("3 scenarios passed"), output::toString);
+  }
+
+  private static String findBlock(List<CodeBlock> blocks, String beginning) {
+    return blocks.stream()
+        .map(CodeBlock::text)
+        .filter(text -> text.startsWith(beginning))
+        .findFirst()
+        .orElseThrow();
+  }
+
   @Test
   void tutorialsAreAmongTheExamples() throws IOException {
     List<String> pages = pagesWithOfflineExamples().map(ManualPage::toString).toList();
@@ -91,6 +123,12 @@ class ManualExamplesTest {
     String output = buffer.toString().replace(directory + "/", "");
     if (command.output().isEmpty()) {
       assertEquals(0, exitCode, command.line() + "\n" + output);
+    }
+    if (command.line().matches("\\$ drover (test|simulate) .*")) {
+      List<String> warnings = output.lines().filter(line -> line.startsWith("warning:")).toList();
+      assertTrue(
+          command.output().containsAll(warnings),
+          command.line() + " has a warning that the page omits:\n" + output);
     }
     List<String> printed = output.lines().map(ManualExamplesTest::withoutMeasurements).toList();
     for (String line : command.output()) {

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cucumber.junit.platform.engine.Constants;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -27,7 +30,7 @@ class CucumberStepsTest {
           Given the cluster
             \"""
             options: {fencing-enabled: false}
-            nodes: [ash, elm]
+            nodes: [ash, elm, oak]
             resources: [{primitive: shop, agent: "ocf:heartbeat:Dummy"}]
             \"""
       """;
@@ -66,6 +69,40 @@ class CucumberStepsTest {
             "Then the cluster has settled",
             "When node \"ash\" loses power"),
         "shop runs on elm");
+  }
+
+  @Test
+  void warnsOfAnEventThatContinuesThen() throws IOException {
+    PrintStream original = System.err;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+    try {
+      assertEquals(
+          1,
+          run("Then 'shop' runs on 'ash'", "And node 'ash' goes into standby")
+              .getTestsSucceededCount());
+    } finally {
+      System.setErr(original);
+    }
+    String warning = printed.toString(StandardCharsets.UTF_8);
+    assertTrue(
+        warning.contains("test.feature:10") && warning.contains("`Then node 'ash' is in standby`"),
+        warning);
+  }
+
+  @Test
+  void strictRunJudgesTheWholeScenario() throws IOException {
+    System.setProperty(CucumberSteps.STRICT, "true");
+    try {
+      String fault = "When the stop of 'shop' fails on 'ash'";
+      assertFails(run(fault, "Then nothing was done"), "test.feature:9", "[unnoticed-fault]");
+      assertEquals(
+          1,
+          run(fault, "Then nothing was done", "When node 'ash' goes into standby")
+              .getTestsSucceededCount());
+    } finally {
+      System.clearProperty(CucumberSteps.STRICT);
+    }
   }
 
   private static void assertFails(TestExecutionSummary result, String... expectedTexts) {

@@ -16,8 +16,8 @@ import dev.drover.model.status.TrackedCondition;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.StrictAssertions;
 import dev.drover.simulator.reader.FeatureReader;
-import dev.drover.simulator.report.ScenarioReport;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -60,9 +60,7 @@ class RecipePoliciesTest {
                   List<StepReport> reports =
                       ScenarioSimulator.run(
                           RecipePolicies.scheduler()::decideWithAgentCalls, scenario);
-                  assertThat(reports)
-                      .withFailMessage(() -> ScenarioReport.of(scenario.name(), reports, false))
-                      .allMatch(StepReport::holds);
+                  StrictAssertions.assertPasses(feature.toString(), scenario, reports);
                 }));
       }
     }

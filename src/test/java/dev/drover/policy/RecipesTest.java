@@ -7,8 +7,6 @@ import dev.drover.levels.TestLevel;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
-import dev.drover.simulator.StepReport;
-import dev.drover.simulator.report.ScenarioReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,14 +23,7 @@ class RecipesTest {
   @TestFactory
   Stream<DynamicTest> everyScenarioHolds() {
     return Recipes.runs().stream()
-        .map(
-            run ->
-                DynamicTest.dynamicTest(
-                    run.name(),
-                    () ->
-                        assertTrue(
-                            run.reports().stream().allMatch(StepReport::holds),
-                            () -> ScenarioReport.of(run.name(), run.reports(), false))));
+        .map(run -> DynamicTest.dynamicTest(run.name(), run::assertPassesStrictly));
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.StrictAssertions;
 import dev.drover.simulator.WithoutWorkers;
 import dev.drover.simulator.reader.TestScenarioFiles;
 import dev.drover.simulator.scenario.Scenario;
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
  * @param name the scenario's file
  * @param decisions the decisions in the order in which they were made
  */
-public record ScenarioRun(String name, List<RecordedDecision> decisions, List<StepReport> reports) {
+public record ScenarioRun(
+    String name, Scenario scenario, List<RecordedDecision> decisions, List<StepReport> reports) {
   static final Path FOLDER = Path.of("scenarios");
 
   /** A decision with its reasons, and the state and time for which it was made. */
@@ -57,6 +59,11 @@ public record ScenarioRun(String name, List<RecordedDecision> decisions, List<St
           DecisionExplanation.NONE,
           ConfigurationChecks.NONE);
     }
+  }
+
+  /** Fails for an unmet expectation, and for any warning. */
+  public void assertPassesStrictly() {
+    StrictAssertions.assertPasses(name, scenario, reports);
   }
 
   private static final class Shipped {
@@ -95,7 +102,7 @@ public record ScenarioRun(String name, List<RecordedDecision> decisions, List<St
         && WithoutWorkers.differs(scenario, asked.get(0).decision())) {
       WithoutWorkers.run(planner, scenario);
     }
-    return new ScenarioRun(name, List.copyOf(asked), reports);
+    return new ScenarioRun(name, scenario, List.copyOf(asked), reports);
   }
 
   private static List<Path> files() {

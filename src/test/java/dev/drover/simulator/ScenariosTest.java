@@ -1,14 +1,11 @@
 package dev.drover.simulator;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.levels.TestLevel;
 import dev.drover.policy.ScenarioRun;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.FeatureReader;
-import dev.drover.simulator.report.ScenarioReport;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,13 +13,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Tests that all expectations of all scenario files and features hold. */
+/** Tests that all expectations of all scenario files and features hold, without a warning. */
 class ScenariosTest {
   private static final Path FEATURE_FOLDER = Path.of("features");
 
@@ -32,9 +30,7 @@ class ScenariosTest {
   Stream<DynamicTest> everyScenarioHolds() {
     // The tests of the rules examine the same runs.
     return ScenarioRun.all().stream()
-        .map(
-            run ->
-                DynamicTest.dynamicTest(run.name(), () -> assertHolds(run.name(), run.reports())));
+        .map(run -> DynamicTest.dynamicTest(run.name(), run::assertPassesStrictly));
   }
 
   @TestFactory
@@ -44,21 +40,20 @@ class ScenariosTest {
     try (Stream<Path> files = Files.list(FEATURE_FOLDER)) {
       for (Path file : files.sorted().toList()) {
         Stream<DynamicTest> scenarios =
-            FeatureReader.read(file, warning -> {}).stream()
-                .map(scenario -> DynamicTest.dynamicTest(scenario.name(), () -> run(scenario)));
+            FeatureReader.read(file, warning -> Assertions.fail(warning.toString())).stream()
+                .map(
+                    scenario ->
+                        DynamicTest.dynamicTest(scenario.name(), () -> run(file, scenario)));
         features.add(DynamicContainer.dynamicContainer(file.toString(), scenarios));
       }
     }
     return features.stream();
   }
 
-  private void run(Scenario scenario) {
-    assertHolds(
-        scenario.name(), ScenarioSimulator.run(TestPlanners.explaining(scheduler), scenario));
-  }
-
-  private static void assertHolds(String name, List<StepReport> steps) {
-    assertTrue(
-        steps.stream().allMatch(StepReport::holds), () -> ScenarioReport.of(name, steps, false));
+  private void run(Path file, Scenario scenario) {
+    StrictAssertions.assertPasses(
+        file.toString(),
+        scenario,
+        ScenarioSimulator.run(TestPlanners.explaining(scheduler), scenario));
   }
 }

@@ -25,7 +25,12 @@ public final class ScenarioDecisions {
   public static TransitionPlanner forScenario(
       Scheduler scheduler, boolean withDerivations, Scenario scenario) {
     boolean expectsReasons =
-        scenario.allExpectations().anyMatch(Expectation.ReasonGiven.class::isInstance);
+        scenario
+            .allExpectations()
+            .anyMatch(
+                each ->
+                    each instanceof Expectation.ReasonGiven
+                        || each instanceof Expectation.RulesMention);
     return expectsReasons ? explainingOnDemand(scheduler) : create(scheduler, withDerivations);
   }
 

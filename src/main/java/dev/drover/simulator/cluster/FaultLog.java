@@ -15,7 +15,7 @@ public final class FaultLog {
   /**
    * An event that is meant to disturb the cluster.
    *
-   * @param subject the resource, fencing device or health check that the event names
+   * @param subject the node, resource, fencing device or health check that the event names
    * @param occurrences how often it has affected what the cluster does or sees
    */
   public record LoggedFault(ScenarioEvent event, String subject, int occurrences) {
@@ -45,6 +45,9 @@ public final class FaultLog {
   public void add(ScenarioEvent event) {
     if (event instanceof AgentEvent.FencingDeviceRepaired repaired) {
       deviceFaults.remove(repaired.resource());
+    } else if (event instanceof NodeEvent loss
+        && (loss instanceof NodeEvent.LosesPower || loss instanceof NodeEvent.DaemonFails)) {
+      add(event, loss.node());
     } else if (event instanceof NodeEvent.Boots boots) {
       unseenChanges.keySet().removeIf(place -> place.node.equals(boots.node()));
     } else if (event instanceof ScenarioEvent.CheckReturns result

@@ -47,8 +47,9 @@ final class ExpectationReader {
           Map.entry("never-together", List.of("by")),
           Map.entry("at-most", List.of("of", "on")),
           Map.entry("because", List.of("says")),
+          Map.entry("rules-about", List.of("mention")),
           Map.entry("finding", List.of("for")),
-          Map.entry("no-finding", List.of("for")),
+          Map.entry("no-finding", List.of("for", "from")),
           Map.entry("safety", List.of()),
           Map.entry("quorum", List.of("seen-by")));
 
@@ -109,6 +110,11 @@ final class ExpectationReader {
       case "never-together" -> readNeverTogether(mapReader);
       case "at-most" -> readLimit(mapReader);
       case "because" -> readReason(mapReader);
+      case "rules-about" ->
+          List.of(
+              new Expectation.RulesMention(
+                  mapReader.name(type, names::checkResourceOrNode),
+                  mapReader.requiredText("mention")));
       case "safety" ->
           mapReader.oneOf(type, List.of("strict")) == null
               ? List.of()
@@ -259,8 +265,8 @@ final class ExpectationReader {
             names.readNode(mapReader, "on")));
   }
 
-  /** Reads an expected reason, whose subject is an action, a resource or a node. */
   private List<Expectation> readFindings(MapReader mapReader, String type) {
+    boolean isLimited = mapReader.oneOf("from", List.of("configuration")) != null;
     String subject = mapReader.text("for");
     if (subject != null) {
       names.checkResourceOrNode(subject, mapReader.valuePosition("for"));
@@ -268,10 +274,12 @@ final class ExpectationReader {
     return mapReader.texts(type).stream()
         .<Expectation>map(
             check ->
-                new Expectation.FindingReported(check.value(), subject, type.equals("finding")))
+                new Expectation.FindingReported(
+                    check.value(), subject, type.equals("finding"), isLimited))
         .toList();
   }
 
+  /** Reads an expected reason, whose subject is an action, a resource or a node. */
   private List<Expectation> readReason(MapReader mapReader) {
     String subject = mapReader.requiredText("because");
     TextPosition textPosition = mapReader.valuePosition("because");

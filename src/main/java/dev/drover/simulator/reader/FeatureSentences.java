@@ -138,6 +138,11 @@ public final class FeatureSentences {
     return Objects.requireNonNull(YamlNodes.getText(entry, key));
   }
 
+  /** Returns all steps, including those in the wording of earlier releases. */
+  List<Sentence> allWordings() {
+    return sentences;
+  }
+
   /** Returns the steps in today's wording, in the order in which they are tried. */
   public List<Sentence> all() {
     return sentences.stream().filter(sentence -> !sentence.example().isEmpty()).toList();

@@ -28,7 +28,7 @@ public sealed interface Expectation {
   /**
    * The cluster has not met a fault that the scenario has caused so far.
    *
-   * @param subject the resource, fencing device or health check that the event names
+   * @param subject the node, resource, fencing device or health check that the event names
    */
   record FaultUnnoticed(String subject) implements Expectation {
     @Override
@@ -316,11 +316,24 @@ public sealed interface Expectation {
   }
 
   /**
+   * The rules and facts behind a resource or node contain words, whether or not they decided
+   * anything.
+   */
+  record RulesMention(String subject, String words) implements Expectation {
+    @Override
+    public String description() {
+      return "the rules and facts about " + subject + " mention \"" + words + "\"";
+    }
+  }
+
+  /**
    * A check of {@code cluster verify} reports a finding, or reports none.
    *
    * @param subject the resource or node that the finding is about; null for any
+   * @param isLimitedToConfiguration whether the scenario says that reports of nodes do not count
    */
-  record FindingReported(String check, @Nullable String subject, boolean isReported)
+  record FindingReported(
+      String check, @Nullable String subject, boolean isReported, boolean isLimitedToConfiguration)
       implements Expectation {
     @Override
     public String description() {

@@ -33,8 +33,8 @@ final class EventNameWarnings {
   private final List<ScenarioWarning> warnings = new ArrayList<>();
   private final Set<String> tickets = new TreeSet<>();
 
-  /** The attributes that the conditions of the configuration compare. */
-  private final Set<String> testedAttributes = new TreeSet<>();
+  /** The attributes that the initial nodes have, or that conditions compare. */
+  private final Set<String> knownAttributes = new TreeSet<>();
 
   /** The transient attributes that nodes have had so far. */
   private final Set<Attribute> reported = new HashSet<>();
@@ -52,6 +52,9 @@ final class EventNameWarnings {
             .orElse(ConfigurationChecks.NONE);
     scenario.cluster().status().tickets().forEach(ticket -> tickets.add(ticket.id()));
     addNames(configuration);
+    configuration.nodes().stream()
+        .flatMap(node -> node.attributes().stream())
+        .forEach(set -> knownAttributes.addAll(set.values().keySet()));
     steps.forEach(step -> addNames(step.configuration()));
     addReported(scenario.cluster());
   }
@@ -70,7 +73,7 @@ final class EventNameWarnings {
   private void addNames(Configuration source) {
     source.tickets().forEach(constraint -> tickets.add(constraint.ticket()));
     ConfigurationSettings.listAttributeTests(source)
-        .forEach(test -> testedAttributes.add(test.attribute()));
+        .forEach(test -> knownAttributes.add(test.attribute()));
   }
 
   private void addReported(ClusterState state) {
@@ -117,14 +120,13 @@ final class EventNameWarnings {
 
   private void checkAttributes(
       Map<String, String> values, String node, Collection<String> present, int line) {
-    Set<String> known = new TreeSet<>(testedAttributes);
-    known.addAll(findNames(Section.NODE_ATTRIBUTES, node));
+
     values.forEach(
         (name, value) -> {
           if (value.isEmpty()) {
             checkRemoval(name, node, present, line);
           } else {
-            checkSpelling(name, known, line);
+            checkSpelling(name, knownAttributes, line);
           }
         });
   }

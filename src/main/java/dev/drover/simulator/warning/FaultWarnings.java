@@ -8,6 +8,7 @@ import dev.drover.simulator.cluster.FaultLog.LoggedFault;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.simulator.scenario.ScenarioWarning.Kind;
 import java.util.ArrayList;
@@ -63,6 +64,8 @@ final class FaultWarnings {
       return "let it die where it runs, and let time pass until its next monitor";
     } else if (event instanceof AgentEvent.ServiceStartedManually) {
       return "start it where it does not run, and let time pass until a monitor or probe finds it";
+    } else if (event instanceof NodeEvent) {
+      return "the node is off already, so let it come up first";
     } else if (FaultLog.breaksDevice(event)) {
       return "let a fencing with that device begin afterwards";
     }

@@ -4,6 +4,7 @@ import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.Role;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.FailCount;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.ServiceNames;
@@ -39,6 +40,8 @@ final class VacuityWarnings {
       return findUnknownAttribute(apart, passed)
           .or(() -> findNeverActive(apart.resource(), passed))
           .or(() -> findNeverActive(apart.other(), passed));
+    } else if (expectation instanceof Expectation.FailureCount count) {
+      return findUncountedFailures(count, passed);
     } else if (expectation instanceof Expectation.AtMostOnNode limit) {
       return findUnreachableLimit(limit, passed);
     } else if (expectation instanceof Expectation.ActionNotDone never) {
@@ -174,6 +177,33 @@ final class VacuityWarnings {
         .findFirst();
   }
 
+  /** A unique clone counts failures by instance, and an anonymous one by primitive. */
+  private static Optional<ScenarioWarning> findUncountedFailures(
+      Expectation.FailureCount expected, PassedExpectation passed) {
+    List<String> counted = services(expected.resource(), passed);
+    return passed.step().views().stream()
+        .flatMap(view -> view.state().status().findNode(expected.node()).stream())
+        .flatMap(node -> node.attributes().keySet().stream())
+        .filter(name -> name.startsWith(FailCount.PREFIX) && name.contains("#"))
+        .map(name -> name.substring(FailCount.PREFIX.length(), name.indexOf('#')))
+        .filter(failed -> !counted.contains(failed))
+        .filter(
+            failed ->
+                counted.stream()
+                    .anyMatch(
+                        name ->
+                            ServiceNames.isInstanceOf(failed, name)
+                                || ServiceNames.isInstanceOf(name, failed)))
+        .findFirst()
+        .map(
+            failed ->
+                passed.warn(
+                    Kind.CANNOT_FAIL,
+                    "the failures of %s are counted under the name %s"
+                        .formatted(expected.resource(), failed),
+                    "use that name"));
+  }
+
   private static Optional<ScenarioWarning> findUnknownAttribute(
       Expectation.NeverTogether apart, PassedExpectation passed) {
     String attribute = apart.attribute();
@@ -205,13 +235,17 @@ final class VacuityWarnings {
     String check = expected.check();
     ConfigurationChecks.Result result =
         passed.step().views().get(0).decision().checks().run(List.of());
-    if (result.checksOfReports().contains(check)) {
+    if (result.checksOfReports().contains(check) && !expected.isLimitedToConfiguration()) {
       return Optional.of(
-          passed.warn(
-              Kind.CANNOT_FAIL,
-              "the check `%s` needs what real agents, units or nodes report, which a scenario lacks"
-                  .formatted(check),
-              "run `drover cluster verify --strict` instead"));
+          passed
+              .warn(
+                  Kind.CANNOT_FAIL,
+                  "the check `%s` needs what real agents, units or nodes report, which a scenario lacks"
+                      .formatted(check),
+                  "run `drover cluster verify --strict`; if the check also has a part without them, test that with")
+              .withStep(
+                  "verify does not report %s from the configuration alone"
+                      .formatted(SuggestedSteps.quote(check))));
     }
     String subject = expected.subject();
     if (subject == null) {

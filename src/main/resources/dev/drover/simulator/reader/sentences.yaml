@@ -413,6 +413,9 @@
 - expectation: {because: $1, says: $2}
   sentence: the reason for {string} contains {string}
   example: the reason for "fence node1" contains "no longer part of the cluster"
+- expectation: {rules-about: $1, mention: $2}
+  sentence: the rules and facts about {string} mention {string}
+  example: the rules and facts about "node1" mention "never been seen"
 - expectation: {finding: $1}
   sentence: verify reports {names}
   example: verify reports "fencing-disabled"
@@ -425,6 +428,9 @@
 - expectation: {no-finding: $1, for: $2}
   sentence: verify does not report {names} for {string}
   example: verify does not report "no-monitor" for "web"
+- expectation: {no-finding: $1, from: configuration}
+  sentence: verify does not report {names} from the configuration alone
+  example: verify does not report "pair-never-fails-over" from the configuration alone
 
 - expectation: {safety: strict}
   sentence: the cluster did nothing unsafe

@@ -32,7 +32,9 @@ class RulesNewCommandTest {
     assertEquals(0, run("rules", "check", folder.toString()), err::toString);
     assertTrue(out.toString().endsWith(", no problems\n"), err + "" + out);
     assertEquals(
-        0, run("simulate", "--rules", folder.toString(), folder.toString()), out::toString);
+        0,
+        run("simulate", "--strict", "--rules", folder.toString(), folder.toString()),
+        out::toString);
     assertEquals(7, out.toString().split("expectations passed in in-", -1).length - 1);
   }
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -154,5 +155,15 @@ class FeatureSentencesTest {
     assertEquals(
         String.join("\n", expected),
         String.join("\n", page.stream().filter(line -> line.startsWith("| `")).toList()));
+  }
+
+  @Test
+  void checkThatIsSuggestedForAnEventIsAnExpectation() {
+    for (Sentence sentence : SENTENCES.all()) {
+      SENTENCES
+          .findCheckFor(sentence.example())
+          .ifPresent(
+              check -> assertEquals(Optional.of("Then " + check), SENTENCES.format(check, true)));
+    }
   }
 }

@@ -38,7 +38,7 @@ class RecentEventsTest {
   void scenariosOfThePolicyPass() {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
-    assertThat(Drover.run(out, out, "test", POLICY)).as("%s", text).isZero();
+    assertThat(Drover.run(out, out, "test", "--strict", POLICY)).as("%s", text).isZero();
   }
 
   @Test

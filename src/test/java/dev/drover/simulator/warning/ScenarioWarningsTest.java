@@ -1,0 +1,62 @@
+package dev.drover.simulator.warning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.format.InputException;
+import dev.drover.simulator.reader.AnnotatedFeature;
+import dev.drover.simulator.reader.FeatureSentences;
+import dev.drover.simulator.report.TestResult;
+import dev.drover.simulator.scenario.ScenarioWarning;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class ScenarioWarningsTest {
+  private static AnnotatedFeature feature;
+  private static List<ScenarioWarning> warnings;
+
+  @BeforeAll
+  static void simulate() throws IOException, InputException {
+    feature = AnnotatedFeature.run("warnings.feature");
+    warnings = feature.results().stream().flatMap(result -> result.warnings().stream()).toList();
+  }
+
+  @Test
+  void warningsChangeNoResult() {
+    assertThat(feature.results().stream().flatMap(result -> result.failures().stream())).isEmpty();
+  }
+
+  @Test
+  void onlyTheMarkedLinesHaveWarnings() {
+    Map<Integer, String> texts = new HashMap<>();
+    for (TestResult result : feature.results()) {
+      List<String> described = result.describeWarnings();
+      for (int i = 0; i < described.size(); i++) {
+        texts.merge(result.warnings().get(i).line(), described.get(i), String::concat);
+      }
+    }
+    assertThat(feature.compare("# warning: ", texts)).isEmpty();
+  }
+
+  @Test
+  void suggestedStepsExist() {
+    assertThat(warnings.stream().flatMap(warning -> Stream.ofNullable(warning.betterStep())))
+        .allMatch(step -> FeatureSentences.shipped().format(step, false).isPresent());
+  }
+
+  @Test
+  void everyKindHasACaseAndARowInTheManual() {
+    assertThat(warnings.stream().map(ScenarioWarning::kind))
+        .contains(ScenarioWarning.Kind.values());
+    for (ScenarioWarning.Kind kind : ScenarioWarning.Kind.values()) {
+      assertThat(Path.of("docs/reference/test-warnings.md"))
+          .content()
+          .contains("| `" + kind.label() + "` |");
+    }
+  }
+}
