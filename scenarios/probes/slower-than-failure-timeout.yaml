@@ -27,8 +27,5 @@ steps:
     then:
       - {happens: stop web on a, within: 2min}
       - {happens: stop app on a, within: 2min}
-  - step: the probes are repeated until they succeed
-    when:
-      - time-passes: 20min
-    then:
-      - {runs: site, on: b}
+      # Neither probe is repeated, so their further faults remain.
+      - unnoticed: [app, web]

@@ -67,7 +67,7 @@ Feature: The validator fails over by its block height
     Then nothing was done
 
   Scenario: A chain that halts while the backup is down leaves the peer alone
-    When check "height" returns "5000" on "pcmk1" and "pcmk2"
+    When check "height" returns "5000" on "pcmk1"
     And node "pcmk2" loses power
     And 30 minutes pass
     Then "Peer" was not stopped
@@ -159,7 +159,6 @@ Feature: The validator fails over by its block height
   Scenario: A chain that is reset while the backup is down leaves the peer alone
     When check "height" returns "5000" on "pcmk1" and "pcmk2" and rises by 30 per minute
     And 1 minute passes
-    And "ctzservice" dies on "pcmk2"
     And node "pcmk2" loses power
     And check "height" returns "0x0" on "pcmk1"
     And 10 minutes pass

@@ -55,6 +55,8 @@ Feature: The signer starts two minutes after fencing
     And node "ash" loses power
     And node "ash" comes up
     Then "signer" runs nowhere
+    And node "ash" was not fenced
+    And a fault of "pdu" went unnoticed
     When 2 minutes pass
     Then "signer" runs on "ash"
 

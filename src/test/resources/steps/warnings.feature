@@ -66,7 +66,7 @@ Feature: Steps that pass without checking what they say
     And the start of "mail" sets "load" to "1"
     # warning: let a fencing with that device begin
     And fencing device "pdu" fails
-    # warning: until its next run
+    # warning: for as many runs
     And check "up" fails on "ash"
     # warning: until its next monitor
     And "web" dies
@@ -88,6 +88,11 @@ Feature: Steps that pass without checking what they say
     And "shop" was stopped
     When check "up" fails on "ash"
     And 1 second passes
+    And check "up" passes on "ash"
+    And 1 minute passes
+    # warning: for as many runs
+    And check "up" fails everywhere
+    And 10 seconds pass
     # warning: never noticed
     And "web" dies
     # warning: is false for an earlier step

@@ -84,7 +84,10 @@ public final class DecisionReasons {
     String subject = action.resource() == null ? action.node() : action.resource();
     boolean named = subject != null && words.contains(subject);
     return named
-        && (words.size() == 1 || words.contains(action.task().text()) || words.contains("fence"));
+        && (words.size() == 1
+            || words.contains(action.task().text())
+            || words.contains("fence")
+            || words.get(0).equals("unfence"));
   }
 
   /**

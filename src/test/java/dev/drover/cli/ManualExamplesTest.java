@@ -66,7 +66,7 @@ class ManualExamplesTest {
         ManualPage.read(Path.of("docs/reference/scenario-file.md")).codeBlocks();
     String cluster = findBlock(tutorial, "nodes:");
     Files.writeString(directory.resolve("banned.yaml"), cluster);
-    Files.writeString(directory.resolve("cluster.yaml"), cluster.replace("-INFINITY", "-1"));
+    Files.writeString(directory.resolve("cluster.yaml"), cluster.replace("-INFINITY", "0"));
     Files.writeString(directory.resolve("web.feature"), findBlock(tutorial, "Feature:"));
     Files.writeString(
         directory.resolve("timing.feature"),

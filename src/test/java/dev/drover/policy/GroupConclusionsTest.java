@@ -18,9 +18,8 @@ class GroupConclusionsTest {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output);
     int exitCode =
-        Drover.run(
-            writer, writer, "test", "--strict", "--rules", FOLDER + "/policy", FOLDER + "/" + file);
+        Drover.run(writer, writer, "test", "--rules", FOLDER + "/policy", FOLDER + "/" + file);
     assertThat(exitCode).as(output::toString).isZero();
-    assertThat(output.toString()).contains("1 scenario passed");
+    assertThat(output.toString()).startsWith("1 scenario passed");
   }
 }

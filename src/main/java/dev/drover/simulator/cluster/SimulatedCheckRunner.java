@@ -76,6 +76,9 @@ public final class SimulatedCheckRunner {
   /** The last one that applies to a check counts. */
   private final List<Answer> answers = new ArrayList<>();
 
+  /** How many runs have had each result, by service and node. */
+  private final Map<Answer, Map<List<String>, Integer>> runCounts = new HashMap<>();
+
   private Configuration indexedConfiguration = Configuration.EMPTY;
   private Map<String, Map<String, String>> optionsByPrimitive = Map.of();
 
@@ -86,6 +89,12 @@ public final class SimulatedCheckRunner {
   /** Sets a result from now on. The checks that run have had the former one until now. */
   public void setResult(CheckReturns event) {
     update();
+    // A failure that ends after a run has tested the tolerance of its check.
+    runCounts.keySet().stream()
+        .map(Answer::event)
+        .filter(earlier -> earlier.check().equals(event.check()))
+        .filter(earlier -> event.node() == null || event.node().equals(earlier.node()))
+        .forEach(world.faults().log()::occurred);
     answers.add(new Answer(event, world.machines().clock()));
     // The first result of a scenario sets the times of all runs, however long the start has taken.
     running.values().forEach(checks -> checks.wake(answers.size() == 1));
@@ -171,10 +180,23 @@ public final class SimulatedCheckRunner {
     return optionsByPrimitive;
   }
 
-  /** Runs a check for the cluster. */
-  CheckReading run(CheckConfig check, String service, String node) {
-    findAnswer(check, service, node).map(Answer::event).ifPresent(world.faults().log()::occurred);
-    return read(check, service, node);
+  /**
+   * Runs a check for the cluster. A failure counts as noticed when the check stops tolerating it,
+   * or when it withholds the first pass.
+   */
+  CheckReading run(CheckConfig check, String service, String node, boolean isFirstRun) {
+    CheckReading reading = read(check, service, node);
+    Answer answer = findAnswer(check, service, node).orElse(null);
+    if (answer != null) {
+      int runs =
+          runCounts
+              .computeIfAbsent(answer, first -> new HashMap<>())
+              .merge(List.of(service, node), 1, Integer::sum);
+      if (reading.problem() == null || isFirstRun || runs >= check.failures()) {
+        world.faults().log().occurred(answer.event);
+      }
+    }
+    return reading;
   }
 
   /** Returns what a run of a check finds now. */

@@ -40,6 +40,7 @@ final class SimulatedChecks implements CheckHost, TaskTimer {
   private final Map<Runnable, SimulatedTimer.Task> nextRuns = new LinkedHashMap<>();
   private final List<SleepingRun> sleeping = new ArrayList<>();
   private final Set<String> published = new HashSet<>();
+  private final Set<String> checksWithRun = new HashSet<>();
 
   /** The last value of each attribute that was published since a result last changed. */
   private final Map<String, String> confirmed = new HashMap<>();
@@ -105,7 +106,8 @@ final class SimulatedChecks implements CheckHost, TaskTimer {
   public ResourceAgent.RunningCall read(
       String resource, CheckConfig check, Consumer<CheckReading> then) {
     world.checks().endObsolete();
-    CheckReading reading = world.checks().run(check, resource, monitor.node());
+    CheckReading reading =
+        world.checks().run(check, resource, monitor.node(), checksWithRun.add(check.name()));
     if (reading.equals(CheckReading.PASSED) && isKnownToPass(check)) {
       // So a simulated month costs no more than a minute.
       sleeping.add(new SleepingRun(check, world.machines().clock(), then));

@@ -1,6 +1,7 @@
 package dev.drover.simulator.warning;
 
 import dev.drover.format.OptionCatalogue;
+import dev.drover.format.OptionDefinition;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Finds events that name a ticket, an option or an attribute which the cluster does not have. */
 final class EventNameWarnings {
@@ -139,9 +141,18 @@ final class EventNameWarnings {
           if (value.isEmpty()) {
             checkRemoval(name, owner, present, line);
           } else if (OptionCatalogue.isCustom(name)) {
-            checkSpelling(name, present, line);
+            checkSpelling(name, findCustomOptions(), line);
           }
         });
+  }
+
+  private List<String> findCustomOptions() {
+    return Stream.concat(
+            OptionCatalogue.load().all().stream().map(OptionDefinition::name),
+            ConfigurationSettings.list(configuration).stream()
+                .map(ConfigurationSettings.Setting::name))
+        .filter(OptionCatalogue::isCustom)
+        .toList();
   }
 
   private void checkRemoval(String name, String owner, Collection<String> present, int line) {

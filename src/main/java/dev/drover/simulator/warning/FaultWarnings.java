@@ -59,7 +59,7 @@ final class FaultWarnings {
 
   private static String adviceFor(ScenarioEvent event) {
     if (event instanceof ScenarioEvent.CheckReturns) {
-      return "name a node on which the check runs, and let time pass until its next run";
+      return "name a node on which the check runs, and let time pass for as many runs as its `failures` tolerates";
     } else if (event instanceof AgentEvent.ServiceDies) {
       return "let it die where it runs, and let time pass until its next monitor";
     } else if (event instanceof AgentEvent.ServiceStartedManually) {
