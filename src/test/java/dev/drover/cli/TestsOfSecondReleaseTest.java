@@ -18,6 +18,6 @@ class TestsOfSecondReleaseTest {
     PrintWriter writer = new PrintWriter(output);
     int exitCode = Drover.run(writer, writer, "test", "src/test/resources/formats/tests-2");
     assertEquals(0, exitCode, output::toString);
-    assertTrue(output.toString().startsWith("27 scenarios passed"), output::toString);
+    assertTrue(output.toString().contains("\n27 scenarios passed"), output::toString);
   }
 }
