@@ -13,7 +13,7 @@ import java.util.Optional;
 /** Records the faults that a scenario causes, and how often the cluster has met each of them. */
 public final class FaultLog {
   /**
-   * An event that is meant to disturb the cluster.
+   * An event that should disturb the cluster.
    *
    * @param subject the node, resource, fencing device or health check that the event names
    * @param occurrences how often it has affected what the cluster does or sees
