@@ -45,8 +45,9 @@ record SettingPlace(
     RESOURCE_OPTIONS("the options of a resource", SubjectKind.RESOURCE, Finding.Part.OPTION),
     PARAMETERS("the parameters of a resource", SubjectKind.RESOURCE, Finding.Part.PARAMETER),
     RESOURCE_UTILIZATION("the utilization of a resource", SubjectKind.RESOURCE, Finding.Part.KEY),
-    OPERATION_OPTIONS("the options of an operation", SubjectKind.RESOURCE, Finding.Part.KEY),
-    OPERATION_PARAMETERS("the parameters of an operation", SubjectKind.RESOURCE, Finding.Part.KEY),
+    OPERATION_OPTIONS("the options of an operation", SubjectKind.RESOURCE, Finding.Part.OPERATION),
+    OPERATION_PARAMETERS(
+        "the parameters of an operation", SubjectKind.RESOURCE, Finding.Part.OPERATION),
     ALERT_OPTIONS("the options of an alert", SubjectKind.CLUSTER, Finding.Part.ALERT),
     ALERT_PARAMETERS("the parameters of an alert", SubjectKind.CLUSTER, Finding.Part.ALERT);
 
@@ -190,6 +191,11 @@ record SettingPlace(
     if (kind.part == Finding.Part.ALERT) {
       return Finding.ofCluster(check, "in the alert " + owner + ", " + problem, consequence)
           .at(kind.part, owner);
+    }
+    if (operation != null) {
+      return Finding.ofResource(
+              check, owner, "in its " + operation.name() + ", " + problem, consequence)
+          .at(kind.part, operation.name());
     }
     return Finding.of(check, kind.subjectKind, owner, problem, consequence).at(kind.part, key);
   }
