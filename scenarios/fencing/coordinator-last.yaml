@@ -7,7 +7,7 @@ cluster:
   options: {no-quorum-policy: ignore}
   nodes: [a, b, c, d, e]
   resources:
-    - {primitive: device, agent: "stonith:fence_ipmilan"}
+    - {primitive: device, agent: "stonith:fence_dummy"}
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
   constraints:
     - {locate: device, on: c, score: 10}

@@ -9,8 +9,8 @@ cluster:
   nodes: [a, b]
   resources:
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
-    - {primitive: of-a, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: a, pcmk_delay_base: 30s}}
-    - {primitive: of-b, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: b}}
+    - {primitive: of-a, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: a, pcmk_delay_base: 30s}}
+    - {primitive: of-b, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: b}}
     - {primitive: of-b-too, agent: "stonith:fence_apc", parameters: {pcmk_host_list: b}}
   constraints:
     - {locate: of-a, on: a, score: -INFINITY}

@@ -4,13 +4,14 @@ about: >
   Two fencing levels match a node: one by a pattern for its name, and one by its rack. Only the device of the pattern
   fences it.
 cluster:
+  options: {x-suppress-fencing-device-omitted: the scenario shows that such a device is not used}
   nodes:
     db1: {attributes: {rack: 7}}
     db2: {attributes: {rack: 7}}
     db3: {}
   resources:
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
-    - {primitive: of-databases, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: "db1,db2,db3"}}
+    - {primitive: of-databases, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: "db1,db2,db3"}}
     - {primitive: of-rack-7, agent: "stonith:fence_apc", parameters: {pcmk_host_list: "db1,db2"}}
   constraints:
     - {locate: web, on: db1, score: 10}

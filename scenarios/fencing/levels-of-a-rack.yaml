@@ -4,13 +4,14 @@ about: >
   A fencing level assigns the nodes of a rack to the rack's own power switch. If the switch fails, no other device
   fences these nodes, and their resources do not start elsewhere until the switch works again.
 cluster:
+  options: {x-suppress-fencing-device-omitted: the scenario shows that such a device is not used}
   nodes:
     a: {attributes: {rack: 7}}
     b: {attributes: {rack: 8}}
     c: {}
   resources:
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
-    - {primitive: of-all, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: "a,b,c"}}
+    - {primitive: of-all, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: "a,b,c"}}
     - {primitive: of-rack-7, agent: "stonith:fence_apc", parameters: {pcmk_host_list: a}}
   constraints:
     - {locate: web, on: a, score: 10}

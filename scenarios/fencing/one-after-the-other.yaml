@@ -6,7 +6,7 @@ cluster:
   options: {concurrent-fencing: false}
   nodes: [a, b, c, d, e]
   resources:
-    - {primitive: device, agent: "stonith:fence_ipmilan"}
+    - {primitive: device, agent: "stonith:fence_dummy"}
   constraints:
     - {locate: device, on: a, score: 10}
 steps:

@@ -7,8 +7,8 @@ cluster:
   options: {priority-fencing-delay: 15s}
   nodes: [a, b]
   resources:
-    - {primitive: fence-a, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: a}}
-    - {primitive: fence-b, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: b}}
+    - {primitive: fence-a, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: a}}
+    - {primitive: fence-b, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: b}}
     - clone: db
       options: {promotable: true, priority: 5}
       of: {primitive: db-one, agent: "ocf:pacemaker:Stateful", operations: {monitor: 10s}}

@@ -7,8 +7,8 @@ cluster:
   options: {priority-fencing-delay: 15s}
   nodes: [a, b]
   resources:
-    - {primitive: fence-a, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: a}}
-    - {primitive: fence-b, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: b}}
+    - {primitive: fence-a, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: a}}
+    - {primitive: fence-b, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: b}}
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {priority: 10}}
     - clone: db
       options: {promotable: true, priority: 5}

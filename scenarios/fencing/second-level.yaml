@@ -6,7 +6,7 @@ cluster:
   nodes: [a, b, c]
   resources:
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
-    - {primitive: first, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: a}}
+    - {primitive: first, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: a}}
     - {primitive: second, agent: "stonith:fence_apc", parameters: {pcmk_host_list: a}}
   constraints:
     - {locate: web, on: a, score: 10}

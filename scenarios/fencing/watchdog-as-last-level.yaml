@@ -7,7 +7,7 @@ cluster:
   options: {fencing-watchdog-timeout: -1}
   nodes: {a: {watchdog: 25s}, b: {watchdog: 25s}, c: {watchdog: 25s}}
   resources:
-    - {primitive: ipmi, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: a b c}}
+    - {primitive: ipmi, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: a b c}}
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
   constraints:
     - {locate: web, on: c, score: 200}

@@ -8,6 +8,7 @@ cluster:
     fencing-enabled: false
     node-health-strategy: custom
     node-health-red: -200
+    x-suppress-health-below-stickiness: the scenario weighs health against a preference
     node-health-yellow: -20
   nodes: [a, b]
   resources:

@@ -12,7 +12,7 @@ cluster:
     n3: {utilization: {cpu: 6}}
     n4: {attributes: {master-c-db: 1001}, utilization: {cpu: 6}}
   resources:
-    - {primitive: fence, agent: "stonith:fence_ipmilan"}
+    - {primitive: fence, agent: "stonith:fence_dummy"}
     - {primitive: a-vm1, options: {resource-stickiness: 0, critical: false, allow-migrate: true}, utilization: {cpu: 3}, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
     - {primitive: a-vm2, options: {resource-stickiness: 0, priority: 5, critical: false, allow-migrate: true}, utilization: {cpu: 4}, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
     - {primitive: a-vm3, options: {resource-stickiness: 0, priority: 10, allow-migrate: true}, utilization: {cpu: 2}, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}

@@ -9,7 +9,7 @@ cluster:
     n2: {attributes: {master-data: 10000, master-logs: 10000}}
     n3: {attributes: {master-data: 10000, master-logs: 10000}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - {primitive: fs, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {resource-stickiness: INFINITY}}
     - clone: data-clone
       options: {promotable: true, resource-stickiness: 0}

@@ -11,7 +11,7 @@ cluster:
       container: {engine: podman, image: "shop:1", replicas: 1}
       network: {ip-range-start: 192.0.2.10, control-port: 9999}
       of: {primitive: till, agent: "ocf:heartbeat:Dummy"}
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
   constraints:
     - {locate: shop, on: a, score: 50}
 always:

@@ -8,7 +8,7 @@ cluster:
   nodes: [a, b]
   resources:
     - {primitive: till, agent: "ocf:heartbeat:Dummy", options: {requires: quorum}}
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
   constraints:
     - {locate: till, on: a, score: 50}
 always:

@@ -15,7 +15,7 @@ cluster:
         - {primitive: door, agent: "ocf:heartbeat:Dummy"}
     - clone: lamps
       of: {primitive: lamp, agent: "ocf:heartbeat:Dummy"}
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
   constraints:
     - {locate: till, on: a, score: 50}
     - {locate: scale, on: a, score: 50}

@@ -10,7 +10,7 @@ cluster:
     - clone: ledger
       options: {promotable: true}
       of: {primitive: book, agent: "ocf:pacemaker:Stateful"}
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
   constraints:
     - {locate: ledger, on: a, score: 50, role: Promoted}
     - {locate: ledger, on: b, score: 10, role: Promoted}

@@ -9,7 +9,7 @@ cluster:
     c: {attributes: {master-db: 900}}
     d: {attributes: {master-db: 1}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - clone: db-clone
       options: {promotable: true}
       of: {primitive: db, agent: "ocf:pacemaker:Stateful", operations: {monitor: 10s}}

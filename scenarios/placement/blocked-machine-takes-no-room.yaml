@@ -7,7 +7,7 @@ cluster:
   defaults: {resource: {resource-stickiness: 100}}
   nodes: {a: {utilization: {cpu: 4}}, b: {utilization: {cpu: 0}}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - {primitive: storage, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {target-role: Stopped}}
     - {primitive: billing, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 4}, options: {priority: 10}}
     - {primitive: wiki, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 4}}

@@ -6,7 +6,7 @@ cluster:
   defaults: {resource: {resource-stickiness: 100}}
   nodes: [a, b]
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - {primitive: licence, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
     - {primitive: solver, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
     - {primitive: portal, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}

@@ -9,7 +9,7 @@ cluster:
     b: {attributes: {master-db: 1000}}
     c: {attributes: {master-db: 1001}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - clone: db-clone
       options: {promotable: true}
       of: {primitive: db, agent: "ocf:pacemaker:Stateful", operations: {monitor: 10s}}

@@ -8,7 +8,7 @@ cluster:
     a: {attributes: {master-db: 1001}}
     b: {attributes: {master-db: 1000}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - clone: db-clone
       options: {promotable: true}
       of: {primitive: db, agent: "ocf:pacemaker:Stateful", operations: {monitor: 10s}}

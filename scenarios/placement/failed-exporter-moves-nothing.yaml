@@ -8,7 +8,7 @@ cluster:
     b: {attributes: {master-store: 100}}
   defaults: {resource: {resource-stickiness: 100}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - clone: store-clone
       options: {promotable: true}
       of: {primitive: store, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 10s, role: Unpromoted}, {operation: monitor, interval: 9s, role: Promoted}]}

@@ -7,7 +7,7 @@ cluster:
   defaults: {resource: {resource-stickiness: 100}}
   nodes: {a: {utilization: {cpu: 2}}, b: {utilization: {cpu: 2}}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - group: reports
       members:
         - {primitive: address, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}

@@ -6,7 +6,7 @@ cluster:
   options: {placement-strategy: utilization}
   nodes: {a: {utilization: {cpu: 2}}, b: {utilization: {cpu: 0}}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - {primitive: minor, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 2}, options: {priority: 1}}
     - {primitive: major, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 2}, options: {priority: 2}}
     - {primitive: probe, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {priority: 3}}

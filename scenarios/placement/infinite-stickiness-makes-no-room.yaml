@@ -7,7 +7,7 @@ cluster:
   defaults: {resource: {resource-stickiness: 100}}
   nodes: {a: {utilization: {cpu: 4}}, b: {utilization: {cpu: 5}}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - {primitive: wiki, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 2}, options: {resource-stickiness: INFINITY}}
     - {primitive: build, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 5}, options: {target-role: Stopped}}
   constraints:

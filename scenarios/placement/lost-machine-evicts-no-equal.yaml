@@ -7,7 +7,7 @@ cluster:
   defaults: {resource: {resource-stickiness: 100}}
   nodes: {a: {utilization: {cpu: 8}}, b: {utilization: {cpu: 8}}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - {primitive: mail, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 8}}
     - {primitive: wiki, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 8}}
   constraints:

@@ -7,7 +7,7 @@ cluster:
   defaults: {resource: {resource-stickiness: 100}}
   nodes: {a: {utilization: {memory: 16}}, b: {utilization: {memory: 16}}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - clone: storage
       options: {interleave: true}
       of: {primitive: volume, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}

@@ -5,7 +5,7 @@ about: >
 cluster:
   nodes: [a, b]
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - {primitive: store, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
     - {primitive: viewer, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {critical: false}}
   constraints:

@@ -8,7 +8,7 @@ cluster:
     a: {attributes: {master-tables: 20, master-journal: 20}}
     b: {attributes: {master-tables: 10, master-journal: 10}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - clone: tables-clone
       options: {promotable: true}
       of: {primitive: tables, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 10s, role: Unpromoted}, {operation: monitor, interval: 9s, role: Promoted}]}

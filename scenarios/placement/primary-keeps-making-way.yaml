@@ -5,7 +5,7 @@ about: >
 cluster:
   nodes: [a, b]
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - {primitive: ledger, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
     - {primitive: server, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
     - {primitive: job, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}

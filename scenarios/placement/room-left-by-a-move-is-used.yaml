@@ -8,7 +8,7 @@ cluster:
   defaults: {resource: {resource-stickiness: 1, migration-threshold: 1}}
   nodes: {n1: {utilization: {cpu: 5}}, n2: {utilization: {cpu: 5}}, n3: {utilization: {cpu: 7}}}
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - {primitive: dns, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 2}, options: {priority: 5}}
     - {primitive: mail, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 2}, options: {priority: 5}}
     - {primitive: wiki, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, utilization: {cpu: 3}}

@@ -5,7 +5,7 @@ about: >
 cluster:
   nodes: [a, b]
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - group: site
       members:
         - {primitive: files, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}

@@ -5,7 +5,7 @@ about: >
 cluster:
   nodes: [a, b]
   resources:
-    - {primitive: power, agent: "stonith:fence_ipmilan"}
+    - {primitive: power, agent: "stonith:fence_dummy"}
     - {primitive: one, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
     - {primitive: two, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
     - {primitive: three, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}

@@ -11,7 +11,7 @@ cluster:
       members:
         - {primitive: db, agent: "systemd:db", operations: {monitor: 10s}}
         - {primitive: web, agent: "systemd:web", operations: {monitor: 10s}}
-    - {primitive: power, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: "a b c"}}
+    - {primitive: power, agent: "stonith:fence_dummy", parameters: {pcmk_host_list: "a b c"}}
   constraints:
     - {locate: site, on: b, score: 50}
 steps:

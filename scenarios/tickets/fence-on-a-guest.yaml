@@ -5,7 +5,7 @@ about: >
 cluster:
   nodes: [a, b]
   resources:
-    - {primitive: device, agent: "stonith:fence_ipmilan"}
+    - {primitive: device, agent: "stonith:fence_dummy"}
     - {primitive: vm, agent: "ocf:pacemaker:Dummy", options: {remote-node: guest}}
     - {primitive: web, agent: "ocf:pacemaker:Dummy"}
   constraints:

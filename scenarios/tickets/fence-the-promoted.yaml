@@ -5,7 +5,7 @@ about: >
 cluster:
   nodes: [a, b, c]
   resources:
-    - {primitive: device, agent: "stonith:fence_ipmilan"}
+    - {primitive: device, agent: "stonith:fence_dummy"}
     - clone: db
       options: {promotable: true, clone-max: 2}
       of: {primitive: db-one, agent: "ocf:pacemaker:Stateful", operations: {monitor: 10s}}

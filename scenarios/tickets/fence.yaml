@@ -6,7 +6,7 @@ about: >
 cluster:
   nodes: [a, b, c]
   resources:
-    - {primitive: device, agent: "stonith:fence_ipmilan"}
+    - {primitive: device, agent: "stonith:fence_dummy"}
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
   constraints:
     - {ticket: site-1, resource: web, loss-policy: fence}

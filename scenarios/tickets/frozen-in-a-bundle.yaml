@@ -5,7 +5,7 @@ about: >
 cluster:
   nodes: [a, b]
   resources:
-    - {primitive: device, agent: "stonith:fence_ipmilan"}
+    - {primitive: device, agent: "stonith:fence_dummy"}
     - bundle: box
       container: {engine: podman, image: "db:1", replicas: 1, promoted-max: 1}
       network: {ip-range-start: 192.0.2.10}

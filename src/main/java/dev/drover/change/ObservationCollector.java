@@ -109,7 +109,9 @@ public final class ObservationCollector {
    */
   public void addMissing(String agent, String node, String similar) {
     missingAgents.add(agent);
-    resourcesOf(agent).forEach(resource -> facts.add(new MissingAgent(resource, node, similar)));
+    // A masked unit is missing, but still listed.
+    String other = similar.equals(agent) ? "" : similar;
+    resourcesOf(agent).forEach(resource -> facts.add(new MissingAgent(resource, node, other)));
   }
 
   /** Adds which machines vote. */
@@ -162,6 +164,7 @@ public final class ObservationCollector {
       ResourceConfig resource, Set<String> inherited, List<Object> all) {
     Set<AgentMetadata> versions = metadata.getOrDefault(String.valueOf(resource.agent()), Set.of());
     all.addAll(ParameterProblemFinder.find(resource, inherited, versions));
+    all.addAll(ParameterProblemFinder.findInvalidValues(resource, versions));
     advisedTimeouts(versions)
         .forEach((task, millis) -> all.add(new AdvisedTimeout(resource.id(), task, millis)));
     Set<String> parameters = new HashSet<>(inherited);

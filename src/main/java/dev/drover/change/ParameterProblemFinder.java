@@ -7,7 +7,10 @@ import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Parameter;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.Secrets;
+import dev.drover.model.fact.InvalidParameter;
 import dev.drover.model.fact.ParameterMistake;
+import dev.drover.model.fact.ValueParser;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -79,6 +82,52 @@ final class ParameterProblemFinder {
       }
     }
     return problems;
+  }
+
+  /** Returns the parameters whose values no version of the agent allows. */
+  static List<InvalidParameter> findInvalidValues(
+      ResourceConfig resource, Collection<AgentMetadata> metadata) {
+    return metadata.stream()
+        .map(each -> findInvalidValues(resource, each))
+        .reduce((one, other) -> one.stream().filter(other::contains).toList())
+        .orElse(List.of());
+  }
+
+  private static List<InvalidParameter> findInvalidValues(
+      ResourceConfig resource, AgentMetadata metadata) {
+    boolean isFenceAgent = Objects.requireNonNull(resource.agent()).isFenceDevice();
+    List<InvalidParameter> invalid = new ArrayList<>();
+    for (Parameter parameter : metadata.parameters()) {
+      if (isFenceAgent && FenceAgentMetadata.CLUSTER_PARAMETERS.contains(parameter.name())) {
+        continue;
+      }
+      resource.parameters().stream()
+          .map(set -> set.values().getOrDefault(parameter.name(), "").strip())
+          .filter(value -> !value.isEmpty() && !Secrets.isSecretName(parameter.name()))
+          .flatMap(value -> findUnmetExpectation(parameter, value, isFenceAgent).stream())
+          .forEach(
+              expected ->
+                  invalid.add(new InvalidParameter(resource.id(), parameter.name(), expected)));
+    }
+    return invalid;
+  }
+
+  /** Only fence agents enforce their types. Many OCF agents accept `5s` for an integer. */
+  private static Optional<String> findUnmetExpectation(
+      Parameter parameter, String value, boolean isFenceAgent) {
+    if (!parameter.values().isEmpty()
+        && parameter.values().stream().noneMatch(value::equalsIgnoreCase)) {
+      return Optional.of("one of " + String.join(", ", parameter.values()));
+    }
+    if (isFenceAgent && parameter.type().matches("integer|second") && !value.matches("[-+]?\\d+")) {
+      return Optional.of("a whole number without a unit");
+    }
+    if (isFenceAgent
+        && parameter.type().equals("boolean")
+        && ValueParser.parseBoolean(value).isEmpty()) {
+      return Optional.of("true or false");
+    }
+    return Optional.empty();
   }
 
   /** Returns the names of all parameters that the agent gets. */

@@ -1,15 +1,10 @@
 package dev.drover.scheduler;
 
-import dev.drover.devices.FencingDevice.DeviceDelay;
-import dev.drover.devices.FencingDeviceReader;
-import dev.drover.devices.FencingTopology;
 import dev.drover.model.AgentId;
-import dev.drover.model.DurationParser;
 import dev.drover.model.Score;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.config.NodeConfig;
@@ -17,21 +12,21 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ConfiguredCheck;
-import dev.drover.model.fact.DeviceForNode;
 import dev.drover.model.fact.LocationCondition;
 import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.fact.OrderWithoutNextAction;
 import dev.drover.model.fact.OverriddenAttribute;
+import dev.drover.model.fact.PingBan;
 import dev.drover.model.fact.Voters;
-import dev.drover.model.fact.WatchdogLevel;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
+import dev.drover.scheduler.conditions.ConditionContext;
+import dev.drover.scheduler.conditions.ConditionEvaluator;
 import dev.drover.scheduler.constraints.ConstraintNameResolver;
 import dev.drover.scheduler.constraints.IgnoredLocationOptionFinder;
 import dev.drover.scheduler.constraints.LocationFacts;
 import dev.drover.scheduler.constraints.LocationFacts.LocationRuleContext;
 import dev.drover.scheduler.facts.DecisionInput;
-import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
 import dev.drover.scheduler.facts.PrimitiveDefinition;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -41,7 +36,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +51,6 @@ final class CheckFacts {
       List.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE);
   private static final long MAX_CHECK_HOURS = 1_000_000;
 
-  private final ClusterState state;
   private final Configuration configuration;
   private final DecisionInput input;
   private final Instant now;
@@ -66,7 +59,6 @@ final class CheckFacts {
   private final Map<String, Boolean> sharedAttributes = new HashMap<>();
 
   private CheckFacts(ClusterState state, DecisionInput input, Instant now) {
-    this.state = state;
     this.configuration = state.configuration();
     this.input = input;
     this.now = now;
@@ -87,7 +79,8 @@ final class CheckFacts {
       all.facts.add(StatedWitnesses.votersOf(state.configuration()));
     }
     all.addAgentsAndOperations();
-    all.addDevices();
+    all.facts.addAll(FencingCheckFacts.of(state, input, now));
+    all.facts.addAll(DiskCheckFacts.of(all.facts));
     state.configuration().nodes().forEach(all::addOverrides);
     all.addLocationConditions();
     all.addMisleadingConstraints();
@@ -163,44 +156,6 @@ final class CheckFacts {
             attribute, name -> CheckConfig.isShared(name, configuration));
   }
 
-  private void addDevices() {
-    Map<String, FencingTargetOptions> devices = new LinkedHashMap<>();
-    FencingTargetOptions.allOf(configuration).forEach(device -> devices.put(device.id(), device));
-    FencingTopology topology = FencingTopologyBuilder.build(state, now);
-    for (NodeEntry node : input.nodes().entries()) {
-      List<List<String>> levels = topology.levelsFor(node.name());
-      if (levels.isEmpty()) {
-        levels =
-            devices.values().stream()
-                .filter(device -> device.mayFence(node.name()))
-                .map(device -> List.of(device.id()))
-                .toList();
-      }
-      for (int i = 0; i < levels.size(); i++) {
-        for (String name : levels.get(i)) {
-          FencingTargetOptions device = devices.get(name);
-          if (configuration.isWatchdog(name)) {
-            facts.add(new WatchdogLevel(node.id(), configuration.endsWithWatchdog(levels)));
-          } else {
-            addDevice(node, name, i + 1, device != null && device.mayFence(node.name()));
-          }
-        }
-      }
-    }
-  }
-
-  private void addDevice(NodeEntry node, String device, int level, boolean knowsNode) {
-    Map<String, String> parameters = context.resourceValues().parameters(device, node.id());
-    DeviceDelay delay = FencingDeviceReader.read(device, "", parameters).device().options().delay();
-    // Most fence agents have a delay of their own.
-    long ofAgent = DurationParser.parseMillisOrZero(parameters.getOrDefault("delay", "0"));
-    long shortest = delay.shortestFor(node.name()).toMillis();
-    long longest = Math.max(shortest, delay.maximum().toMillis());
-    facts.add(
-        new DeviceForNode(
-            node.id(), device, level, knowsNode, ofAgent + shortest, ofAgent + longest));
-  }
-
   /** Finds the resources of each rule by evaluating it with a condition that always holds. */
   private void addLocationConditions() {
     Map<String, LocationRule> rules = new HashMap<>();
@@ -210,6 +165,12 @@ final class CheckFacts {
       unconditional.add(withoutConditions(constraint));
     }
     Set<String> fixed = fixedAttributes();
+    List<ConfiguredAgent> pings =
+        facts.stream()
+            .filter(ConfiguredAgent.class::isInstance)
+            .map(ConfiguredAgent.class::cast)
+            .filter(agent -> agent.type().matches("pingd?"))
+            .toList();
     for (LocationPreference preference :
         LocationFacts.of(
                 configuration.withLocations(unconditional),
@@ -219,6 +180,10 @@ final class CheckFacts {
             .preferences()) {
       LocationRule rule = rules.get(preference.id());
       if (rule != null) {
+        pings.stream()
+            .filter(ping -> bansAfterOneLoss(rule, ping))
+            .forEach(
+                ping -> facts.add(new PingBan(rule.id(), preference.resource(), ping.resource())));
         String scoreAttribute = rule.scoreAttribute();
         (scoreAttribute == null ? attributesOf(rule.condition()) : Stream.of(scoreAttribute))
             .forEach(
@@ -232,6 +197,26 @@ final class CheckFacts {
                             scoreAttribute == null ? rule.score() : null)));
       }
     }
+  }
+
+  private boolean bansAfterOneLoss(LocationRule rule, ConfiguredAgent ping) {
+    int targets = ping.countWords("host_list");
+    return Score.MINUS_INFINITY.equals(rule.score())
+        && holdsEverywhere(rule, ping, targets - 1)
+        && !holdsEverywhere(rule, ping, targets);
+  }
+
+  private boolean holdsEverywhere(LocationRule rule, ConfiguredAgent ping, int answers) {
+    for (NodeEntry node : input.nodes().entries()) {
+      Map<String, String> attributes = new HashMap<>(node.attributes());
+      attributes.put(
+          ping.parameter("name", "pingd"), Long.toString(answers * ping.number("multiplier", 1)));
+      if (!ConditionEvaluator.holds(
+          rule.condition(), ConditionContext.atTime(now).onNode(attributes))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static LocationConstraint withoutConditions(LocationConstraint constraint) {

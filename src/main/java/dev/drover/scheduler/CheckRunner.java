@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class CheckRunner implements ConfigurationChecks {
   private static final Pattern REPORTED_FACT =
       Pattern.compile(
-          "\\b(?:AdvisedTimeout|MigratedAgent|MissingAgent|MissingSecretFile|ParameterMistake|ReportedUnit|StartedByOtherUnit|StartsAtBoot|WithoutReach)\\s*\\(");
+          "\\b(?:AdvisedTimeout|InvalidParameter|MigratedAgent|MissingAgent|MissingSecretFile|ParameterMistake|ReportedUnit|StartedByOtherUnit|StartsAtBoot|WithoutReach)\\s*\\(");
 
   /** Kept for each engine, because the search takes as long as the checks of a small cluster. */
   private static final Map<RuleEngine, Set<String>> CHECKS_OF_REPORTS =

@@ -261,6 +261,7 @@ final class DecisionStages {
     NodeTable nodes = decisionInput.nodes();
     FencingDeviceAccess access = FencingDeviceFacts.readAccess(session, state, nodes);
     session.insertAll(FencingDeviceFacts.nodesWithoutUsableDevice(access, state, nodes, now));
+    session.insertAll(FencingDeviceFacts.nodesWithoutWatchdogLevel(state, nodes, now));
     session.fireStage(FENCE);
     return access;
   }

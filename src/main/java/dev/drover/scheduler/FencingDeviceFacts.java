@@ -5,6 +5,7 @@ import dev.drover.model.NodeKind;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
 import dev.drover.model.fact.BannedFencingDevice;
 import dev.drover.model.fact.DisabledFencingDevice;
+import dev.drover.model.fact.LevelsWithoutWatchdog;
 import dev.drover.model.fact.NoUsableFencingDevice;
 import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
@@ -33,6 +34,22 @@ final class FencingDeviceFacts {
     return disabled.isEmpty() && banned.isEmpty()
         ? FencingDeviceAccess.UNRESTRICTED
         : new FencingDeviceAccess(FencingCoverage.of(state.configuration()), disabled, banned);
+  }
+
+  static List<LevelsWithoutWatchdog> nodesWithoutWatchdogLevel(
+      ClusterState state, NodeTable nodes, Instant now) {
+    if (state.configuration().fencingLevels().isEmpty()) {
+      return List.of();
+    }
+    FencingTopology topology = FencingTopologyBuilder.build(state, now);
+    List<LevelsWithoutWatchdog> facts = new ArrayList<>();
+    for (NodeTable.NodeEntry node : nodes.entries()) {
+      List<List<String>> levels = topology.levelsFor(node.name());
+      if (!levels.isEmpty() && !state.configuration().endsWithWatchdog(levels)) {
+        facts.add(new LevelsWithoutWatchdog(node.id()));
+      }
+    }
+    return facts;
   }
 
   static List<NoUsableFencingDevice> nodesWithoutUsableDevice(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Writes the output of {@code cluster verify}. */
@@ -77,7 +78,8 @@ public final class VerificationReport {
 
   /**
    * Describes the first findings, and counts the others. Advice that a check repeats, and the same
-   * finding on several subjects, are described once.
+   * finding on several subjects, are described once. Findings with the same cause share one
+   * warning.
    */
   public static List<String> describe(
       List<Finding> findings, StatePositionFinder positions, int limit) {
@@ -90,25 +92,61 @@ public final class VerificationReport {
       List<String> key = List.of(finding.check(), isSummarized ? "" : finding.text());
       groups.computeIfAbsent(key, first -> new ArrayList<>()).add(finding);
     }
+    Map<Set<?>, List<List<Finding>>> byCause = new LinkedHashMap<>();
+    for (List<Finding> group : groups.values()) {
+      Set<?> causes = group.stream().map(VerificationReport::causeOf).collect(Collectors.toSet());
+      byCause.computeIfAbsent(causes, first -> new ArrayList<>()).add(group);
+    }
     List<String> texts = new ArrayList<>();
-    groups.values().stream().limit(limit).forEach(group -> texts.add(describe(group, positions)));
-    int unlisted = groups.values().stream().skip(limit).mapToInt(List::size).sum();
+    byCause.values().stream()
+        .limit(limit)
+        .forEach(related -> texts.add(describe(related, positions)));
+    int unlisted =
+        byCause.values().stream().skip(limit).flatMap(List::stream).mapToInt(List::size).sum();
     if (unlisted > 0) {
       texts.add("warning: %d more findings are not listed".formatted(unlisted));
     }
     return texts;
   }
 
-  private static String describe(List<Finding> group, StatePositionFinder positions) {
+  /**
+   * Returns a value that is equal for findings about one constraint or cluster option, or with one
+   * fix.
+   */
+  private static Object causeOf(Finding finding) {
+    boolean isClusterOption =
+        finding.part() == Finding.Part.OPTION
+            && finding.subjectKind() == Finding.SubjectKind.CLUSTER;
+    if (isClusterOption || finding.part() == Finding.Part.CONSTRAINT) {
+      return List.of(finding.part(), finding.partName());
+    }
+    return finding.command().isEmpty() ? finding : finding.command();
+  }
+
+  private static String describe(List<List<Finding>> related, StatePositionFinder positions) {
+    List<List<Finding>> shown = listed(related);
+    String text =
+        shown.stream()
+            .map(group -> describeGroup(group, positions))
+            .collect(Collectors.joining("\n  also: ", "warning: ", ""));
+    String hints =
+        shown.stream()
+            .map(group -> hintLine(group.get(0)))
+            .distinct()
+            .collect(Collectors.joining());
+    return PrintableText.of(text + hints);
+  }
+
+  private static String describeGroup(List<Finding> group, StatePositionFinder positions) {
     Finding first = group.get(0);
-    String text = "warning: %s\n  [%s]".formatted(headline(first), first.check());
+    String text = "%s\n  [%s]".formatted(headline(first), first.check());
     text += positions.locate(first).map(position -> " at " + position).orElse("");
     text += first.severity() == Finding.Severity.WARNING ? "" : " (" + severity(first) + ")";
     List<String> others = group.stream().skip(1).map(Finding::subject).toList();
     if (!others.isEmpty()) {
       text += "\n  and %d more like it: %s".formatted(others.size(), FindingText.names(others));
     }
-    return PrintableText.of(text + hintLine(first));
+    return text;
   }
 
   /** Explains why a change with these new findings is rejected; empty if none of them blocks it. */
@@ -143,12 +181,14 @@ public final class VerificationReport {
     }
     return (finding.remedy().isEmpty() ? "" : finding.remedy() + ": ")
         + "run `"
-        + command(finding)
+        + String.join("`, then `", commands(finding))
         + "`";
   }
 
-  private static String command(Finding finding) {
-    return finding.command().stream().map(ShellCommand::quote).collect(Collectors.joining(" "));
+  private static List<String> commands(Finding finding) {
+    return finding.commands().stream()
+        .map(words -> words.stream().map(ShellCommand::quote).collect(Collectors.joining(" ")))
+        .toList();
   }
 
   private static <T> List<T> listed(List<T> all) {
@@ -182,7 +222,11 @@ public final class VerificationReport {
     json.writeText("problem", finding.problem());
     writeUnlessEmpty(json, "consequence", finding.consequence());
     writeUnlessEmpty(json, "remedy", hint(finding));
-    writeUnlessEmpty(json, "command", command(finding));
+    List<String> commands = commands(finding);
+    writeUnlessEmpty(json, "command", commands.isEmpty() ? "" : commands.get(0));
+    if (commands.size() > 1) {
+      json.writeTextList("furtherCommands", commands.subList(1, commands.size()));
+    }
     Position position = positions.locate(finding).orElse(null);
     if (position != null) {
       json.writeText("file", position.file());

@@ -3,8 +3,8 @@ package dev.drover.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.drover.cli.Drover;
 import dev.drover.format.InputException;
+import dev.drover.levels.TestLevel;
 import dev.drover.model.fact.AdvisedTimeout;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.MigratedAgent;
@@ -19,14 +19,13 @@ import dev.drover.model.fact.WithoutReach;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,7 +94,7 @@ class BuiltInChecksTest {
    * @param changes edits of {@link SafeCluster}, and reported facts
    * @param harmless further changes, with each of which the check is silent
    */
-  private record Case(
+  record Case(
       String check,
       String subject,
       List<Object> changes,
@@ -118,13 +117,13 @@ class BuiltInChecksTest {
           isFixedByCommand);
     }
 
-    /** Adds that the check is silent after the suggested command. */
+    /** Adds that the finding suggests a command. Any command is followed, even without this. */
     Case fixed() {
       return new Case(check, subject, changes, harmless, true);
     }
   }
 
-  private static Case reports(String check, String subject, Object... changes) {
+  static Case reports(String check, String subject, Object... changes) {
     return new Case(check, subject, List.of(changes), List.of(), false);
   }
 
@@ -764,8 +763,9 @@ class BuiltInChecksTest {
           reports("agent-missing", "ip", new MissingAgent("ip", "", "ocf:test:addresses")).butNot(),
           reports("parameter-unknown", "ip", new ParameterMistake("ip", "ip", false, ""))
               .butNot(new ParameterMistake("ip", "ip", true, "")),
-          reports("parameter-missing", "ip", new ParameterMistake("ip", "nic", true, ""))
-              .butNot(new ParameterMistake("ip", "nic", false, "")),
+          reports("parameter-missing", "off-a", ClassicMistakes.requiring("integer"))
+              .fixed()
+              .butNot(new ParameterMistake("off-a", "nic", false, "")),
           reports("secret-file-missing", "off-a", new MissingSecretFile("off-a", "b", "password"))
               .butNot(),
           reports(
@@ -828,6 +828,7 @@ class BuiltInChecksTest {
 
   @TestFactory
   Stream<DynamicTest> eachCheckReportsItsMistakeAndNothingSimilar() {
+    SuggestionFollower follower = new SuggestionFollower(folder);
     return Stream.of(
             Stream.of(
                 dynamicTest(
@@ -837,13 +838,44 @@ class BuiltInChecksTest {
                                 SafeCluster.verify(SafeCluster.with(List.of()), List.of())
                                     .findings())
                             .isEmpty())),
-            CASES.stream()
-                .map(each -> dynamicTest(each.check() + " " + each.changes(), () -> check(each))),
-            Stream.of(dynamicTest("every rule has fired", BuiltInChecksTest::checkCoverage)))
+            allCases()
+                .map(
+                    each ->
+                        dynamicTest(
+                            each.check() + " " + each.changes(), () -> check(each, follower))),
+            Stream.of(
+                dynamicTest("every rule has fired", BuiltInChecksTest::checkCoverage),
+                dynamicTest("every command was followed", follower::checkCoverage)))
         .flatMap(tests -> tests);
   }
 
-  private void check(Case mistake) throws InputException, IOException {
+  @TestFactory
+  @Tag(TestLevel.SWEEPS)
+  Stream<DynamicTest> noSuggestedCommandLosesAFailover() {
+    SuggestionFollower follower = new SuggestionFollower(folder);
+    return allCases()
+        .map(
+            each ->
+                dynamicTest(
+                    each.check() + " " + each.changes(), () -> compareFailovers(each, follower)));
+  }
+
+  private static Stream<Case> allCases() {
+    return Stream.concat(CASES.stream(), ClassicMistakes.cases());
+  }
+
+  private static void compareFailovers(Case mistake, SuggestionFollower follower)
+      throws InputException, IOException {
+    String text = text(mistake.changes());
+    for (Finding finding : find(mistake, text, mistake.changes())) {
+      if (!finding.command().isEmpty()) {
+        follower.compareFailovers(finding, text);
+      }
+    }
+  }
+
+  private static void check(Case mistake, SuggestionFollower follower)
+      throws InputException, IOException {
     List<Finding> findings = find(mistake, text(mistake.changes()), mistake.changes());
     assertThat(findings).as("%s with %s", mistake.check(), mistake.changes()).isNotEmpty();
     assertThat(mistake.isFixedByCommand() || !mistake.harmless().isEmpty()).isTrue();
@@ -851,14 +883,17 @@ class BuiltInChecksTest {
       assertThat(find(mistake, text(changes), changes)).as("with %s", changes).isEmpty();
     }
     if (mistake.isFixedByCommand()) {
-      assertThat(
-              find(
-                  mistake,
-                  run(findings.get(0).command(), text(mistake.changes())),
-                  mistake.changes()))
-          .as("after %s", findings.get(0).command())
-          .isEmpty();
+      assertThat(findings.get(0).command()).isNotEmpty();
     }
+    for (Finding finding : findings) {
+      if (!finding.command().isEmpty()) {
+        follower.follow(finding, text(mistake.changes()), reported(mistake.changes()));
+      }
+    }
+  }
+
+  private static List<Object> reported(List<Object> changes) {
+    return changes.stream().filter(change -> !(change instanceof String)).toList();
   }
 
   private static String text(List<Object> changes) {
@@ -868,26 +903,12 @@ class BuiltInChecksTest {
 
   private static List<Finding> find(Case mistake, String text, List<Object> changes)
       throws InputException {
-    List<Object> reported = changes.stream().filter(change -> !(change instanceof String)).toList();
-    return SafeCluster.verify(text, reported).findings().stream()
+    return SuggestionFollower.verify(text, reported(changes)).stream()
         .filter(
             finding ->
                 finding.check().equals(mistake.check())
                     && finding.subject().equals(mistake.subject()))
         .toList();
-  }
-
-  /** Returns a cluster file as a command changes it. */
-  private String run(List<String> command, String text) throws IOException {
-    Path file = Files.writeString(folder.resolve("cluster.yaml"), text);
-    List<String> words = new ArrayList<>(command.subList(1, command.size()));
-    words.addAll(List.of("--force", "-f", file.toString()));
-    StringWriter output = new StringWriter();
-    PrintWriter out = new PrintWriter(output, true);
-    assertThat(Drover.run(out, out, words.toArray(String[]::new)))
-        .as("%s: %s", command, output)
-        .isZero();
-    return Files.readString(file);
   }
 
   private static void checkCoverage() throws InputException, IOException {

@@ -12,6 +12,7 @@ import dev.drover.rules.TestRuleEngines;
 import dev.drover.scheduler.Scheduler;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,8 +21,12 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SafeCluster {
   static final Instant NOW = Instant.parse("2026-03-02T10:00:00Z");
   static final Set<String> FIRED_RULES = ConcurrentHashMap.newKeySet();
+
+  /** The rules that have fired in the latest verification on this thread. */
+  static final ThreadLocal<Set<String>> LATEST_RULES = ThreadLocal.withInitial(HashSet::new);
+
   static final RuleEngine RULES =
-      TestRuleEngines.withListener(RuleEngine.load(Path.of("rules")), FIRED_RULES::add);
+      TestRuleEngines.withListener(RuleEngine.load(Path.of("rules")), SafeCluster::recordFiring);
   static final Scheduler SCHEDULER = new Scheduler(RULES, DefaultScheduler.optionDefaults());
 
   private static final String TEXT =
@@ -55,6 +60,11 @@ final class SafeCluster {
       """;
 
   private SafeCluster() {}
+
+  private static void recordFiring(String rule) {
+    FIRED_RULES.add(rule);
+    LATEST_RULES.get().add(rule);
+  }
 
   /**
    * Returns the file with changes.
@@ -94,6 +104,7 @@ final class SafeCluster {
 
   static Verification verify(
       ClusterState state, Observations observations, Suppression... further) {
+    LATEST_RULES.remove();
     return Verification.of(
         SCHEDULER.decide(state, NOW), state, NOW, observations, List.of(further));
   }

@@ -2,10 +2,12 @@ package dev.drover.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.cli.Drover;
 import dev.drover.executor.systemd.UnitDefinitions;
+import dev.drover.format.StatePositionFinder;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFiles;
 import dev.drover.model.fact.Finding;
@@ -57,6 +59,8 @@ class VerificationTest {
                     List.of(
                         "fence_apc => fence_ilo4",
                         "fence_wti => fence_idrac",
+                        "list: a => list: a, ip: 192.0.2.8",
+                        "pcmk_host_map => ip: 192.0.2.9, pcmk_host_map",
                         "  a:\n =>   a: {attributes: {x-suppress-fencing-shares-power: two supplies}}\n"))))
         .containsExactly("fencing-shares-power b");
   }
@@ -76,6 +80,57 @@ class VerificationTest {
             found(SafeCluster.with(List.of("critical: true => x-suppress-no-monitor: it exits"))))
         .containsExactly("unused-suppression web");
     assertThatIllegalArgumentException().isThrownBy(() -> Suppression.parse("no-monitor"));
+  }
+
+  @Test
+  void oneCauseGivesOneWarning() throws Exception {
+    assertThat(warnings("{locate: site, on: a, score: -INFINITY, id: cli-ban-site-on-a}"))
+        .singleElement()
+        .asString()
+        .contains("[move-not-cleared]", "also: ", "[single-node]");
+    assertThat(warnings("option: fencing-enabled: false"))
+        .filteredOn(text -> text.contains("[fencing-disabled]"))
+        .singleElement()
+        .asString()
+        .contains("[failed-stop-blocks]", "[pair-never-fails-over]", "x-drover-witnesses");
+    assertThat(warnings("option: maintenance-mode: true", "option: startup-fencing: false"))
+        .hasSize(2);
+  }
+
+  @Test
+  void statusWarnsOfLevelsThatLeaveTheWatchdogOut() throws Exception {
+    assertThat(
+            warnings(
+                "option: fencing-watchdog-timeout: -1",
+                "{locate: off-a, on: b, score: -INFINITY}",
+                "fencing: [{node: a, level: 1, devices: [off-a]}]"))
+        .singleElement()
+        .asString()
+        .contains("[no-fencing-device]");
+    assertThat(SafeCluster.LATEST_RULES.get())
+        .contains(
+            "With fencing enabled, operators are warned of a node whose fencing devices may not be used");
+  }
+
+  @Test
+  void commandThatLosesAFailoverFailsItsTest() throws Exception {
+    String text =
+        SafeCluster.with(
+            List.of(
+                "fence_apc => fence_ipmilan",
+                "{locate: db-clone, on: a, role: Promoted, score: 500}"));
+    Finding harmful =
+        Finding.ofNode("fencing-shares-power", "a", "", "")
+            .withCommand("drover stonith level add 2 a DEVICE");
+    assertThatThrownBy(() -> new SuggestionFollower(folder).compareFailovers(harmful, text))
+        .hasMessageContaining("failovers after");
+  }
+
+  private static List<String> warnings(String... edits) throws Exception {
+    return VerificationReport.describe(
+        SafeCluster.verify(SafeCluster.with(List.of(edits)), List.of()).findings(),
+        StatePositionFinder.NONE,
+        10);
   }
 
   @Test

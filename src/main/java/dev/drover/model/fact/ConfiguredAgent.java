@@ -3,6 +3,7 @@ package dev.drover.model.fact;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -48,6 +49,27 @@ public record ConfiguredAgent(
    */
   public boolean reportsHealth() {
     return name.equals("check:node") || name.startsWith("ocf:pacemaker:Health");
+  }
+
+  /** Whether the agent mounts a file system whose type only one node may mount at a time. */
+  public boolean mountsExclusively() {
+    return type.equals("Filesystem")
+        && parameter("fstype").matches("ext[234]|xfs|btrfs|jfs|reiserfs|f2fs|vfat|ntfs")
+        && !parameter("options").matches("(.*,)?r?bind(,.*)?");
+  }
+
+  /** The name of the parameter with the address that the agent adds; empty if it adds none. */
+  public String addressParameter() {
+    return switch (type) {
+      case "IPaddr", "IPaddr2" -> "ip";
+      case "IPv6addr" -> "ipv6addr";
+      default -> "";
+    };
+  }
+
+  /** The address that the agent adds to an interface, in lower case; empty if it adds none. */
+  public String address() {
+    return parameter(addressParameter()).toLowerCase(Locale.ROOT);
   }
 
   /** The value of a parameter; empty if it is not set. */

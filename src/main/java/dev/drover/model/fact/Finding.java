@@ -6,8 +6,10 @@ import dev.drover.model.contract.Stage;
 import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.TaskRange;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A check of {@code drover cluster verify} has found a problem or a risk.
@@ -18,7 +20,8 @@ import java.util.List;
  * @param problem what is wrong
  * @param consequence what happens because of it; may be empty
  * @param remedy what to do about it; may be empty
- * @param command the words of a command that fixes it; empty if there is none
+ * @param command the words of a command that fixes it, or of several with {@code &&} between them;
+ *     empty if there is none
  * @param part which kind of setting causes it
  * @param partName the name of the option, parameter, operation, constraint or resource that causes
  *     it; empty if there is none
@@ -37,6 +40,8 @@ public record Finding(
     Part part,
     String partName,
     Severity severity) {
+
+  private static final String AND_THEN = "&&";
 
   /** Lists how bad a finding is, the worst first. */
   public enum Severity {
@@ -157,9 +162,52 @@ public record Finding(
 
   /**
    * Returns a copy with a command that fixes the problem. Each word of the template may contain one
-   * {@code %s}, which is replaced by the next value. Reports quote the words for the shell.
+   * {@code %s}, which is replaced by the next value. The word {@code &&} separates two commands.
+   * Reports quote the words for the shell.
    */
   public Finding withCommand(String template, Object... values) {
+    return withWords(fill(template, values));
+  }
+
+  /** Like {@link #withCommand}, but changes nothing unless the command would help. */
+  public Finding withCommandIf(boolean helps, String template, Object... values) {
+    return helps ? withCommand(template, values) : this;
+  }
+
+  /** Like {@link #withCommand}, with one command for each name, which is its first value. */
+  public Finding withCommandForEach(Collection<?> names, String template, Object... values) {
+    return withCommands(
+        names.stream()
+            .map(String::valueOf)
+            .sorted()
+            .map(
+                name -> fill(template, Stream.concat(Stream.of(name), Stream.of(values)).toArray()))
+            .toList());
+  }
+
+  /** Returns a copy with the words of several commands, which fix the problem in this order. */
+  public Finding withCommands(List<List<String>> commands) {
+    return withWords(
+        commands.stream()
+            .flatMap(words -> Stream.concat(Stream.of(AND_THEN), words.stream()))
+            .skip(1)
+            .toList());
+  }
+
+  /** The words of each command that it suggests. */
+  public List<List<String>> commands() {
+    List<List<String>> commands = new ArrayList<>();
+    int start = 0;
+    for (int end = 1; end <= command.size(); end++) {
+      if (end == command.size() || command.get(end).equals(AND_THEN)) {
+        commands.add(command.subList(start, end));
+        start = end + 1;
+      }
+    }
+    return commands;
+  }
+
+  private static List<String> fill(String template, Object... values) {
     Iterator<Object> remaining = List.of(values).iterator();
     List<String> words = new ArrayList<>();
     for (String word : template.split(" ", -1)) {
@@ -168,6 +216,10 @@ public record Finding(
               ? word.replace("%s", remaining.next().toString())
               : word);
     }
+    return words;
+  }
+
+  private Finding withWords(List<String> words) {
     return new Finding(
         check,
         subjectKind,
