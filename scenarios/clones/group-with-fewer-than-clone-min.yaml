@@ -1,8 +1,7 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: group-with-fewer-than-clone-min
 about: >
-  A resource that is ordered after a cloned group keeps running when fewer instances than clone-min are left, but does not
-  start.
+  A resource that is ordered after a cloned group stops when fewer instances than clone-min are left, and does not start.
 cluster:
   options: {fencing-enabled: false}
   defaults: {resource: {resource-stickiness: 100}}
@@ -20,7 +19,7 @@ steps:
   - when:
       - standby: c
     then:
-      - never: stop web
+      - stopped: web
   - when:
       - resource-options: {resource: web, values: {target-role: Stopped}}
     then:

@@ -9,6 +9,6 @@
     - changed: {HistorySummary: {resource: web, node: n1, role: STOPPED}}
     - changed: {HistorySummary: {resource: web, node: n2, role: STOPPED}}
     - with: {TakenOverWithoutFencing: n1}
-    - with: {Unmanaged: web}
+    - with: {AcceptedAsFound: web}
     - with: {InMaintenance: n1}
     - with: {InMaintenance: n2}

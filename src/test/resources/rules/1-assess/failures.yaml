@@ -86,7 +86,7 @@
     - with: {Online: n1}
     - with: {Suspected: n1}
     - with: {InMaintenance: n1}
-    - with: {Unmanaged: web}
+    - with: {AcceptedAsFound: web}
     - with: [{RecordedResult: &h {resource: web, node: n1, historyId: web@n1, operation: stop, rc: 5}}, {ClassifiedResult: [*h, HARD_FAILURE]}]
 
 "After a failure with on-fail fence, later failures on the node are disregarded":

@@ -10,7 +10,7 @@
     - changed: {HistorySummary: {resource: web, node: n1, role: STOPPED}}
     - changed: {HistorySummary: {resource: web, node: n2, role: STOPPED}}
     - changed: {Resource: {options: {multiple-active: stop_start}}}
-    - with: {Unmanaged: web}
+    - with: {AcceptedAsFound: web}
     - with: {InMaintenance: n1}
     - with: {InMaintenance: n2}
     - with: {LeftWithRunningServices: n2}

@@ -55,6 +55,7 @@
     concludes: [{ManagementSuspended: [web, true]}]
   silent:
     - changed: {InMaintenance: n2}
+    - with: {StopsInsteadOfFencing: [web, n1]}
 
 "A blocked resource is not started, stopped or moved":
   fires:

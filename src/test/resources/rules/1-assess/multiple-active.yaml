@@ -15,7 +15,7 @@
   silent:
     - changed: {Resource: {options: {multiple-active: stop_start}}}
     - changed: {Resource: {id: other}}
-    - with: {Unmanaged: web}
+    - with: {AcceptedAsFound: web}
     - with: {UnfinishedMigration: [web, n1, n2]}
 
 "With multiple-active block, the whole group of a multiply active member is blocked":
@@ -32,5 +32,5 @@
     - changed: {Resource: {id: web, options: {}}}
     - changed: {Resource: {id: site, options: {}}}
     - changed: {Resource: {id: site, kind: CLONE}}
-    - with: {Unmanaged: web}
+    - with: {AcceptedAsFound: web}
     - with: {UnfinishedMigration: [web, n1, n2]}

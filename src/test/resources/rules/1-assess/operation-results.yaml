@@ -50,14 +50,14 @@
   fires:
     given:
       - RecordedResult: &h {resource: web, operation: monitor, intervalMs: 10000, rc: 7}
-      - Unmanaged: {resource: web, baseName: web}
+      - AcceptedAsFound: {resource: web, baseName: web}
     concludes:
       - ClassifiedResult: [*h, SUCCESS]
   silent:
     - changed: {RecordedResult: {rc: 8}}
     - changed: {RecordedResult: {expected: 7}}
     - changed: {RecordedResult: {operation: probe}}
-    - changed: {Unmanaged: {baseName: other}}
+    - changed: {AcceptedAsFound: {baseName: other}}
 
 "An unexpected result of an action is a failure":
   fires:
@@ -70,7 +70,7 @@
     - changed: {RecordedResult: {expected: 7}}
     - changed: {RecordedResult: {operation: probe}}
     - changed: {RecordedResult: {status: 2}}
-    - with: {Unmanaged: [web, web]}
+    - with: {AcceptedAsFound: [web, web]}
     - with: {ExpiredFailure: [*h]}
 
 "Exit code 0 is a failure if another exit code was expected":

@@ -41,7 +41,7 @@
     - with: {ToleratedFailure: [*h]}
     - changed: {Node: {kind: GUEST}}
     - changed: {Operation: {options: {on-fail: stop}}}
-    - with: {Unmanaged: [far, far]}
+    - with: {AcceptedAsFound: [far, far]}
 
 "A connection that failed to start or migrate on one member may still work on another":
   fires:
@@ -63,14 +63,14 @@
       - ClassifiedResult: [*h, FAILURE]
       - RemoteConnection: [far, far]
       - Node: {id: far, kind: REMOTE}
-      - Unmanaged: [far, far]
+      - AcceptedAsFound: [far, far]
     concludes:
       - NeedsWiderRecovery: [*h]
       - FailureResponse: [*h, STOP]
   silent:
     - with: {ToleratedFailure: [*h]}
     - changed: {Node: {kind: GUEST}}
-    - without: Unmanaged
+    - without: AcceptedAsFound
 
 "After the loss of its connection, failures on a remote node are disregarded until it has been fenced":
   fires:

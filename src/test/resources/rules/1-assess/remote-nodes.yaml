@@ -58,11 +58,3 @@
     concludes: [{ShutdownRequested: far}]
   silent:
     - changed: {Resource: {removed: false}}
-
-"A remote or guest node is in maintenance while the cluster does not manage its connection":
-  fires:
-    given: [{RemoteConnection: [far, far]}, {RemoteNodeReported: far}, {ManagementSuspended: far}]
-    concludes: [{InMaintenance: far}]
-  silent:
-    - without: RemoteNodeReported
-    - changed: {ManagementSuspended: web}

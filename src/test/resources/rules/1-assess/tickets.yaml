@@ -85,3 +85,13 @@
     - changed: {LacksTicket: {policy: stop}}
     - changed: {Active: {role: UNPROMOTED}}
     - changed: {Active: {resource: other}}
+
+"The later members of a group stop with one that is stopped instead of a fencing":
+  fires:
+    given:
+      - StopsInsteadOfFencing: [ip, vm]
+      - GroupMember: [site, web, ip, 1]
+    concludes:
+      - StopsInsteadOfFencing: [web, vm]
+  silent:
+    - changed: {GroupMember: {previous: disk}}

@@ -7,7 +7,7 @@
     - changed: {Node: {kind: REMOTE}}
     - with: {Online: vm}
     - with: {InMaintenance: vm}
-    - with: {Unmanaged: [web, web]}
+    - with: {CausesNoFencing: web}
 
 "What a live migration left on a guest node is lost when the guest node is offline":
   fires:
@@ -21,7 +21,7 @@
     - changed: {Node: {kind: REMOTE}}
     - with: {Online: guest}
     - with: {InMaintenance: guest}
-    - with: {Unmanaged: web}
+    - with: {CausesNoFencing: web}
 
 "The resource that hosts a guest node is recovered if a resource was lost with the guest node":
   fires:
@@ -30,7 +30,7 @@
   silent:
     - changed: {LostWithGuestNode: [web, other]}
     - with: {Failed: [machine, n1]}
-    - with: {ManagementSuspended: machine}
+    - with: {MayNotRecover: machine}
 
 "On-fail fence on a guest node recovers the resource that hosts it":
   fires:
@@ -45,7 +45,7 @@
     - changed: {HistorySummary: [web, vm, web, STARTED, RESTART]}
     - changed: {Node: {kind: REMOTE}}
     - with: {Failed: [machine, n1]}
-    - with: {ManagementSuspended: machine}
+    - with: {MayNotRecover: machine}
 
 "A guest node is down until the resource that hosts it has been recovered":
   fires:
@@ -97,4 +97,4 @@
   silent:
     - changed: {WorkerSession: [vm, ABSENT]}
     - with: {Failed: [machine, n1]}
-    - with: {ManagementSuspended: machine}
+    - with: {MayNotRecover: machine}

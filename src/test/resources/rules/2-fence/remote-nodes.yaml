@@ -38,7 +38,7 @@
     - changed: {HistorySummary: [web, far, web, STOPPED]}
     - with: {Online: far}
     - with: {InMaintenance: far}
-    - with: {Unmanaged: [web, web]}
+    - with: {CausesNoFencing: web}
     - with: {Failed: [far, n1]}
 
 "A remote node whose connection failed while a managed resource is thought to be active there is unclean":
@@ -55,7 +55,7 @@
     - changed: {Failed: [other, n1]}
     - with: {FailedConnectionAttempt: [far, n1]}
     - with: {Online: far}
-    - with: {Unmanaged: [web, web]}
+    - with: {CausesNoFencing: web}
 
 "A remote node whose connection was lost is unclean unless it has been fenced since":
   fires:
@@ -77,7 +77,7 @@
     concludes: [{Unclean: [far, web is thought to be active there, 100000]}]
   silent:
     - with: {RemoteConnection: [far, far]}
-    - with: {Unmanaged: [web, web]}
+    - with: {CausesNoFencing: web}
     - changed: {Node: {kind: MEMBER}}
 
 "A remote node whose daemon was lost while it was connected is unclean":

@@ -9,6 +9,7 @@
     - changed: {LacksTicket: {policy: stop}}
     - changed: {Active: {role: UNPROMOTED}}
     - changed: {Active: {resource: other}}
+    - with: {StopsInsteadOfFencing: [db, n1]}
 
 "With loss-policy fence, the resource that hosts a guest node is recovered if a resource there lost its ticket":
   fires:
@@ -24,4 +25,4 @@
     - changed: {Active: {role: UNPROMOTED}}
     - changed: {Active: {node: n1}}
     - with: {Failed: [machine, n1]}
-    - with: {ManagementSuspended: machine}
+    - with: {MayNotRecover: machine}

@@ -44,7 +44,7 @@
     - with: {Online: n1}
     - with: {Suspected: n1}
     - with: {InMaintenance: n1}
-    - with: {Unmanaged: web}
+    - with: {CausesNoFencing: web}
 
 "A node that is offline before it has stopped what a live migration left there is unclean":
   fires:
@@ -57,7 +57,7 @@
     - with: {Online: n1}
     - with: {Suspected: n1}
     - with: {InMaintenance: n1}
-    - with: {Unmanaged: vm}
+    - with: {CausesNoFencing: vm}
 
 "With no-quorum-policy fence, every member that is left is unclean":
   fires:

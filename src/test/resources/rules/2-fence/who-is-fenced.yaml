@@ -53,7 +53,7 @@
     given: [{Resource: web}]
     concludes: [{AnyManagedResource: ""}]
   silent:
-    - with: {ManagementSuspended: web}
+    - with: {MayNotRecover: web}
     - changed: {Resource: {kind: GROUP}}
 
 "If fencing is enabled but not available, every resource stays as it is":

@@ -19,4 +19,4 @@
   silent:
     - changed: {Resource: {removed: false}}
     - changed: {Resource: {kind: GROUP}}
-    - with: {Unmanaged: web}
+    - with: {ExemptFromScoring: web}

@@ -20,13 +20,5 @@
   silent:
     - changed: {Stickiness: [web, 0]}
     - with: {Active: [web, n2, STARTED]}
-    - with: {Unmanaged: web}
+    - with: {ExemptFromScoring: web}
     - with: {RunningMigration: [web, n1, n2]}
-
-"A resource that the cluster does not manage has a score of INFINITY on its node":
-  fires:
-    given: [{ManagementSuspended: web}, {Resource: web}, {Active: [web, n1, STARTED]}]
-    concludes: [{ScoreOnNode: [web, n1, INFINITY, unmanaged]}]
-  silent:
-    - changed: {Active: {resource: other}}
-    - changed: {Resource: {kind: GROUP}}

@@ -16,12 +16,12 @@
   fires:
     given:
       - AntiColocation: {first: web, next: db, nodeAttribute: rack}
-      - Stays: [web, unmanaged]
+      - KeepsNode: web
       - Active: {resource: web, node: n1, role: STARTED}
     concludes: [{OccupiesNode: [web, n1, STARTED]}]
   silent:
     - without: AntiColocation
-    - without: Stays
+    - without: KeepsNode
     - changed: {Active: {resource: db}}
 
 "A group, clone or bundle occupies the nodes that its members occupy":

@@ -51,3 +51,11 @@
     concludes: [{RoleLimit: [signer, STOPPED, the detection of another signer]}]
   silent:
     - changed: {OtherSignerDetected: {resource: other}}
+
+"Without quorum, no-quorum-policy freeze lets no resource gain a role":
+  fires:
+    given: [{QuorumPolicy: freeze}, {Resource: web}]
+    concludes: [{Frozen: web}]
+  silent:
+    - changed: {QuorumPolicy: stop}
+    - changed: {Resource: {kind: GROUP}}

@@ -7,23 +7,13 @@
     - changed: {Online: n2}
     - with: {Fence: n1}
 
-"A resource that the cluster does not manage keeps running when its node is shut down":
-  fires:
-    given: [{ShutDownNode: n1}, {Active: [web, n1, STARTED]}, {Resource: web}, {ManagementSuspended: [web, true]}]
-    concludes: [{LeftRunningAtShutdown: [web, n1]}]
-  silent:
-    - changed: {ShutDownNode: n2}
-    - changed: {ManagementSuspended: {resource: db}}
-    - changed: {Resource: {standard: stonith}}
-    - changed: {Resource: {remoteConnection: true}}
-
 "A remote or guest node that asked to leave is shut down although the cluster does not manage its connection":
   fires:
     given:
       - WorkerSession: [far, CONNECTED]
       - NodeAttribute: [far, shutdown, "1767225600"]
       - RemoteConnection: [far, far]
-      - ManagementSuspended: far
+      - NotOperated: far
     concludes: [{ShutDownNode: far}]
   silent:
     - changed: {WorkerSession: [far, LOST]}

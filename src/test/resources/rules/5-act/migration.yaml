@@ -41,7 +41,7 @@
       - MigrationPossible: vm
   silent:
     - without: MigrationAllowed
-    - with: {ManagementSuspended: [vm, false]}
+    - with: {NotOperated: vm}
     - with: {Failed: [vm, a, true]}
     - with: [{RunsInside: [guest, vm]}, {Failed: [guest, a, true]}]
     - with: {HistorySummary: {resource: vm, node: a, starting: true}}

@@ -36,7 +36,7 @@
     - changed: {RecordedResult: {change: RESTART}}
     - changed: {RecordedResult: {operation: monitor, intervalMs: 10000}}
     - with: {AgentReplaced: [web, n1]}
-    - with: {ManagementSuspended: web}
+    - with: {NotOperated: web}
 
 "An outdated service is started anew if a reload cannot apply the changes":
   fires:

@@ -76,8 +76,7 @@
     - changed: {Resource: {anonymous: true}}
     - changed: {Resource: {kind: GROUP}}
     - with: {InMaintenance: n2}
-    - with: {Blocked: web}
-    - with: {ManagementSuspended: [web, true]}
+    - with: {GetsNoMonitors: web}
     - with: {Placed: [web, n2, STARTED]}
 
 "A recurring operation for the stopped role is cancelled where its resource is to be active":
@@ -94,8 +93,7 @@
     - changed: {Resource: {anonymous: true}}
     - changed: {Resource: {kind: GROUP}}
     - changed: {Placed: {node: ""}}
-    - with: {Blocked: web}
-    - with: {ManagementSuspended: [web, true]}
+    - with: {GetsNoMonitors: web}
 
 "The recurring operations of a resource run on its node, unless it is blocked or in maintenance":
   fires:
@@ -103,6 +101,5 @@
     concludes: [{RecurringOperationsOn: ["web:0", web, n1, STARTED]}]
   silent:
     - changed: {Placed: {node: ""}}
-    - with: {Blocked: "web:0"}
-    - with: {ManagementSuspended: ["web:0", true]}
+    - with: {GetsNoMonitors: "web:0"}
     - with: {InMaintenance: n1}

@@ -33,7 +33,7 @@
       - UnrecoverableRemoteNode: [far, resources are active but connection is unrecoverable, 2000001]
   silent:
     - changed: {Active: [web, n1]}
-    - with: {ManagementSuspended: web}
+    - with: {NotOperated: web}
 
 "A remote node that is cut off must be fenced in place of a probe":
   fires:

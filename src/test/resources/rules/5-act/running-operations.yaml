@@ -34,17 +34,6 @@
     - with: {BlockingFailure: [web, n1]}
     - with: {Unclean: n1}
 
-"No operation of a resource in maintenance recurs":
-  fires:
-    given:
-      - ManagementSuspended: [web, true]
-      - RecordedResult: &ofResource {resource: web, node: n1, operation: monitor, intervalMs: 10000}
-      - RunningOperation: [web, *ofResource]
-    concludes: [{CancelRecordedOperation: [web, *ofResource, its resource is in maintenance]}]
-  silent:
-    - changed: {ManagementSuspended: {byMaintenance: false}}
-    - changed: {ManagementSuspended: {resource: db}}
-
 "No operation recurs on a node in maintenance, even for a resource that is stopped there":
   fires:
     given:

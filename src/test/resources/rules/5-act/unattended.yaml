@@ -12,14 +12,6 @@
   silent:
     - without: InMaintenance
 
-"People may start and stop an unmanaged resource on every node":
-  fires:
-    given: [{ClusterOption: [maintenance-mode, false]}, {Unmanaged: ["web:0", web, false]}, {Resource: {id: "web:0"}}]
-    concludes: [{ManuallyOperatedResource: web}]
-  silent:
-    - changed: {ClusterOption: [maintenance-mode, true]}
-    - changed: {Resource: {kind: GROUP}}
-
 "People may start and stop a resource of a node in maintenance on every other node too":
   fires:
     given:

@@ -69,7 +69,7 @@
   silent:
     - changed: {Resource: {standard: ocf}}
     - changed: {RecordedResult: {change: NONE}}
-    - with: {ManagementSuspended: [fabric, true]}
+    - with: {NotOperated: fabric}
     - changed: {CanBeUnfenced: {node: n2}}
 
 "A node is unfenced again when the monitor of a fencing device there takes over new parameters":
@@ -99,6 +99,6 @@
     given: [{StopForAgentChange: [fabric, n1]}, {Resource: {id: fabric, standard: stonith}}, {CanBeUnfenced: n1}]
     concludes: [{Unfence: [n1, Device definition changed]}]
   silent:
-    - with: {ManagementSuspended: [fabric, true]}
+    - with: {NotOperated: fabric}
     - changed: {Resource: {standard: ocf}}
     - changed: {CanBeUnfenced: {node: n2}}

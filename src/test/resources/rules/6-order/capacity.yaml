@@ -4,7 +4,7 @@
     concludes: [{FreesCapacity: [web, n1]}]
   silent:
     - changed: {UsesCapacity: {resource: other}}
-    - with: {ManagementSuspended: [web, true]}
+    - with: {ExemptFromOrdering: web}
 
 "If capacity counts, a resource starts only after capacity on its node is free":
   fires:
@@ -12,5 +12,5 @@
     concludes: [{StartsAfterCapacityFreed: [web, n1]}]
   silent:
     - changed: {NodeCapacity: {node: n2}}
-    - with: {ManagementSuspended: [web, true]}
+    - with: {ExemptFromOrdering: web}
     - changed: {Placed: [web, "", STOPPED]}

@@ -41,14 +41,13 @@
     - with: {Resource: {id: "db:0", parent: dbs, instance: 0}}
     - changed: {CloneOptions: {cloneMin: 0}}
 
-"A cloned group with fewer instances than its clone-min lets no dependent start, but stops none":
+"A cloned group is unavailable in a role that fewer instances have than its clone-min":
   fires:
     given:
       - CloneOptions: {resource: dbs, cloneMin: 2}
       - Resource: {id: "db:0", parent: dbs, kind: GROUP}
       - DependsOn: [web, STARTED, dbs, STARTED, false, true]
-      - Part: [web, web]
-    concludes: [{Lacks: [web, STARTED, false, [PROVIDER_UNAVAILABLE, dbs, start]]}]
+    concludes: [{Unavailable: [dbs, STARTED]}]
   silent:
     - changed: {CloneOptions: {cloneMin: 1}}
     - changed: {Resource: {kind: PRIMITIVE}}

@@ -45,5 +45,4 @@
     concludes: [{GuestNodeNotProbed: [vm, machine, true]}]
   silent:
     - changed: {Placed: [machine, n2, STARTED]}
-    - with: {LeftAsIs: machine}
-    - with: {Pinned: [machine, STARTED, [NOT_MANAGED]]}
+    - with: {MayNotStop: [machine, STARTED]}

@@ -39,7 +39,7 @@
     concludes: [{Lacks: [web, STARTED, true, [PRIMARY_BLOCKED, db, ""]]}]
   silent:
     - changed: {NeedsPrimary: {primaryRole: PROMOTED}}
-    - with: {LeftAsIs: db}
+    - with: {KeepsRole: db}
 
 "A resource cannot take a role without what it needs":
   fires:
@@ -54,4 +54,4 @@
     concludes: [{Interrupted: [web, STARTED, [PROVIDER_UNAVAILABLE, db, start]]}]
   silent:
     - changed: {Lacks: {toKeepRole: false}}
-    - with: {LeftAsIs: web}
+    - with: {KeepsRole: web}

@@ -4,7 +4,7 @@
     concludes: [{StartsAfterFencing: [web, n1, false]}]
   silent:
     - changed: {Requires: {requirement: quorum}}
-    - with: {ManagementSuspended: web}
+    - with: {ExemptFromOrdering: web}
 
 "A resource that needs quorum starts only after the fencing of a node where its state is unknown":
   fires:
@@ -12,7 +12,7 @@
     concludes: [{StartsAfterFencing: [device, vm, true]}]
   silent:
     - changed: {Requires: {requirement: fencing}}
-    - with: {ManagementSuspended: device}
+    - with: {ExemptFromOrdering: device}
     - changed: {StateUnknown: {node: n1}}
     - changed: {StateUnknown: {resource: other}}
     - with: [{RemoteConnection: [vm, vm]}, {BundleReplica: {connection: vm}}]
@@ -27,7 +27,7 @@
     - changed: {Resource: {kind: GROUP}}
     - changed: {Active: {node: n2}}
     - changed: {Requires: {requirement: quorum}}
-    - with: {ManagementSuspended: web}
+    - with: {ExemptFromOrdering: web}
 
 "Fencing a node stops every resource that was left running there, whatever it requires":
   fires:
@@ -37,7 +37,7 @@
     - changed: {Resource: {kind: GROUP}}
     - changed: {Active: {node: n2}}
     - changed: {LeftWithRunningServices: n2}
-    - with: {ManagementSuspended: web}
+    - with: {ExemptFromOrdering: web}
 
 "A resource that requires no fencing counts as stopped even before its node has been fenced":
   fires:
@@ -47,7 +47,7 @@
     - changed: {Resource: {kind: GROUP}}
     - changed: {Active: {node: n2}}
     - changed: {Requires: {requirement: fencing}}
-    - with: {ManagementSuspended: web}
+    - with: {ExemptFromOrdering: web}
     - with: {LeftWithRunningServices: n1}
 
 "The resources of a guest node have stopped once the guest node is down, whatever they require":
@@ -57,7 +57,7 @@
   silent:
     - changed: {Node: {kind: REMOTE}}
     - changed: {Requires: [web, fencing]}
-    - with: {ManagementSuspended: web}
+    - with: {ExemptFromOrdering: web}
 
 "The fail count of a connection with a reconnect interval is reset only after its node has been fenced":
   fires:

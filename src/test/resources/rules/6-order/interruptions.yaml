@@ -4,14 +4,14 @@
     concludes: [{Interrupted: [web, STARTED, [OWN_STATE, move, ""]]}]
   silent:
     - with: {Migrate: web}
-    - with: {LeftAsIs: web}
+    - with: {KeepsRole: web}
 
 "A resource is restarted if its agent was replaced":
   fires:
     given: [{StopForAgentChange: web}]
     concludes: [{Interrupted: [web, STARTED, [OWN_STATE, "", ""]]}]
   silent:
-    - with: {LeftAsIs: web}
+    - with: {KeepsRole: web}
 
 "A resource is restarted if its start is to be done again":
   fires:
@@ -54,7 +54,7 @@
     concludes: [{Interrupted: [web, PROMOTED, [NOT_PLACED, "", ""]]}]
   silent:
     - changed: {Placed: {role: PROMOTED}}
-    - with: {LeftAsIs: web}
+    - with: {KeepsRole: web}
 
 "A promoted instance is demoted to recover from a failure":
   fires:

@@ -31,7 +31,7 @@
       - RemoteConnection: [vm, vm]
       - RunsInside: [vm, machine]
       - Active: [machine, n1]
-      - LeftAsIs: machine
+      - MayNotStop: [machine, STARTED]
     concludes: [{FencingBlocked: vm}]
   silent:
     - with: {Fence: n1}

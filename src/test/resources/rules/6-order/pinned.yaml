@@ -117,7 +117,8 @@
     - with: {Fence: vm}
     - with: {Fence: n1}
     - with: {Migrate: machine}
-    - with: {LacksTicket: {resource: machine, policy: stop}}
+    - with: {StopsForTicket: machine}
+    - with: {StopsForTicket: web}
     - with: {QuorumPolicy: {policy: stop}}
 
 "An instance that may not be demoted may not be stopped":

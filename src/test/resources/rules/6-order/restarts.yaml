@@ -44,7 +44,7 @@
       - RestartDue: [web, STARTED, [PROVIDER_STARTS, dbs, start]]
       - Precedes: [db, stop, web, start, false, ""]
   silent:
-    - with: {Pinned: [db, STARTED, [NOT_MANAGED]]}
+    - with: {MayNotStop: [db, STARTED]}
 
 "A restart interrupts a resource that has the role, unless it may not give it up":
   fires:
@@ -53,8 +53,7 @@
       - Active: [web, n1, STARTED]
     concludes: [{Interrupted: [web, STARTED, [PROVIDER_STARTS, db, start]]}]
   silent:
-    - with: {Pinned: [web, STARTED, [NOT_MANAGED, "", ""]]}
-    - with: {LeftAsIs: web}
+    - with: {MayNotStop: [web, STARTED]}
 
 "With multiple-active stop_unexpected, a resource still restarts with a provider that really restarts":
   fires:

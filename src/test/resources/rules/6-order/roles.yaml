@@ -37,7 +37,7 @@
   silent:
     - with: {RoleBlocked: [web, STARTED, [PROVIDER_UNAVAILABLE, db, start]]}
     - with: {Migrate: web}
-    - with: {LeftAsIs: web}
+    - with: {KeepsRole: web}
 
 "A clone or bundle takes a role if an instance does, and none keeps it meanwhile":
   fires:

@@ -5,19 +5,10 @@
   silent:
     - changed: {Placed: {node: n1}}
 
-"A resource that is blocked after a failure is unavailable":
-  fires:
-    given:
-      - Blocked: web
-      - Failed: web
-    concludes: [{Unavailable: [web, STARTED]}]
-  silent:
-    - without: Failed
-
 "A resource is unavailable if it is left as it is on an unclean node":
   fires:
     given:
-      - LeftAsIs: web
+      - KeepsRole: web
       - Placed: [web, n1]
       - Unclean: n1
     concludes: [{Unavailable: [web, STARTED]}]
@@ -67,17 +58,6 @@
     concludes: [{Lacks: [web, STARTED, true, [NOT_ALLOWED, no quorum, ""]]}]
   silent:
     - without: StartNotAllowed
-
-"A resource cannot start if one that may not be stopped would have to restart with it":
-  fires:
-    given:
-      - RestartsWith: [web, STARTED, db, STARTED, false]
-      - Part: [web, web, false, n1]
-      - Pinned: [web, STARTED, [NOT_MANAGED, "", ""]]
-      - Part: [db, db, false, n1]
-    concludes: [{RoleBlocked: [db, STARTED, [IMPOSSIBLE_TASK, web, stop]]}]
-  silent:
-    - changed: {RestartsWith: {providerRole: PROMOTED}}
 
 "A resource does not start while it may be active on a node that is still joining":
   fires:

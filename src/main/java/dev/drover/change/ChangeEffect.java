@@ -3,14 +3,17 @@ package dev.drover.change;
 import dev.drover.format.DurationFormat;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ResponseData.ChangePreview;
+import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.simulator.preview.DecisionFunction;
 import dev.drover.simulator.preview.HandoverPreview;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What the cluster does about a changed state, including what follows the handover of a signer. */
@@ -80,8 +83,33 @@ public final class ChangeEffect {
         all.warnings());
   }
 
+  /**
+   * Returns the requests that a change makes, and that holds prevent.
+   *
+   * @param before decides about the state before the change; called only if a request is defeated
+   */
+  public static List<DefeatedRequest> findNewDefeats(Supplier<Decision> before, Decision after) {
+    List<DefeatedRequest> all = after.explanation().defeatedRequests();
+    if (all.isEmpty()) {
+      return all;
+    }
+    try {
+      List<DefeatedRequest> known = before.get().explanation().defeatedRequests();
+      return all.stream().filter(each -> !each.isAmong(known)).toList();
+    } catch (InvalidRulesException repairedByChange) {
+      return all;
+    }
+  }
+
   /** Returns the response that shows the effect, followed by further warnings. */
   public CommandResponse toResponse(List<String> otherWarnings) {
-    return toPreview(otherWarnings).toResponse(text() + paragraph(otherWarnings));
+    return toResponse(otherWarnings, List.of());
+  }
+
+  /** Returns the same, and tells programs which requests are defeated. */
+  public CommandResponse toResponse(List<String> otherWarnings, List<DefeatedRequest> defeated) {
+    return toPreview(otherWarnings)
+        .withDefeats(defeated)
+        .toResponse(text() + paragraph(otherWarnings));
   }
 }

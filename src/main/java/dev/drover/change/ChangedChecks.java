@@ -58,7 +58,8 @@ public record ChangedChecks(List<CheckTrial> trials, @Nullable String problem) {
       return preview.withText(text);
     }
     List<String> all = Stream.concat(data.warnings().stream(), warnings.stream()).toList();
-    return new ChangePreview(data.hasActions(), data.disturbed(), all).toResponse(text);
+    return new ChangePreview(data.hasActions(), data.disturbed(), all, data.defeated())
+        .toResponse(text);
   }
 
   private List<String> warnings() {

@@ -5,6 +5,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.Role;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.status.InstanceName;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ResponseData.ChangePreview;
@@ -20,12 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 
 /** Waits until a running cluster has carried out a change, and reports where resources run. */
 public final class ClusterWait {
   private static final String MONITORING = "Monitoring";
 
   private final ClusterStore store;
+  private List<DefeatedRequest> defeatedRequests = List.of();
 
   public ClusterWait(ClusterStore store) {
     this.store = store;
@@ -49,7 +52,23 @@ public final class ClusterWait {
    */
   public boolean awaitCompletion(ConfigurationText configuration, Duration timeout)
       throws IOException, InputException {
-    return Polling.await(store.timer(), timeout, () -> isCompleted(configuration));
+    return awaitCompletion(configuration, timeout, request -> false);
+  }
+
+  /**
+   * Waits until nothing is left to do but what holds prevent.
+   *
+   * @param isOwn selects the requests of the command that waits
+   */
+  public boolean awaitCompletion(
+      ConfigurationText configuration, Duration timeout, Predicate<DefeatedRequest> isOwn)
+      throws IOException, InputException {
+    return Polling.await(store.timer(), timeout, () -> isCompleted(configuration, isOwn));
+  }
+
+  /** Returns the command's own requests that holds prevented when the last wait ended. */
+  public List<DefeatedRequest> defeatedRequests() {
+    return defeatedRequests;
   }
 
   /**
@@ -75,17 +94,30 @@ public final class ClusterWait {
    * A preview assumes that running operations succeed. It therefore counts only if the status shows
    * the same idle resources before and after it.
    */
-  private boolean isCompleted(ConfigurationText configuration) throws InputException {
+  private boolean isCompleted(ConfigurationText configuration, Predicate<DefeatedRequest> isOwn)
+      throws InputException {
     try {
       Optional<Outcome> before = readOutcomeIfIdle();
       if (before.isEmpty()) {
         return false;
       }
       ChangePreview preview = store.preview(configuration).result().preview();
-      return preview != null && !preview.hasActions() && before.equals(readOutcomeIfIdle());
+      if (preview == null) {
+        return false;
+      }
+      defeatedRequests = preview.knownDefeats().stream().filter(isOwn).toList();
+      return (!preview.hasActions() || hasOnlyDefeatedStops(preview))
+          && before.equals(readOutcomeIfIdle());
     } catch (IOException leaderChanges) {
       return false;
     }
+  }
+
+  /** A stop that a hold blocks stays in every preview. */
+  private boolean hasOnlyDefeatedStops(ChangePreview preview) {
+    Set<String> held = new HashSet<>();
+    defeatedRequests.forEach(request -> held.addAll(request.primitives()));
+    return !preview.disturbed().isEmpty() && held.containsAll(preview.disturbed());
   }
 
   /** Returns where all resources run; empty while an operation changes one of them. */

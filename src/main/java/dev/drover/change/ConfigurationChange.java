@@ -7,6 +7,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.YamlEditor;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.state.ConfigurationOverride;
@@ -83,6 +84,11 @@ public final class ConfigurationChange {
     /** Returns whether something was changed, or would be without the simulation. */
     public boolean isChange() {
       return status == Status.APPLIED || status == Status.SIMULATED;
+    }
+
+    /** Returns whether the preview showed that this change makes a defeated request. */
+    public boolean hasMade(DefeatedRequest request) {
+      return isChange() && preview != null && request.isAmong(preview.knownDefeats());
     }
 
     Result with(Set<String> resources, ConfigurationText after) {

@@ -9,6 +9,7 @@ import dev.drover.format.foreign.ForeignFormat;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.scheduler.Scheduler;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a configuration in a file. */
@@ -91,8 +93,11 @@ public final class FileStore implements ConfigurationStore {
       return CommandResponse.invalid(check.error());
     }
     ClusterState state = configuration.readState();
-    return ChangeEffect.of(this::decide, state, timeOf(state))
-        .toResponse(describeNewIneffectiveSettings(configuration));
+    ChangeEffect effect = ChangeEffect.of(this::decide, state, timeOf(state));
+    Stream<String> defeats =
+        effect.decision().explanation().defeatedRequests().stream().map(DefeatedRequest::toWarning);
+    return effect.toResponse(
+        Stream.concat(defeats, describeNewIneffectiveSettings(configuration).stream()).toList());
   }
 
   private List<String> describeNewIneffectiveSettings(ConfigurationText configuration)

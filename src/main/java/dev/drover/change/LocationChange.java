@@ -13,6 +13,7 @@ import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.LocationRequest;
@@ -149,6 +150,19 @@ public record LocationChange(LocationRequest request) {
     }
     boolean hasLeft = nodesWithRole(before).stream().noneMatch(nodes::contains);
     return hasLeft && (score.isNegative() || !nodes.isEmpty());
+  }
+
+  /** Returns whether a request about the resource is one that this change makes. */
+  public boolean makes(DefeatedRequest defeated) {
+    Score score = request.score();
+    String node = request.node();
+    if (score == null) {
+      return false;
+    }
+    return node != null && score.isPositive()
+        ? defeated.kind() == DefeatedRequest.Kind.MOVE
+        : defeated.kind() == DefeatedRequest.Kind.BAN
+            && (node == null || node.equals(defeated.node()));
   }
 
   private Set<String> nodesWithRole(Map<String, Role> roles) {

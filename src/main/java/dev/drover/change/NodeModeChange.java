@@ -12,6 +12,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
@@ -85,6 +86,14 @@ public record NodeModeChange(NodeMode nodeMode, boolean isOn, List<String> nodes
             target,
             () -> store.request(new PreviewConfiguration(store.toFile(present), changes, false)),
             () -> commit(store, changes));
+  }
+
+  /** Returns whether a request is one that this change makes. */
+  public boolean makes(DefeatedRequest request) {
+    return nodeMode == NodeMode.STANDBY
+        && isOn
+        && request.kind() == DefeatedRequest.Kind.STANDBY
+        && (nodes.isEmpty() || nodes.contains(request.node()));
   }
 
   private List<ConfigurationOverride> findMissing(ClusterStore store, List<String> selected) {

@@ -8,6 +8,7 @@ import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.status.InstanceName;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.SetTicket;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Changes a ticket of a running cluster, and finds out whether its resources have followed. */
 public final class TicketChange {
@@ -63,7 +65,28 @@ public final class TicketChange {
   public Result send() throws IOException, InputException {
     Set<String> subjects =
         dependents.stream().flatMap(each -> each.names().stream()).collect(Collectors.toSet());
-    return new Result(0, Status.APPLIED, store.send(request), "", null, List.of(), subjects, text);
+    String message = store.send(request);
+    return new Result(0, Status.APPLIED, message, "", null, findWarnings(), subjects, text);
+  }
+
+  /** The change is stored by now, so a failed preview does not fail the command. */
+  private List<String> findWarnings() throws InputException {
+    try {
+      return Stream.ofNullable(store.preview(text).result().preview())
+          .flatMap(preview -> preview.knownDefeats().stream())
+          .filter(this::makes)
+          .map(DefeatedRequest::toWarning)
+          .toList();
+    } catch (IOException leaderChanges) {
+      return List.of();
+    }
+  }
+
+  /** Returns whether a request is one that this change makes. */
+  public boolean makes(DefeatedRequest defeated) {
+    return !request.state().equals("granted")
+        && defeated.kind() == DefeatedRequest.Kind.TICKET
+        && dependents.stream().anyMatch(dependent -> defeated.concerns(dependent.names()));
   }
 
   /** Whether each enabled dependent uses the ticket if it is granted, and none does otherwise. */

@@ -4,6 +4,7 @@ import dev.drover.format.report.ChangeSummary;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.StoredName;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.PlannedChange;
 import dev.drover.model.plan.PlannedChange.NodeChange;
 import dev.drover.model.plan.PlannedChange.NodeChangeKind;
@@ -13,6 +14,7 @@ import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.transport.peer.NodeList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,8 +71,31 @@ public record ResponseData(
    * @param disturbed the resources that would stop, restart, move or be demoted, and the nodes that
    *     would be fenced
    * @param warnings for people
+   * @param defeated the requests that the change makes and a hold prevents; without a change, all
+   *     such requests. A leader of release 0.5.0 omits them
    */
-  public record ChangePreview(boolean hasActions, List<String> disturbed, List<String> warnings) {
+  public record ChangePreview(
+      boolean hasActions,
+      List<String> disturbed,
+      List<String> warnings,
+      @Nullable List<DefeatedRequest> defeated) {
+    public ChangePreview {
+      defeated = Objects.requireNonNullElse(defeated, List.of());
+    }
+
+    public ChangePreview(boolean hasActions, List<String> disturbed, List<String> warnings) {
+      this(hasActions, disturbed, warnings, List.of());
+    }
+
+    /** Returns the requests that are known to be defeated. */
+    public List<DefeatedRequest> knownDefeats() {
+      return Objects.requireNonNull(defeated);
+    }
+
+    public ChangePreview withDefeats(List<DefeatedRequest> requests) {
+      return new ChangePreview(hasActions, disturbed, warnings, requests);
+    }
+
     /** Returns the preview of a decision, with further warnings. */
     public static ChangePreview of(Decision decision, List<String> otherWarnings) {
       List<PlannedChange> changes = ChangeSummary.of(decision);

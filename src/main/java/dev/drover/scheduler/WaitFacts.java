@@ -23,6 +23,7 @@ import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.plan.TimedWaits.Wait;
 import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.DoubleRuns;
 import dev.drover.model.status.GuardedResources;
 import dev.drover.model.status.TrackedCondition;
 import dev.drover.rules.Conclusion;
@@ -263,9 +264,11 @@ final class WaitFacts {
   private Set<ConditionHolds> findConditions() {
     if (memory.guarded() != null) {
       // A policy that fails because of a condition must not get past its failure by forgetting it.
-      return memory.trackedConditions().stream()
-          .filter(TrackedCondition::isTrue)
-          .map(TrackedCondition::toFact)
+      return Stream.concat(
+              memory.trackedConditions().stream()
+                  .filter(TrackedCondition::isTrue)
+                  .map(TrackedCondition::toFact),
+              session.facts(ConditionHolds.class).stream().filter(DoubleRuns::isDoubleRun))
           .collect(Collectors.toSet());
     }
     List<ConditionHolds> all = session.facts(ConditionHolds.class);

@@ -4,6 +4,7 @@ import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.simulator.cluster.PairObstacle;
@@ -63,6 +64,11 @@ public final class WaitingPairExplanation implements DecisionExplanation {
   @Override
   public DecisionExplanation withFencingErrors(Map<String, String> errors) {
     return new WaitingPairExplanation(byRules.withFencingErrors(errors), obstacle);
+  }
+
+  @Override
+  public List<DefeatedRequest> defeatedRequests() {
+    return byRules.defeatedRequests();
   }
 
   @Override

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests that every rule changes the decision of some scenario. Any other rule is untested or
- * useless. The scenarios of recipes count, because some rules only serve rules of operators.
+ * useless. The scenarios of recipes and holds count, because some rules only serve rules of
+ * operators.
  */
 @Tag(TestLevel.SWEEPS)
 class EveryRuleMattersTest {
@@ -32,6 +33,9 @@ class EveryRuleMattersTest {
       rulesByDecision(ScenarioRun.all());
 
   private static final Map<RecordedDecision, Set<String>> RECIPES = rulesByDecision(Recipes.runs());
+
+  private static final Map<RecordedDecision, Set<String>> HOLDS =
+      rulesByDecision(HoldRuns.runWithPolicyHold());
 
   private static Map<RecordedDecision, Set<String>> rulesByDecision(List<ScenarioRun> runs) {
     return runs.stream()
@@ -44,6 +48,7 @@ class EveryRuleMattersTest {
     Set<String> fired = new HashSet<>();
     RULES.values().forEach(fired::addAll);
     RECIPES.values().forEach(fired::addAll);
+    HOLDS.values().forEach(fired::addAll);
     none("never fire in any scenario", rule -> !fired.contains(rule.name()));
   }
 
@@ -55,13 +60,15 @@ class EveryRuleMattersTest {
   }
 
   private static boolean fires(RuleDescription rule) {
-    return Stream.of(RULES, RECIPES)
+    return Stream.of(RULES, RECIPES, HOLDS)
         .flatMap(decisions -> decisions.values().stream())
         .anyMatch(rules -> rules.contains(rule.name()));
   }
 
   private static boolean matters(RuleDescription rule) {
-    return matters(rule, ShippedRules.rules(), RULES) || matters(rule, Recipes.rules(), RECIPES);
+    return matters(rule, ShippedRules.rules(), RULES)
+        || matters(rule, Recipes.rules(), RECIPES)
+        || matters(rule, HoldRuns.RULES, HOLDS);
   }
 
   private static boolean matters(

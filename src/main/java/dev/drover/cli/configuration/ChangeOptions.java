@@ -155,7 +155,16 @@ public final class ChangeOptions {
     Duration timeout = wait.timeout();
     try (ClusterStore store = source.openCluster(true)) {
       // `--safe` rejects every stop of a standby anyway, so the guard only warns.
-      return report(store, change.send(store, mode(false), guard(store, false)), timeout);
+      Result result = change.send(store, mode(false), guard(store, false));
+      return isSimulation || timeout == null
+          ? printer().print(result)
+          : printer()
+              .waitAndPrint(
+                  new ClusterWait(store),
+                  result,
+                  timeout,
+                  ClusterWait.Outcome::isAsConfigured,
+                  change::makes);
     }
   }
 
@@ -182,7 +191,8 @@ public final class ChangeOptions {
               clusterWait,
               change.send(store, mode(false), guard(store, isSafe)),
               timeout,
-              outcome -> outcome.isCertain() && change.isAchieved(before, outcome.roles()));
+              outcome -> outcome.isCertain() && change.isAchieved(before, outcome.roles()),
+              defeated -> change.makes(defeated) && defeated.concerns(subjects));
     }
   }
 
@@ -233,7 +243,12 @@ public final class ChangeOptions {
       ClusterWait clusterWait = new ClusterWait(store);
       int exitCode =
           printer()
-              .waitAndPrint(clusterWait, change.send(), timeout, ClusterWait.Outcome::isCertain);
+              .waitAndPrint(
+                  clusterWait,
+                  change.send(),
+                  timeout,
+                  ClusterWait.Outcome::isCertain,
+                  change::makes);
       return exitCode == ExitCode.OK.number()
           ? ExitCode.ofCheck(change.isAchieved(clusterWait))
           : exitCode;

@@ -67,7 +67,7 @@ final class ResourceRestart {
       isStopped =
           stop.exitCode() == CommandResponse.OK
               && !mode.isSimulation()
-              && clusterWait.awaitCompletion(stop.configuration(), timeout);
+              && clusterWait.awaitCompletion(stop.configuration(), timeout, stop::hasMade);
     } catch (IOException | InputException failure) {
       if (mayBeStopped && !mode.isSimulation()) {
         start(store);
@@ -82,6 +82,10 @@ final class ResourceRestart {
     InterruptionNotice.set(null);
     if (isUnknown) {
       return printer.print(stop);
+    }
+    if (isStopped && !clusterWait.defeatedRequests().isEmpty()) {
+      return printer.printDefeats(
+          clusterWait.defeatedRequests(), resource + " was not restarted, and is enabled again");
     }
     return isStopped
         ? printer.waitAndPrint(clusterWait, start, timeout)

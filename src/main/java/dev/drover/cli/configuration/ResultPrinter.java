@@ -11,6 +11,7 @@ import dev.drover.format.DurationFormat;
 import dev.drover.format.InputException;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.format.yaml.ClusterFileComparison.Difference;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the result of a change, and what the cluster has made of it. */
@@ -80,10 +82,31 @@ final class ResultPrinter {
       Duration timeout,
       Predicate<ClusterWait.Outcome> isExpected)
       throws IOException, InputException {
+    Predicate<DefeatedRequest> isOwn =
+        request ->
+            result.hasMade(request)
+                || (request.kind() == DefeatedRequest.Kind.STOP
+                    && request.concerns(result.subjects()));
+    return waitAndPrint(clusterWait, result, timeout, isExpected, isOwn);
+  }
+
+  /**
+   * Does the same, and fails if a hold defeats the command.
+   *
+   * @param isOwn selects the requests that the command has made
+   * @return the exit code
+   */
+  int waitAndPrint(
+      ClusterWait clusterWait,
+      Result result,
+      Duration timeout,
+      Predicate<ClusterWait.Outcome> isExpected,
+      Predicate<DefeatedRequest> isOwn)
+      throws IOException, InputException {
     if (result.exitCode() != ExitCode.OK.number()) {
       return print(result);
     }
-    boolean isCompleted = clusterWait.awaitCompletion(result.configuration(), timeout);
+    boolean isCompleted = clusterWait.awaitCompletion(result.configuration(), timeout, isOwn);
     ClusterWait.Outcome outcome = clusterWait.outcome(result.subjects());
     print(result, outcome.lines());
     if (!isCompleted) {
@@ -91,7 +114,22 @@ final class ResultPrinter {
           "the cluster did not complete the change within %s%nhint: see `drover status` for the reason"
               .formatted(DurationFormat.format(timeout)));
     }
-    return ExitCode.ofCheck(isExpected.test(outcome));
+    List<DefeatedRequest> defeated = clusterWait.defeatedRequests();
+    return defeated.isEmpty()
+        ? ExitCode.ofCheck(isExpected.test(outcome))
+        : printDefeats(defeated, "the change is stored, and takes effect when the hold ends");
+  }
+
+  /**
+   * Prints that holds have defeated the command.
+   *
+   * @return the exit code
+   */
+  int printDefeats(List<DefeatedRequest> defeated, String consequence) {
+    String holds =
+        defeated.stream().map(DefeatedRequest::sentence).collect(Collectors.joining("\n"));
+    Diagnostics.error(err, holds + "\nhint: " + consequence);
+    return ExitCode.ofCheck(false);
   }
 
   /**

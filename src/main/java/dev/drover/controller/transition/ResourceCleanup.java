@@ -5,6 +5,7 @@ import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.DoubleRuns;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
@@ -76,6 +77,7 @@ public final class ResourceCleanup {
     return status -> {
       nodes.forEach(node -> forget(status.node(node), historyNames, migrating, kept));
       status.updateMemory(memory -> SignerConflict.removeFrom(memory, isResolved));
+      status.updateMemory(memory -> DoubleRuns.removeFrom(memory, historyNames));
     };
   }
 

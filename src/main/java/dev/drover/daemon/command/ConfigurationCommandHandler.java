@@ -38,10 +38,15 @@ import dev.drover.transport.peer.OperatorRole;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Shows and changes the cluster's configuration. On the event loop only. */
 final class ConfigurationCommandHandler {
+  /** The attribute and the options by which operators ask resources to stop or leave. */
+  private static final Set<String> EVICTING_SETTINGS =
+      Set.of("standby", "target-role", "stop-all-resources");
+
   private static final String HEADING = "Overrides set by commands:";
 
   /** Clients of 0.2.0 find the comment by this heading. */
@@ -249,6 +254,8 @@ final class ConfigurationCommandHandler {
         () -> stored.changeOverrides(changes, request.requestedBy(), request.respond());
     if (override.kind() == ConfigurationOverride.Kind.LOCATION && !isRemoval(override)) {
       locations.set(changes, request);
+    } else if (override.value() != null && EVICTING_SETTINGS.contains(override.name())) {
+      locations.evict(changes, request);
     } else if (override.name().equals(MigrationPhase.OPTION)) {
       migration.guard(stored.effective(stored.file(), changes), request, commit);
     } else {

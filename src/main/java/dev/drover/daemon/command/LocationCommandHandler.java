@@ -11,6 +11,7 @@ import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.LocationRequest;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
@@ -18,10 +19,12 @@ import dev.drover.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.protocol.ResponseData.CommittedChange;
+import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Moves resources to a node, bans them from one, and ends that again. The response is the index of
@@ -74,7 +77,32 @@ final class LocationCommandHandler {
   /** Stores moves or bans whose names were checked, and explains the first. */
   void set(List<ConfigurationOverride> overrides, LeaderCommandContext request) {
     Decision decision = decide(stored.effective(stored.file(), overrides), request);
-    append(overrides, request, explain(overrides.get(0), decision).orElse(""));
+    append(
+        overrides,
+        request,
+        explain(overrides.get(0), decision).orElseGet(() -> describeDefeats(decision, request)));
+  }
+
+  /** Stores overrides that ask resources to stop or leave, and names the holds that prevent it. */
+  void evict(List<ConfigurationOverride> overrides, LeaderCommandContext request) {
+    ClusterState after =
+        new ClusterState(stored.effective(stored.file(), overrides), request.state().status());
+    String explanation;
+    try {
+      explanation =
+          describeDefeats(
+              rules.plannerForReports().plan(after, context.clock().instant()).decision(), request);
+    } catch (InvalidRulesException failure) {
+      // Failing rules must not keep an operator from stopping a service. The leader reports them.
+      explanation = "";
+    }
+    append(overrides, request, explanation);
+  }
+
+  private String describeDefeats(Decision decision, LeaderCommandContext request) {
+    return verification.findNewDefeats(request.state(), decision).stream()
+        .map(DefeatedRequest::toWarning)
+        .collect(Collectors.joining("\n"));
   }
 
   /** Returns why a move or ban has no effect; empty if it has. */

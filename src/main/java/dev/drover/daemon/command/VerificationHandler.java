@@ -18,6 +18,7 @@ import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.ClusterAssessment.NodeProblem;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
@@ -101,9 +102,10 @@ final class VerificationHandler {
   }
 
   /** What a preview shows whether or not the checks succeed. */
-  private record Effect(ChangeEffect change, List<String> warnings) {
+  private record Effect(
+      ChangeEffect change, List<String> warnings, List<DefeatedRequest> defeated) {
     CommandResponse with(Stream<String> lines) {
-      return change.toResponse(Stream.concat(warnings.stream(), lines).toList());
+      return change.toResponse(Stream.concat(warnings.stream(), lines).toList(), defeated);
     }
   }
 
@@ -315,8 +317,18 @@ final class VerificationHandler {
     ChangeEffect change =
         ChangeEffect.of((state, now) -> decide(state), after, context.clock().instant());
     Decision decision = change.decision();
-    Effect effect = new Effect(change, warnings.apply(decision));
     Configuration before = request.state().configuration();
+    List<DefeatedRequest> defeated =
+        before.equals(effective)
+            ? decision.explanation().defeatedRequests()
+            : findNewDefeats(request.state(), decision);
+    List<String> own = warnings.apply(decision);
+    // The warning of a move or ban already names its hold.
+    Effect effect =
+        new Effect(
+            change,
+            own.isEmpty() ? defeated.stream().map(DefeatedRequest::toWarning).toList() : own,
+            defeated);
     if (before.equals(after.configuration())) {
       request.respond(effect.with(Stream.empty()));
       return;
@@ -335,6 +347,12 @@ final class VerificationHandler {
               () -> describe(findAdded(current, changed, decision, answers), file, effect);
           runWithTimeout(changed, checks, result -> request.respond(toPreview(result, effect)));
         });
+  }
+
+  /** Returns the requests that a change of a state makes, and that holds prevent. */
+  List<DefeatedRequest> findNewDefeats(ClusterState before, Decision after) {
+    return ChangeEffect.findNewDefeats(
+        () -> rules.plannerForReports().plan(before, context.clock().instant()).decision(), after);
   }
 
   private Decision decide(ClusterState state) {

@@ -34,6 +34,7 @@ public final class ClusterProblemFinder {
             new ForeignStartProblems(observation).find(),
             new HandoverProblems(observation).find(),
             new ResourceProblems(observation).find(),
+            new HoldProblems(observation).find(),
             new LocationProblems(observation).find(),
             new ProtectionProblems(observation).find(),
             Instability.findAll(observation.state().status(), observation.now()).stream()

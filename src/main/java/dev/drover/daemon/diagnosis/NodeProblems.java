@@ -50,7 +50,10 @@ final class NodeProblems extends ProblemSearch {
       }
       if (node.standby()) {
         addMode(
-            node, "standby", "is in standby%s: nothing runs there.", "drover node unstandby %s");
+            node,
+            "standby",
+            "is in standby%s: " + describeStandby(node) + ".",
+            "drover node unstandby %s");
       } else if (node.standbyOnFail() && node.online()) {
         addStandbyAfterFailure(node);
       }
@@ -187,6 +190,13 @@ final class NodeProblems extends ProblemSearch {
             // only another value overrides the one in the configuration file
             : "drover attribute set %s %s false"
                 .formatted(ShellCommand.quote(node.name()), attribute));
+  }
+
+  private String describeStandby(NodeAssessment node) {
+    boolean keepsResources =
+        observation.decision().explanation().defeatedRequests().stream()
+            .anyMatch(request -> request.node().equals(node.name()));
+    return keepsResources ? "only held resources run there" : "nothing runs there";
   }
 
   private void addStandbyAfterFailure(NodeAssessment node) {

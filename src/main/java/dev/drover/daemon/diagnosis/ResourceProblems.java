@@ -15,6 +15,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.DoubleRuns;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
@@ -64,6 +65,12 @@ final class ResourceProblems extends ProblemSearch {
 
   List<ClusterProblem> find() {
     SignerConflict.underPresentNames(observation.state()).forEach(this::addSignerConflict);
+    decision.executionPolicy().timedWaits().conditions().stream()
+        .filter(DoubleRuns::isDoubleRun)
+        .map(condition -> InstanceName.primitiveOf(condition.subject()))
+        .distinct()
+        .sorted()
+        .forEach(this::addDoubleRun);
     FailedOperation.of(observation.state().status()).stream()
         .filter(failed -> !waitsForItsNode(failed.resource()))
         .collect(Grouping.by(ResourceProblems::failureKey))
@@ -100,6 +107,15 @@ final class ResourceProblems extends ProblemSearch {
         .filter(wait -> wait.endedAt() != null)
         .anyMatch(
             wait -> root.primitives().anyMatch(each -> each.baseName().equals(wait.resource())));
+  }
+
+  private void addDoubleRun(String name) {
+    failedResources.add(name);
+    error(
+        name,
+        "%s was active on several nodes, and stays stopped until you clean it up (multiple-active=stop_only). Find out what started it twice."
+            .formatted(name),
+        "drover resource cleanup " + ShellCommand.quote(name));
   }
 
   private void addSignerConflict(SignerConflict conflict) {

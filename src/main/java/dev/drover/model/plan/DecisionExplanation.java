@@ -87,6 +87,11 @@ public interface DecisionExplanation {
     return Optional.empty();
   }
 
+  /** Returns what operators have asked for, and holds prevent. */
+  default List<DefeatedRequest> defeatedRequests() {
+    return List.of();
+  }
+
   /** Returns in a few words why an action changes the role or the node of a primitive. */
   default Optional<String> explainAction(Action action) {
     return Optional.empty();

@@ -64,6 +64,7 @@ final class ExplanationContext {
   final CitationFinder citations;
 
   final FactExplainer facts = new FactExplainer(this);
+  final HoldFinder holds = new HoldFinder(this);
   final ScoreReader scores = new ScoreReader(this);
   final PastEventFinder past = new PastEventFinder(this);
   final FencingExplainer fencing = new FencingExplainer(this);

@@ -16,6 +16,7 @@ import dev.drover.model.fact.HeldWithoutFencing;
 import dev.drover.model.fact.HistorySummary;
 import dev.drover.model.fact.InMaintenance;
 import dev.drover.model.fact.LacksTicket;
+import dev.drover.model.fact.LeftAsIs;
 import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.fact.LockedToNode;
 import dev.drover.model.fact.ManagementSuspended;
@@ -23,6 +24,7 @@ import dev.drover.model.fact.MustNotBePlaced;
 import dev.drover.model.fact.NodeAttribute;
 import dev.drover.model.fact.NodeHealth;
 import dev.drover.model.fact.OnFail;
+import dev.drover.model.fact.Pinned;
 import dev.drover.model.fact.PromotionNotAllowed;
 import dev.drover.model.fact.Quorum;
 import dev.drover.model.fact.RecordedResult;
@@ -103,7 +105,7 @@ final class FactExplainer {
     if (fact instanceof StartNotAllowed || fact instanceof RoleBlocked || fact instanceof Frozen) {
       return Effect.HOLDS_BACK;
     }
-    if (fact instanceof Stays) {
+    if (fact instanceof Stays || fact instanceof Pinned || fact instanceof LeftAsIs) {
       return Effect.LEAVES;
     }
     return Effect.STOPS;

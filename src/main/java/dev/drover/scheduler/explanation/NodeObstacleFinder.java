@@ -4,7 +4,6 @@ import dev.drover.model.Role;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.DefaultNodeScore;
 import dev.drover.model.fact.HistorySummary;
-import dev.drover.model.fact.HoldLifted;
 import dev.drover.model.fact.InMaintenance;
 import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.fact.NodeCapacity;
@@ -283,9 +282,9 @@ final class NodeObstacleFinder {
   }
 
   private Reason explainOccupant(OccupiesNode occupant, NodeAssessment node) {
-    return context.conclusions.derivation(occupant, OccupiesNode.class::isInstance).stream()
-        .flatMap(step -> step.sources().stream())
-        .filter(Stays.class::isInstance)
+    return context
+        .holds
+        .behind(occupant)
         .findFirst()
         .<Reason>map(
             hold -> new Occupied(node.name(), occupant.resource(), context.facts.explain(hold)))
@@ -295,8 +294,8 @@ final class NodeObstacleFinder {
   /** Explains a ban that follows from the hold of another resource. */
   private Optional<Reason> findHeldResource(String primitive, Object ban) {
     return context
-        .conclusions
-        .sources(ban, Stays.class)
+        .holds
+        .behind(ban)
         .filter(hold -> !context.namesInConstraints(primitive).contains(hold.resource()))
         .filter(hold -> context.facts.findOwnRule(ban).isEmpty())
         .findFirst()
@@ -324,10 +323,9 @@ final class NodeObstacleFinder {
   /** Returns the holds of a primitive that come from users' rules, and are in force. */
   private Stream<Stays> ownHolds(String primitive) {
     return context
-        .factsAbout(primitive, Stays.class, Stays::resource)
-        .filter(hold -> context.facts.findOwnRule(hold).isPresent())
-        .filter(
-            hold -> context.conclusions.lacks(primitive, HoldLifted.class, HoldLifted::resource));
+        .holds
+        .ofNode(primitive)
+        .filter(hold -> context.facts.findOwnRule(hold).isPresent());
   }
 
   private Optional<Via> explainImmobility(ResourceAssessment primary) {

@@ -7,6 +7,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
@@ -173,6 +174,11 @@ public final class OnDemandExplanation implements DecisionExplanation {
   @Override
   public Optional<SubjectExplanation> explainBriefly(String name) {
     return explain(name, false);
+  }
+
+  @Override
+  public List<DefeatedRequest> defeatedRequests() {
+    return new DefeatedRequestFinder(decision, state.configuration(), this::context).find();
   }
 
   @Override

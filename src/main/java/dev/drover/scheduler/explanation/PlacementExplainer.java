@@ -4,7 +4,6 @@ import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.NodeCriterion;
-import dev.drover.model.fact.Stays;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
@@ -147,10 +146,7 @@ final class PlacementExplainer {
 
   /** Returns why the cluster leaves a primitive where it is; empty if it may move. */
   Optional<Reason> findStay(ResourceAssessment primitive) {
-    return context
-        .factsAbout(primitive.id(), Stays.class, Stays::resource)
-        .findFirst()
-        .map(context.facts::explain);
+    return context.holds.ofNode(primitive.id()).findFirst().map(context.facts::explain);
   }
 
   /**

@@ -7,7 +7,6 @@ import dev.drover.model.fact.HasReason;
 import dev.drover.model.fact.LimitedReadiness;
 import dev.drover.model.fact.PromotionNotAllowed;
 import dev.drover.model.fact.RoleLimit;
-import dev.drover.model.fact.Stays;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
@@ -91,7 +90,7 @@ final class PromotionObstacleFinder {
         .flatMap(
             each ->
                 Stream.of(
-                    context.factsAbout(each.id(), Stays.class, Stays::resource),
+                    context.holds.ofRole(each.id()),
                     context.applyingTo(each.id(), RoleLimit.class, RoleLimit::resource),
                     context
                         .applyingTo(each.id(), Frozen.class, Frozen::resource)

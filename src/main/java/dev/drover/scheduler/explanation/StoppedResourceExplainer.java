@@ -274,12 +274,11 @@ final class StoppedResourceExplainer {
                 .applyingTo(id, RoleLimit.class, RoleLimit::resource)
                 .filter(limit -> limit.role() == Role.STOPPED),
             context.applyingTo(id, MustNotBePlaced.class, MustNotBePlaced::resource),
-            context
-                .factsAbout(id, Stays.class, Stays::resource)
-                .filter(stays -> primitive.activeOn().isEmpty()),
+            context.holds.ofNode(id).filter(stays -> primitive.activeOn().isEmpty()),
             context
                 .applyingTo(id, ScoreOnAllNodes.class, ScoreOnAllNodes::resource)
-                .filter(score -> score.score().isMinusInfinity()))
+                .filter(score -> score.score().isMinusInfinity()),
+            context.holds.ofUnplaced(id).filter(stays -> primitive.activeOn().isEmpty()))
         .<Object>flatMap(found -> found)
         .findFirst()
         .map(

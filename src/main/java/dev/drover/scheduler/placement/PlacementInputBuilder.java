@@ -23,6 +23,7 @@ import dev.drover.model.fact.RemoteConnection;
 import dev.drover.model.fact.RequiredMember;
 import dev.drover.model.fact.ReservedNode;
 import dev.drover.model.fact.RoleLimit;
+import dev.drover.model.fact.RoleReleased;
 import dev.drover.model.fact.Stays;
 import dev.drover.model.fact.Stickiness;
 import dev.drover.model.fact.TakesOnlyFreeCapacity;
@@ -317,6 +318,10 @@ public final class PlacementInputBuilder {
         session.facts(HeldByPolicy.class),
         HeldByPolicy::resource,
         (fact, resource) -> resource.isHeldByPolicy = true);
+    forResources(
+        session.facts(RoleReleased.class),
+        RoleReleased::resource,
+        (fact, resource) -> resource.isRoleReleased = true);
     resources.values().forEach(resource -> resource.concludedHold = resource.hold);
   }
 

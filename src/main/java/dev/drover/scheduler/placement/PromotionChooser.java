@@ -93,7 +93,7 @@ final class PromotionChooser {
       } else if (staysPromoted(each)) {
         // The other members of a cloned group keep the role of the member that is held.
         each.instance().primitives().stream()
-            .filter(member -> !member.isHeld() && member.isPromotionAllowed)
+            .filter(member -> !member.isRoleHeld() && member.isPromotionAllowed)
             .filter(member -> member.node != null && member.node == member.currentNode)
             .filter(member -> member.state.role() == Role.PROMOTED)
             .forEach(member -> member.role = Role.PROMOTED);
@@ -152,7 +152,7 @@ final class PromotionChooser {
 
   private static boolean staysPromoted(RankedInstance ranked) {
     return ranked.instance().primitives().stream()
-        .anyMatch(primitive -> primitive.isHeld() && primitive.role == Role.PROMOTED);
+        .anyMatch(primitive -> primitive.isRoleHeld() && primitive.role == Role.PROMOTED);
   }
 
   static boolean mayBePromoted(RankedInstance ranked) {
@@ -162,7 +162,7 @@ final class PromotionChooser {
         && ranked.node().canRunResources()
         && !hasUnplacedContainer
         && ranked.instance().primitives().stream()
-            .allMatch(each -> each.node != null && each.isPromotionAllowed && !each.isHeld());
+            .allMatch(each -> each.node != null && each.isPromotionAllowed && !each.isRoleHeld());
   }
 
   private RankedInstance rank(ScoredResource instance, TargetNode node, boolean doPrimariesFollow) {

@@ -71,6 +71,9 @@ final class ScoredResource {
   /** Whether the cluster can stop the resource despite its hold. */
   boolean isHeldByPolicy;
 
+  /** Whether the hold covers only the node. */
+  boolean isRoleReleased;
+
   /** The fact that keeps the primitive from all nodes, whatever its scores. */
   @Nullable Object stopCause;
 
@@ -122,6 +125,10 @@ final class ScoredResource {
 
   boolean isHeld() {
     return hold != null;
+  }
+
+  boolean isRoleHeld() {
+    return isHeld() && !isRoleReleased;
   }
 
   boolean isActive() {
@@ -263,7 +270,7 @@ final class ScoredResource {
       return;
     }
     Role lowest = promotableClone() == null ? Role.STARTED : Role.UNPROMOTED;
-    role = isHeld() ? state.role() : lowest;
+    role = isRoleHeld() ? state.role() : lowest;
     chosen.resourceCount++;
     subtractFrom(chosen.freeCapacity);
     if (currentNode != null && currentNode != chosen) {

@@ -1,0 +1,23 @@
+package dev.drover.daemon.diagnosis;
+
+import dev.drover.format.ShellCommand;
+import dev.drover.model.plan.DefeatedRequest;
+import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.InstanceName;
+import java.util.List;
+
+/** Finds the commands of operators that a hold defeats. */
+final class HoldProblems extends ProblemSearch {
+  HoldProblems(ClusterObservation observation) {
+    super(observation);
+  }
+
+  List<ClusterProblem> find() {
+    for (DefeatedRequest request : observation.decision().explanation().defeatedRequests()) {
+      String name = InstanceName.primitiveOf(request.primitives().get(0));
+      warning(
+          request.resource(), request.sentence() + ".", "drover why " + ShellCommand.quote(name));
+    }
+    return problems;
+  }
+}

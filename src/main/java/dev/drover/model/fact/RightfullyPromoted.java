@@ -1,0 +1,12 @@
+package dev.drover.model.fact;
+
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
+
+/**
+ * A held instance keeps the promoted role even if too many instances have it.
+ *
+ * @param resource the primitive's id
+ */
+@InternalFact(from = Stage.PLACE)
+public record RightfullyPromoted(String resource) {}
