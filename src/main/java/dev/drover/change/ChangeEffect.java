@@ -80,7 +80,8 @@ public final class ChangeEffect {
         atOnce.hasActions()
             || (all.hasActions() && waits.stream().anyMatch(wait -> !wait.isOverdue(now))),
         Stream.concat(atOnce.disturbed().stream(), all.disturbed().stream()).distinct().toList(),
-        all.warnings());
+        all.warnings(),
+        waits.stream().filter(wait -> wait.isOverdue(now)).map(DefeatedRequest::of).toList());
   }
 
   /**

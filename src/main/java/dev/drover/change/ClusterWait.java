@@ -66,6 +66,41 @@ public final class ClusterWait {
     return Polling.await(store.timer(), timeout, () -> isCompleted(configuration, isOwn));
   }
 
+  /**
+   * Waits until the resources that a change disables have stopped, or nothing is left to do. Other
+   * actions may go on, such as a handover that needs one of these resources.
+   *
+   * @return false if the time is over before
+   */
+  public boolean awaitStop(ConfigurationChange.Result change, Duration timeout)
+      throws IOException, InputException {
+    return Polling.await(
+        store.timer(),
+        timeout,
+        () -> {
+          defeatedRequests = List.of();
+          return areStopped(change.subjects())
+              || isCompleted(change.configuration(), change::hasMade);
+        });
+  }
+
+  private boolean areStopped(Set<String> names) throws InputException {
+    try {
+      // The primitives of a bundle have other names, but inherit its target role.
+      return primitives(readStatus()).stream()
+          .filter(
+              resource ->
+                  "stopped".equals(YamlNodes.getText(resource, "targetRole"))
+                      || names.contains(
+                          InstanceName.primitiveOf(
+                              String.valueOf(YamlNodes.getText(resource, "name")))))
+          .noneMatch(
+              resource -> YamlNodes.get(resource, "activeOn") != null || hasOperation(resource));
+    } catch (IOException leaderChanges) {
+      return false;
+    }
+  }
+
   /** Returns the command's own requests that holds prevented when the last wait ended. */
   public List<DefeatedRequest> defeatedRequests() {
     return defeatedRequests;

@@ -88,7 +88,15 @@ public final class ConfigurationChange {
 
     /** Returns whether the preview showed that this change makes a defeated request. */
     public boolean hasMade(DefeatedRequest request) {
-      return isChange() && preview != null && request.isAmong(preview.knownDefeats());
+      return isChange()
+          && !request.isSigning()
+          && preview != null
+          && request.isAmong(preview.knownDefeats());
+    }
+
+    /** Returns whether a signer waits that the change names, or any if it names no resource. */
+    public boolean awaitsSigner(DefeatedRequest request) {
+      return request.isSigning() && (subjects.isEmpty() || request.concerns(subjects));
     }
 
     Result with(Set<String> resources, ConfigurationText after) {

@@ -71,8 +71,8 @@ public record ResponseData(
    * @param disturbed the resources that would stop, restart, move or be demoted, and the nodes that
    *     would be fenced
    * @param warnings for people
-   * @param defeated the requests that the change makes and a hold prevents; without a change, all
-   *     such requests. A leader of release 0.5.0 omits them
+   * @param defeated the overdue handovers, and the requests that the change makes and a hold
+   *     prevents; without a change, all such requests. A leader of release 0.5.0 omits them
    */
   public record ChangePreview(
       boolean hasActions,
@@ -92,8 +92,13 @@ public record ResponseData(
       return Objects.requireNonNull(defeated);
     }
 
+    /** Returns a copy with further defeated requests. */
     public ChangePreview withDefeats(List<DefeatedRequest> requests) {
-      return new ChangePreview(hasActions, disturbed, warnings, requests);
+      return new ChangePreview(
+          hasActions,
+          disturbed,
+          warnings,
+          Stream.concat(knownDefeats().stream(), requests.stream()).toList());
     }
 
     /** Returns the preview of a decision, with further warnings. */

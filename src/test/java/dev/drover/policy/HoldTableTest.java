@@ -22,12 +22,13 @@ class HoldTableTest {
   private static final List<List<String>> COLUMNS =
       List.of(
           List.of("Stays", "HeldByPolicy"),
-          List.of("Unmanaged"),
-          List.of("ManagementSuspended"),
-          List.of("Blocked"),
-          List.of("HeldWithoutFencing"),
-          List.of("LeftAsIs"),
-          List.of("Pinned"),
+          List.of(
+              "Unmanaged",
+              "ManagementSuspended",
+              "Blocked",
+              "HeldWithoutFencing",
+              "LeftAsIs",
+              "Pinned"),
           List.of("AwaitsSuccessor"));
 
   /** The files that conclude causes from other causes. */

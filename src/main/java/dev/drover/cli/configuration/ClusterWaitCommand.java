@@ -11,9 +11,11 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.ReadinessQuery;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.InputException;
+import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,8 +58,10 @@ public final class ClusterWaitCommand implements Callable<Integer> {
       ConfigurationText configuration = store.read();
       ClusterWait wait = new ClusterWait(store);
       wait.requirePermission(configuration);
-      if (wait.awaitCompletion(configuration, timeout)) {
-        return ExitCode.OK.number();
+      if (wait.awaitCompletion(configuration, timeout, DefeatedRequest::isSigning)) {
+        List<DefeatedRequest> overdue = wait.defeatedRequests();
+        overdue.forEach(each -> Diagnostics.error(spec.commandLine().getErr(), each.sentence()));
+        return ExitCode.ofCheck(overdue.isEmpty());
       }
       Diagnostics.error(
           spec.commandLine().getErr(),

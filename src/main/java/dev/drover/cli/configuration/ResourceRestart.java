@@ -67,7 +67,7 @@ final class ResourceRestart {
       isStopped =
           stop.exitCode() == CommandResponse.OK
               && !mode.isSimulation()
-              && clusterWait.awaitCompletion(stop.configuration(), timeout, stop::hasMade);
+              && clusterWait.awaitStop(stop, timeout);
     } catch (IOException | InputException failure) {
       if (mayBeStopped && !mode.isSimulation()) {
         start(store);

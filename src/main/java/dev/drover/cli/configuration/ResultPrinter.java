@@ -106,7 +106,9 @@ final class ResultPrinter {
     if (result.exitCode() != ExitCode.OK.number()) {
       return print(result);
     }
-    boolean isCompleted = clusterWait.awaitCompletion(result.configuration(), timeout, isOwn);
+    boolean isCompleted =
+        clusterWait.awaitCompletion(
+            result.configuration(), timeout, isOwn.or(result::awaitsSigner));
     ClusterWait.Outcome outcome = clusterWait.outcome(result.subjects());
     print(result, outcome.lines());
     if (!isCompleted) {
@@ -117,7 +119,8 @@ final class ResultPrinter {
     List<DefeatedRequest> defeated = clusterWait.defeatedRequests();
     return defeated.isEmpty()
         ? ExitCode.ofCheck(isExpected.test(outcome))
-        : printDefeats(defeated, "the change is stored, and takes effect when the hold ends");
+        : printDefeats(
+            defeated, "the change is stored, and takes effect when this obstacle is gone");
   }
 
   /**

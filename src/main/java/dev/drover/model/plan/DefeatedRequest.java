@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Something that an operator has asked for, and that a hold prevents.
+ * Something that an operator has asked for, and that a hold or an overdue handover prevents.
  *
- * @param resource the name of the outermost resource that is affected
+ * @param resource the name of the outermost resource that is affected, or of the signer
  * @param node the name of the node on which it stays
  * @param primitives the ids of the primitives that stay
  * @param sentence names the request and the hold, for people
@@ -22,7 +22,23 @@ public record DefeatedRequest(
     STANDBY,
     BAN,
     MOVE,
-    TICKET
+    TICKET,
+    /** That a signer signs, which its overdue handover prevents. */
+    SIGNING
+  }
+
+  /** Returns the request that an overdue handover defeats. */
+  public static DefeatedRequest of(HandoverWait overdue) {
+    return new DefeatedRequest(
+        Kind.SIGNING,
+        overdue.resource(),
+        overdue.node(),
+        List.of(overdue.resource()),
+        overdue.describe());
+  }
+
+  public boolean isSigning() {
+    return kind == Kind.SIGNING;
   }
 
   /** Whether a list has the same request for all these primitives, whatever hold prevents it. */

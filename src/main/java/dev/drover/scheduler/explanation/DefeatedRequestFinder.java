@@ -252,8 +252,10 @@ final class DefeatedRequestFinder {
   }
 
   private static boolean citesHold(Reason reason) {
-    return reason instanceof Reason.Cited cited
-        && cited.facts().stream().anyMatch(Stays.class::isInstance);
+    return reason instanceof Reason.Occupied
+        || (reason instanceof Reason.About about && about.topic() == Reason.Topic.HELD_BY_RULE)
+        || (reason instanceof Reason.Cited cited
+            && cited.facts().stream().anyMatch(Stays.class::isInstance));
   }
 
   private static DefeatedRequest describe(Defeat defeat, List<String> primitives) {
@@ -268,6 +270,7 @@ final class DefeatedRequestFinder {
           case BAN -> "the ban";
           case MOVE -> "the move to " + Objects.requireNonNull(request.target()).name();
           case TICKET -> "the lack of a ticket";
+          case SIGNING -> throw new IllegalArgumentException("no hold defeats a handover");
         };
     String sentence =
         "%s %s %s on %s despite %s: %s"

@@ -73,13 +73,18 @@ public final class CommandCluster implements AutoCloseable {
    * @param nodes the names of the members, and optionally {@link #WITNESS} and {@link #WORKER}
    */
   public CommandCluster(String name, Path folder, String... nodes) throws Exception {
+    this(createSetup(name, nodes), nodes[0], folder);
+    cluster.scripts = scripts;
+  }
+
+  private CommandCluster(Setup setup, String member, Path folder) throws Exception {
     this.folder = folder;
-    cluster = new SimulatedCluster(createSetup(name, nodes), line -> log.write(line + "\n"));
+    cluster = new SimulatedCluster(setup, line -> log.write(line + "\n"));
     cluster.startTime = Instant.now().minus(CLOCK_LAG);
     cluster.ruleLoader = compilingOnce(cluster.ruleLoader);
     access = new SimulatedAccess(cluster);
-    memberSite = cluster.machine(nodes[0]).site;
-    authority = issuer().createAuthority(name, Duration.ofDays(100));
+    memberSite = cluster.machine(member).site;
+    authority = issuer().createAuthority(memberSite.cluster(), Duration.ofDays(100));
     new PemFiles(folder).writeAuthority(authority.certificate());
     addOperator("ann", OperatorRole.ADMINISTER);
     TestScripts.write(folder, "ocf/resource.d/test/service", TestScripts.SERVICE_AGENT);
@@ -87,7 +92,17 @@ public final class CommandCluster implements AutoCloseable {
     Files.createDirectories(folder.resolve("services"));
     scripts =
         new ScriptAgents(site("ann"), enabledUnitFile(), new DaemonLogger(new PrintWriter(log)));
-    cluster.scripts = scripts;
+  }
+
+  /** Creates the machines of a cluster file, with simulated agents in place of the scripts. */
+  public static CommandCluster withSimulatedAgents(String file, Path folder) throws Exception {
+    Setup setup = Setup.of(1, GivenFile.at(file), Set.of());
+    return new CommandCluster(setup, setup.nodeNames().get(0), folder);
+  }
+
+  /** Stops the chain that simulated validators follow. */
+  public void haltChain() {
+    cluster.chain.halts.add("");
   }
 
   private static Setup createSetup(String name, String... nodes) throws Exception {
