@@ -1,6 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.change.ConfigurationTextReader;
+import dev.drover.change.NodeMode;
 import dev.drover.change.OperatingSettings;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
@@ -38,15 +39,10 @@ import dev.drover.transport.peer.OperatorRole;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Shows and changes the cluster's configuration. On the event loop only. */
 final class ConfigurationCommandHandler {
-  /** The attribute and the options by which operators ask resources to stop or leave. */
-  private static final Set<String> EVICTING_SETTINGS =
-      Set.of("standby", "target-role", "stop-all-resources");
-
   private static final String HEADING = "Overrides set by commands:";
 
   /** Clients of 0.2.0 find the comment by this heading. */
@@ -254,13 +250,19 @@ final class ConfigurationCommandHandler {
         () -> stored.changeOverrides(changes, request.requestedBy(), request.respond());
     if (override.kind() == ConfigurationOverride.Kind.LOCATION && !isRemoval(override)) {
       locations.set(changes, request);
-    } else if (override.value() != null && EVICTING_SETTINGS.contains(override.name())) {
+    } else if (mayEvict(override)) {
       locations.evict(changes, request);
     } else if (override.name().equals(MigrationPhase.OPTION)) {
       migration.guard(stored.effective(stored.file(), changes), request, commit);
     } else {
       commit.run();
     }
+  }
+
+  private static boolean mayEvict(ConfigurationOverride override) {
+    return override.value() != null
+        && (override.kind() == ConfigurationOverride.Kind.RESOURCE_OPTION
+            || override.name().equals(NodeMode.STANDBY.attribute()));
   }
 
   private static void check(ConfigurationOverride override, LeaderCommandContext request) {

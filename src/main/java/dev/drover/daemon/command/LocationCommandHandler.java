@@ -83,7 +83,9 @@ final class LocationCommandHandler {
         explain(overrides.get(0), decision).orElseGet(() -> describeDefeats(decision, request)));
   }
 
-  /** Stores overrides that ask resources to stop or leave, and names the holds that prevent it. */
+  /**
+   * Stores overrides that may ask resources to stop or leave, and names the holds that prevent it.
+   */
   void evict(List<ConfigurationOverride> overrides, LeaderCommandContext request) {
     ClusterState after =
         new ClusterState(stored.effective(stored.file(), overrides), request.state().status());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(TestLevel.SWEEPS)
 class HandoverWaitCommandsTest {
   private static final String PAIR = "src/test/simulation/validators/peer-and-citizen.yaml";
-  private static final String ROLES = "src/test/simulation/validators/role-commands.yaml";
+  private static final String ROLES = "scenarios/role-commands/cluster.yaml";
 
   @TempDir private Path folder;
 
