@@ -1,10 +1,14 @@
 package dev.drover.change;
 
 import dev.drover.format.DurationFormat;
+import dev.drover.format.report.ChangeSummary;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.plan.PlannedChange;
+import dev.drover.model.plan.PlannedChange.ResourceChange;
+import dev.drover.model.plan.PlannedChange.ResourceChangeKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ResponseData.ChangePreview;
@@ -62,6 +66,14 @@ public final class ChangeEffect {
     return ChangeReport.withWarnings(complete) + paragraph(waits) + paragraph(obstacles);
   }
 
+  /** The start or promotion of a waiting signer is such a change. */
+  private static boolean isBlockedGain(PlannedChange change) {
+    return change instanceof ResourceChange resource
+        && resource.blocked()
+        && (resource.kind() == ResourceChangeKind.START
+            || resource.kind() == ResourceChangeKind.PROMOTE);
+  }
+
   private static String paragraph(List<String> lines) {
     return lines.isEmpty() ? "" : "\n\n" + String.join("\n", lines);
   }
@@ -77,7 +89,7 @@ public final class ChangeEffect {
     }
     ChangePreview atOnce = ChangePreview.of(first, List.of());
     return new ChangePreview(
-        atOnce.hasActions()
+        !ChangeSummary.of(first).stream().allMatch(ChangeEffect::isBlockedGain)
             || (all.hasActions() && waits.stream().anyMatch(wait -> !wait.isOverdue(now))),
         Stream.concat(atOnce.disturbed().stream(), all.disturbed().stream()).distinct().toList(),
         all.warnings(),

@@ -15,7 +15,7 @@ public enum NodeMode {
     this.overrideValue = overrideValue;
   }
 
-  String attribute() {
+  public String attribute() {
     return attribute;
   }
 

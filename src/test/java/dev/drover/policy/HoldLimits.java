@@ -38,7 +38,7 @@ final class HoldLimits {
 
   private static final String CRASH = "fails: {resource: held, operation: monitor, on: a, code: 7}";
   private static final String INTERRUPTION =
-      "during: {action: stop held on a, event: {reports: {node: c, name: load, value: 1}}, optional: true}, ";
+      "during: {action: stop held on a, event: {fails: {resource: power, operation: monitor}}, optional: true}, ";
   private static final String LATER = ", time-passes: 30s, ";
   private static final String REVOKE = "ticket: {name: site, is: revoked}";
   private static final String GRANT = "ticket: {name: site, is: granted}";

@@ -25,7 +25,7 @@ final class HoldRuns {
       scenario: hold
       cluster:
         nodes: [a, b, c]
-        resources: [%s, {primitive: power, agent: "stonith:fence_dummy"}]
+        resources: [%s, {primitive: power, agent: "stonith:fence_dummy", operations: {monitor: 1h}}]
         constraints: [%s, {locate: power, on: c, score: 10}]
         tickets: {site: granted}
       steps:

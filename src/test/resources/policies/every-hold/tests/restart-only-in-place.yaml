@@ -30,6 +30,11 @@ steps:
       - resource-options: {resource: held, values: {target-role: Started}}
     then:
       - {runs: site, on: a}
+  - step: no half of the group starts elsewhere
+    when:
+      - loses-power: a
+    then:
+      - never: start disk
   - when:
       - cluster-options: {x-hold: none}
     then:
