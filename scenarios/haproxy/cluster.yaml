@@ -9,7 +9,7 @@ options:
   x-suppress-failed-stop-blocks: There is no fencing device. Removing an address hardly ever fails.
 
 defaults:
-  resource: {resource-stickiness: 100, migration-threshold: 3, failure-timeout: 10min}
+  resource: {resource-stickiness: 100, migration-threshold: 3, failure-timeout: 10min, x-drover-retry-after: 10s}
 
 nodes: [node1, node2]
 witnesses: []

@@ -222,6 +222,22 @@ Feature: Steps that pass without checking what they say
     And "ash" and "elm" lose contact
     Then "web" runs on "ash"
 
+  Scenario: The node timeout is longer than the limit
+    Given the cluster in "pair.yaml"
+    When cluster option "node-timeout" is set to "1min"
+    And node "ash" loses power
+    # warning: first waits for its `node-timeout`
+    Then "web" was started within 30 seconds
+
+  Scenario: The power fails during the fencing delay
+    Given the cluster in "pair.yaml"
+    # warning: kept the whole fencing delay
+    When cluster option "priority-fencing-delay" is set to "30s"
+    And cluster option "priority-fencing-power-check" is set to "true"
+    And node "ash" stops answering
+    And during "fence ash", node "ash" loses power
+    Then node "ash" was fenced
+
   Scenario: A device fails too late
     Given the cluster in "pair.yaml"
     When node "ash" loses power

@@ -16,6 +16,7 @@ import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.protocol.NameCheck;
 import dev.drover.simulator.StepReport.AppliedEvent;
+import dev.drover.simulator.cluster.DetectionDelay;
 import dev.drover.simulator.cluster.InjectedFaults;
 import dev.drover.simulator.cluster.Partition;
 import dev.drover.simulator.cluster.ServiceNames;
@@ -28,9 +29,11 @@ import dev.drover.simulator.cluster.StartedAction;
 import dev.drover.simulator.fencing.SimulatedDevices.Health;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
+import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -129,6 +132,9 @@ final class EventApplier {
     }
     appliedEvents.add(new AppliedEvent(machines.clock(), event));
     faults.log().add(event);
+    if (DetectionDelay.appliesTo(event)) {
+      noteDetectionDelay();
+    }
     if (event instanceof NodeEvent nodeEvent) {
       applyNodeEvent(nodeEvent);
     } else if (event instanceof AgentEvent agentEvent) {
@@ -153,6 +159,7 @@ final class EventApplier {
       membership.updateStatus(status -> status.setQuorum(quorum.quorate()));
     } else if (event instanceof ScenarioEvent.NetworkSplits split) {
       machines.splitNetwork(split.partitions());
+      machines.setWithoutReach(split.withoutReach());
       membership.update();
     } else if (event instanceof ScenarioEvent.NetworkHeals) {
       machines.healNetwork();
@@ -168,6 +175,17 @@ final class EventApplier {
                           t.id(), ticket.granted(), ticket.standby(), granted, t.attributes())));
     } else if (event instanceof ScenarioEvent.FailuresCleanedUp cleared) {
       clearFailures(cleared);
+    }
+  }
+
+  private void noteDetectionDelay() {
+    Duration delay = DetectionDelay.of(configuration, machines.clock());
+    if (!delay.isZero()) {
+      world
+          .log()
+          .addNote(
+              "a real cluster reacts %s later, because of `node-timeout`"
+                  .formatted(Expectation.describe(delay)));
     }
   }
 

@@ -9,6 +9,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.format.InputException;
 import dev.drover.model.CompoundDuration;
 import dev.drover.model.DurationParser;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.status.ClusterState;
@@ -18,6 +19,7 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
+import dev.drover.scheduler.facts.NodeTable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -114,7 +116,7 @@ public final class ResourceDebugCommand implements Callable<Integer> {
     return ExitCode.ofCheck(isRunning);
   }
 
-  private AgentCall createAgentCall(ClusterState cluster, Duration limit) {
+  AgentCall createAgentCall(ClusterState cluster, Duration limit) {
     List<ResourceConfig> primitives =
         cluster.configuration().allResources().filter(config -> config.agent() != null).toList();
     ResourceConfig selected =
@@ -155,7 +157,17 @@ public final class ResourceDebugCommand implements Callable<Integer> {
                 () ->
                     UsageException.unknownWord(
                         name, "a node of " + file, nodes.stream().map(NodeConfig::name).toList()));
-    return SettingResolver.resolve(selected.attributes(), ConditionContext.atTime(Instant.now()));
+    Instant now = Instant.now();
+    String clusterName =
+        SettingResolver.resolve(cluster.configuration().options(), ConditionContext.atTime(now))
+            .get(Configuration.CLUSTER_NAME);
+    return new NodeTable.NodeAttributeResolver(now, clusterName, cluster.status().leader())
+        .resolve(
+            selected.id(),
+            name,
+            selected.kind(),
+            selected,
+            cluster.status().findNode(name).orElse(null));
   }
 
   private void printResult(AgentResult result) {

@@ -44,14 +44,16 @@ public final class PacemakerArguments {
   private static final Set<String> CONSTRAINT_KINDS =
       Set.of("location", "order", "colocation", "ticket");
   private static final Set<String> LIST_VERBS = Set.of("config", "show", "list");
+  private static final String DELIMITER = "--";
   private static final String LIFETIME = "lifetime=";
 
   private PacemakerArguments() {}
 
   /**
-   * Returns the arguments in the order that Drover expects: a file in front of the verb goes to the
-   * end, so that the verb either uses it or rejects it, and a command without a verb gets one.
-   * {@code cluster status} is {@code status}, and {@code help A B} is {@code A B --help}.
+   * Returns the arguments in the order that Drover expects: a file in front of the verb or behind
+   * {@code --} becomes the last option, so that the verb either uses it or rejects it, and a
+   * command without a verb gets one. {@code cluster status} is {@code status}, and {@code help A B}
+   * is {@code A B --help}.
    */
   public static String[] normalize(String... arguments) {
     List<String> words = new ArrayList<>(List.of(arguments));
@@ -59,28 +61,71 @@ public final class PacemakerArguments {
       words.remove(0);
       words.add("--help");
     }
-    int verb = 0;
-    while (verb < words.size() && !words.get(verb).startsWith("-")) {
-      verb++;
-    }
-    if (words.size() > 1 && words.get(0).equals("cluster") && words.get(1).equals("status")) {
+    List<String> file = takeMisplacedFile(words);
+    removeEarlyDelimiter(words);
+    if (beginsWith(words, "cluster status")) {
       words.remove(0);
-      verb--;
     }
-    if (words.size() > 1 && words.get(0).equals("status") && words.get(1).equals("xml")) {
+    if (beginsWith(words, "status xml")) {
       words.set(1, "--output-as=xml");
     }
-    boolean isFileFirst = verb < 2 && verb + 1 < words.size();
-    if (isFileFirst && FILE_OPTIONS.contains(words.get(verb))) {
-      words.add(words.remove(verb));
-      words.add(words.remove(verb));
+    if (beginsWith(words, "simulate")) {
+      // There, -f names a failed node of the running cluster. The long form is rejected.
+      file.replaceAll(word -> word.replaceFirst("^-f", "--file"));
     }
+    words.addAll(endOfOptions(words), file);
     replaceSynonyms(words);
     if (words.stream().noneMatch(HELP_OPTIONS::contains)) {
       moveKindOfListing(words);
       addDefaultVerb(words);
     }
     return words.toArray(String[]::new);
+  }
+
+  private static int endOfOptions(List<String> words) {
+    return words.contains(DELIMITER) ? words.indexOf(DELIMITER) : words.size();
+  }
+
+  /**
+   * Removes and returns a file option that the verb would not see, and so would turn to the running
+   * cluster: one before all other options, or behind {@code --}.
+   */
+  private static List<String> takeMisplacedFile(List<String> words) {
+    boolean followsOption = false;
+    int end = endOfOptions(words);
+    for (int i = 0; i < words.size(); i++) {
+      String word = words.get(i);
+      int length = FILE_OPTIONS.contains(word) ? 2 : 1;
+      boolean isFile =
+          length == 2 || word.startsWith("--file=") || (i < end && word.startsWith("-f"));
+      if (isFile && (!followsOption || i > end) && i + length <= words.size()) {
+        List<String> option = new ArrayList<>(words.subList(i, i + length));
+        words.subList(i, i + length).clear();
+        return option;
+      }
+      followsOption |= word.startsWith("-");
+    }
+    return new ArrayList<>();
+  }
+
+  /** Removes a {@code --} in front of the verb, which {@code pcs} needs before a negative score. */
+  private static void removeEarlyDelimiter(List<String> words) {
+    int index = words.indexOf(DELIMITER);
+    if (index == 0
+        || (index == 1 && DEFAULT_VERBS.containsKey(words.get(0)))
+        || (index == 2 && beginsWith(words, "constraint"))) {
+      words.remove(index);
+    }
+  }
+
+  /**
+   * With {@code --future}, the {@code meta} after {@code clone} introduces options of the clone.
+   */
+  private static void removeMetaOfClone(List<String> words) {
+    int clone = Math.max(words.lastIndexOf("clone"), words.lastIndexOf("promotable"));
+    if (clone >= 0) {
+      words.subList(clone, words.size()).removeIf("meta"::equals);
+    }
   }
 
   private static void replaceSynonyms(List<String> words) {
@@ -93,6 +138,11 @@ public final class PacemakerArguments {
         });
     if (beginsWith(words, "resource create")) {
       words.replaceAll(word -> word.matches("--(clone|master)") ? word.substring(2) : word);
+      if (words.remove("--future")) {
+        removeMetaOfClone(words);
+      }
+    } else if (beginsWith(words, "cluster verify")) {
+      words.remove("--full");
     } else if (Stream.of("move", "move-with-constraint", "ban")
         .anyMatch(verb -> beginsWith(words, "resource " + verb))) {
       words.replaceAll(

@@ -10,6 +10,7 @@ import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.configuration.OptionMistake;
+import dev.drover.format.yaml.FormerOptionNames;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
@@ -142,7 +143,7 @@ public final class PropertyCommand extends CommandWithSubcommands {
     if (clusterName != null) {
       document.setSection("cluster", clusterName.isEmpty() ? null : YamlNodes.text(clusterName));
     }
-    document.changeSettings(SECTION, options);
+    document.changeSettings(SECTION, FormerOptionNames.withRemovals(options));
     options
         .keySet()
         .forEach(

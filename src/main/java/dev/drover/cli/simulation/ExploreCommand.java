@@ -2,6 +2,7 @@ package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
 import dev.drover.cli.watch.WatchOption;
@@ -141,6 +142,7 @@ public final class ExploreCommand implements Callable<Integer>, Watchable {
         file == null
             ? ExploredCluster.readLive(site, rulesFolder, err)
             : ExploredCluster.readFile(file, rulesFolder, err);
+    cluster = cluster.withDevicesJudgedBy(LocalAgents.inUsualFolders());
     if (rulesFolder != null) {
       cluster = cluster.withAttributesOf(RuleFolder.readFiles(rulesFolder));
     }

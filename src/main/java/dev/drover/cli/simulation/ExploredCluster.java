@@ -7,6 +7,7 @@ import dev.drover.change.ObservationCollector;
 import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
@@ -15,11 +16,14 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.daemon.rules.PlannerLoader;
+import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.format.InputException;
 import dev.drover.format.Prose;
+import dev.drover.format.xml.InvalidMetadataException;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.Voters;
@@ -35,9 +39,11 @@ import dev.drover.rules.source.StoredRules;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.exploration.ScenarioWriter;
 import dev.drover.simulator.exploration.StartingPoint;
+import dev.drover.simulator.fencing.MisjudgedDevices;
 import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.reader.InvariantsFile;
 import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import dev.drover.state.ClusterStateMachine;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -189,6 +195,33 @@ record ExploredCluster(
 
   ExploredCluster withAttributesOf(RuleFolder rules) {
     return new ExploredCluster(planner, start.withAttributesOf(rules), writer, origin);
+  }
+
+  /**
+   * Notes the devices of a pair that leave the power on, by the metadata of this machine's agents.
+   */
+  ExploredCluster withDevicesJudgedBy(LocalAgents agents) {
+    if (start.scenario().quorumRule() != QuorumRule.PAIR) {
+      return this;
+    }
+    List<String> gaps =
+        MisjudgedDevices.describe(
+                start.scenario().cluster().configuration(), agent -> leavesPower(agent, agents))
+            .stream()
+            .map(problem -> "%s; %s.".formatted(problem, MisjudgedDevices.HINT))
+            .toList();
+    return new ExploredCluster(planner, start.withGaps(gaps), writer, origin);
+  }
+
+  private static boolean leavesPower(AgentId agent, LocalAgents agents) {
+    try {
+      // A machine that writes a crash dump counts as off.
+      return !agent.type().equals("fence_kdump")
+          && agents.isInstalled(agent)
+          && !new FenceAgentMetadata(agents.readMetadata(agent)).cutsPower();
+    } catch (InvalidMetadataException unknown) {
+      return false;
+    }
   }
 
   ExploredCluster withFencingRequests() {

@@ -219,6 +219,7 @@ final class ConfigurationCommandHandler {
     }
     checkLevels(file, configuration);
     compatibilityCheck.checkAddedBodies(file.name(), file.text(), present.snapshot());
+    compatibilityCheck.checkAddedFormerNames(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedDurations(
         file.name(),
         file.text(),

@@ -9,6 +9,7 @@ import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.Score;
 import dev.drover.model.config.SettingSet;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -94,7 +95,8 @@ public final class SettingReader {
     Map<String, String> values = MapReader.texts(mapReader);
     values.replaceAll(
         (name, value) -> {
-          Optional<OptionDefinition> option = catalogue.find(name, scopes);
+          Optional<OptionDefinition> option =
+              catalogue.find(name, scopes).or(() -> FormerOptionNames.find(name, scopes));
           if (option.isPresent()) {
             return readValue(option.get(), value, mapReader.valuePosition(name));
           }
@@ -106,7 +108,26 @@ public final class SettingReader {
           }
           return value;
         });
-    return values;
+    return withCurrentNames(values, mapReader, scopes);
+  }
+
+  private Map<String, String> withCurrentNames(
+      Map<String, String> values, MapReader mapReader, OptionScope... scopes) {
+    Map<String, String> renamed = new LinkedHashMap<>();
+    values.forEach(
+        (name, value) -> {
+          String current =
+              FormerOptionNames.find(name, scopes).map(OptionDefinition::name).orElse(name);
+          if (!current.equals(name) && values.containsKey(current)) {
+            problems.add(
+                keyPosition(mapReader, name),
+                name,
+                "each option only once",
+                "remove it, because `%s` is the same option".formatted(current));
+          }
+          renamed.put(current, value);
+        });
+    return renamed;
   }
 
   private Map<String, String> checkReservedNames(MapReader mapReader, OptionScope... scopes) {

@@ -43,6 +43,9 @@ public record Configuration(
   /** The option with the time for which a node may be silent. */
   public static final String NODE_TIMEOUT = "node-timeout";
 
+  /** The option that ends a fencing delay once the target is off. */
+  public static final String POWER_CHECK = "priority-fencing-power-check";
+
   /** Returns all resources with their descendants, parents first. */
   public Stream<ResourceConfig> allResources() {
     return resources.stream().flatMap(ResourceConfig::selfAndDescendants);

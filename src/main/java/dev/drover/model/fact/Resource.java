@@ -63,6 +63,12 @@ public record Resource(
     return options.keySet().stream().anyMatch(name -> name.startsWith(CHECK_PREFIX));
   }
 
+  /** Whether one of its checks would set this {@code #health-} attribute as a check of a node. */
+  public boolean setsHealthAttribute(String attribute) {
+    String prefix = attribute.replace("#health-", CHECK_PREFIX) + ".";
+    return options.keySet().stream().anyMatch(name -> name.startsWith(prefix));
+  }
+
   /** Whether one of its health checks requires a value to rise. */
   public boolean hasProgressCheck() {
     return options.keySet().stream()

@@ -38,4 +38,9 @@ public record NodeAssessment(
     /** When the node returns, or when an operator confirms that it is down. */
     RETURN_OR_CONFIRMATION
   }
+
+  /** Whether a health attribute of the node is red, and a health strategy applies. */
+  public boolean isRed() {
+    return "red".equals(health);
+  }
 }

@@ -80,7 +80,7 @@ final class FactExplainer {
   private static final int MAX_DISTANCE = 3;
 
   /** The end of the year 9999; a later time cannot be shown as a date. */
-  private static final long LATEST_TIME = 253_402_300_799L;
+  static final long LATEST_TIME = 253_402_300_799L;
 
   private final ExplanationContext context;
 

@@ -12,6 +12,7 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.Answer.State;
@@ -26,6 +27,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Tie;
 import dev.drover.scheduler.explanation.reason.Reason.Together;
 import dev.drover.scheduler.explanation.reason.Remedy;
 import dev.drover.scheduler.explanation.reason.Sentences;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -131,7 +133,7 @@ final class ResourceExplainer {
             ? context.checks.findRestart(name, primitives)
             : Optional.empty();
     if (restart.isEmpty()) {
-      return place.because(context.relatedRules.addTo(place.reason()));
+      return withRedNodes(place.because(context.relatedRules.addTo(place.reason())));
     }
     Reason present = place.reason() instanceof Arrived arrived ? arrived.reason() : place.reason();
     Reason reason =
@@ -139,6 +141,21 @@ final class ResourceExplainer {
             ? restart.get()
             : new Pair(restart.get(), Joint.ASIDE, present);
     return new Answer(name, place.state(), place.names(), reason, place.needsChange());
+  }
+
+  /** Adds that the resource stays on a node whose health is red. */
+  private Answer withRedNodes(Answer answer) {
+    if (answer.state() != State.RUNS && answer.state() != State.PROMOTED) {
+      return answer;
+    }
+    List<String> red =
+        answer.names().get(0).stream()
+            .filter(node -> context.nodeNamed(node).filter(NodeAssessment::isRed).isPresent())
+            .toList();
+    Reason unhealthy = new Reason.About(Reason.Topic.UNHEALTHY, red);
+    return red.isEmpty()
+        ? answer
+        : answer.because(new Pair(answer.reason(), Joint.ALTHOUGH, unhealthy));
   }
 
   /**
@@ -176,10 +193,7 @@ final class ResourceExplainer {
         isPromotable ? SubjectExplanation.Effect.BE_PROMOTED : SubjectExplanation.Effect.RUN,
         changes,
         List.of(),
-        Stream.concat(
-                answer.needsChange() ? findWarnings(answer, changes) : Stream.empty(),
-                Remedy.adviceFor(answer.reason()))
-            .toList(),
+        findAdvice(answer, changes),
         assessNodes(
             promotable
                 .flatMap(
@@ -203,6 +217,16 @@ final class ResourceExplainer {
             .findAll(main, isPromotable ? Role.PROMOTED : Role.STARTED)
             .map(moved -> Sentences.past(mover, moved))
             .toList());
+  }
+
+  private List<Advice> findAdvice(Answer answer, List<List<StateReference>> changes) {
+    List<Advice> advice = new ArrayList<>();
+    if (answer.needsChange()) {
+      findWarnings(answer, changes).forEach(advice::add);
+      new NextAttemptFinder(context).findFor(answer.reason()).forEach(advice::add);
+    }
+    Remedy.adviceFor(answer.reason()).forEach(advice::add);
+    return List.copyOf(advice);
   }
 
   private Goal goal() {
@@ -274,7 +298,7 @@ final class ResourceExplainer {
     for (Reason each : reason.all().toList()) {
       Reason onNode = each instanceof Each obstacles ? obstacles.byName().get(node) : null;
       if (onNode != null) {
-        return onNode;
+        return nameFailedResource(onNode, reason);
       }
     }
     return reason
@@ -283,6 +307,27 @@ final class ResourceExplainer {
             each -> each instanceof Together || each instanceof Outscored || each instanceof Tie)
         .findFirst()
         .orElse(reason);
+  }
+
+  /** A failure that is taken out of a chain of reasons would seem to be the subject's own. */
+  private static Reason nameFailedResource(Reason obstacle, Reason chain) {
+    boolean isFailure =
+        obstacle
+            .all()
+            .anyMatch(
+                each ->
+                    each instanceof Reason.FailureCount
+                        || (each instanceof Reason.Failure failure && failure.resource() == null));
+    if (!isFailure || obstacle.find(Reason.Via.class).isPresent()) {
+      return obstacle;
+    }
+    return chain
+        .all()
+        .flatMap(each -> each instanceof Reason.Via via ? Stream.of(via) : Stream.empty())
+        .filter(via -> via.all().anyMatch(obstacle::equals))
+        .reduce((outer, inner) -> inner)
+        .map(via -> Reason.Link.CANNOT_RUN.to(InstanceName.primitiveOf(via.name()), obstacle))
+        .orElse(obstacle);
   }
 
   /** Returns the rules that have concluded the parts of the scores. */

@@ -316,7 +316,8 @@ final class StoppedResourceExplainer {
             .distinct()
             .toList();
     for (Colocation need : needs) {
-      Optional<ResourceAssessment> part = findStoppedPart(need.primary(), primitive);
+      Optional<ResourceAssessment> part =
+          findStoppedPart(need.primary(), primitive).or(() -> findMissingMember(need, primitive));
       if (part.isPresent()) {
         List<StateReference> cited = NodeObstacleFinder.referencesTo(need);
         return Optional.of(explainDependency(Link.PRIMARY_STOPPED, part.get(), cited, explained));
@@ -356,6 +357,27 @@ final class StoppedResourceExplainer {
     return parts.stream().anyMatch(part -> context.placedNode(part.id()).isPresent())
         ? Optional.empty()
         : parts.stream().filter(part -> !part.id().equals(other.id())).findFirst();
+  }
+
+  /** Returns the stopped member of a group, if the members that run do not satisfy a colocation. */
+  private Optional<ResourceAssessment> findMissingMember(
+      Colocation need, ResourceAssessment dependent) {
+    List<ResourceAssessment> parts = context.primitivesNamed(need.primary());
+    boolean isBannedBesideGroup =
+        parts.stream()
+            .flatMap(part -> context.placedNode(part.id()).flatMap(context::nodeNamed).stream())
+            .allMatch(
+                node ->
+                    context
+                        .obstacles
+                        .findColocation(dependent.id(), node)
+                        .equals(Optional.of(need)));
+    if (!isBannedBesideGroup) {
+      return Optional.empty();
+    }
+    return groupByName(parts.stream()).stream()
+        .flatMap(instances -> findStoppedPart(instances.get(0).baseName(), dependent).stream())
+        .findFirst();
   }
 
   /** Explains a resource by another one that does not run. */

@@ -2,6 +2,7 @@ package dev.drover.scheduler.placement;
 
 import dev.drover.model.Role;
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.DependsOn;
 import dev.drover.scheduler.placement.ScoreHistory.NeededByOther;
 import dev.drover.scheduler.placement.search.ConnectedPart;
 import dev.drover.scheduler.placement.search.Place;
@@ -12,6 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Corrects the result of a {@link GreedyPass} where it leaves something down or evicts something.
@@ -47,6 +50,29 @@ final class PlacementReview {
       }
     }
     return false;
+  }
+
+  /** Returns whether an instance is placed on a node that lacks what an interleaved order needs. */
+  static boolean hasStrandedInstance(PlacementInput input, Prerequisites prerequisites) {
+    return prerequisites.dependencies().stream()
+        .filter(DependsOn::onSameNode)
+        .anyMatch(order -> isUnmetOnSomeNode(input, order));
+  }
+
+  private static boolean isUnmetOnSomeNode(PlacementInput input, DependsOn order) {
+    ScoredResource dependent = input.resources().get(order.dependent());
+    ScoredResource provider = input.resources().get(order.provider());
+    return dependent != null
+        && provider != null
+        && !nodesOf(provider, order.providerRole())
+            .containsAll(nodesOf(dependent, order.dependentRole()));
+  }
+
+  private static Set<TargetNode> nodesOf(ScoredResource resource, Role role) {
+    return resource.primitives().stream()
+        .filter(each -> role != Role.PROMOTED || each.role == Role.PROMOTED)
+        .flatMap(each -> Stream.ofNullable(each.node))
+        .collect(Collectors.toSet());
   }
 
   private static boolean lacksPromotion(ScoredResource root) {

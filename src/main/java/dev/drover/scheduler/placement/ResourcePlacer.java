@@ -53,7 +53,9 @@ public final class ResourcePlacer {
   public PlacementResult place(Prerequisites prerequisites, boolean recordScores) {
     roots.forEach(root -> root.primitives().forEach(primitive -> primitive.prescription = null));
     pass.run();
-    wasReviewed = PlacementReview.isNeeded(input);
+    wasReviewed =
+        PlacementReview.isNeeded(input)
+            || PlacementReview.hasStrandedInstance(input, prerequisites);
     history.undecided =
         wasReviewed
             ? new PlacementReview(input, pass)
@@ -75,14 +77,19 @@ public final class ResourcePlacer {
   }
 
   /**
-   * Returns whether a resource has got a place but cannot start, although places were scarce.
-   * Otherwise the placement is also the best one that respects the prerequisites.
+   * Returns whether a resource has got a place but cannot start, although places were scarce or
+   * another node has what it needs. Otherwise the placement is also the best one that respects the
+   * prerequisites.
    */
   public boolean mayHaveWastedPlace(Supplier<Prerequisites> prerequisites) {
-    if (!wasReviewed) {
+    // Only an order between two clones depends on the node.
+    if (!wasReviewed && roots.stream().filter(root -> root.resource.isClone()).count() < 2) {
       return false;
     }
     Prerequisites known = prerequisites.get();
+    if (!wasReviewed && !PlacementReview.hasStrandedInstance(input, known)) {
+      return false;
+    }
     return !(known.dependencies().isEmpty() && known.withheld().isEmpty())
         && new ProblemBuilder(input).build(roots, known).blocksProposal();
   }

@@ -14,7 +14,6 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
-import dev.drover.model.status.NodeState;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.simulator.fencing.SimulatedDevices;
 import java.time.Duration;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -91,12 +91,16 @@ final class FencingSimulator {
     String leader = partition.members().stream().findFirst().orElse(target);
     String member = assignment.chooseMember(leader, partition.members(), policy.deviceAccess());
     FencingRequest request = assignment.forMember(member, policy.deviceAccess()).toRequest(member);
+    Function<String, SimulatedDevices.Health> health =
+        machines.hasReach(member)
+            ? world.faults()::healthOf
+            : device -> SimulatedDevices.Health.FAILS;
     FencingResult result =
-        new SimulatedDevices(request, world.faults()::healthOf, machines.machine(target).hasPower())
+        new SimulatedDevices(request, health, machines.machine(target).hasPower())
             .fence(partition.state(), machines.clock())
             .orElse(null);
     WatchdogFencingTimeout watchdog =
-        WatchdogFencingTimeout.of(target, watchdogResetMs(target), policy.watchdogTimeout())
+        WatchdogFencingTimeout.of(target, world.watchdogResetMs(target), policy.watchdogTimeout())
             .withVotes(world.quorum().votes());
     boolean resets = request.action().isFencing() && watchdog.rejectionReason().isEmpty();
     if (result != null) {
@@ -136,7 +140,7 @@ final class FencingSimulator {
       resets.clear();
     } else if (WatchdogFencingTimeout.quorumProblem(world.quorum().votes()).isEmpty()) {
       for (String member : partition.members()) {
-        Duration time = Duration.ofMillis(watchdogResetMs(member));
+        Duration time = Duration.ofMillis(world.watchdogResetMs(member));
         if (!time.isZero()) {
           resets.computeIfAbsent(
               member, node -> world.timer().scheduleInBackground(time, () -> reset(node)));
@@ -152,7 +156,7 @@ final class FencingSimulator {
 
   private void reset(String node) {
     resets.remove(node);
-    if (partition.contains(node) && watchdogResetMs(node) > 0) {
+    if (partition.contains(node) && world.watchdogResetMs(node) > 0) {
       String cause = node + " has no majority, and is reset by its watchdog";
       world.log().addNote(cause);
       machines.powerOff(node, cause, false);
@@ -162,10 +166,6 @@ final class FencingSimulator {
 
   private static Decision decisionOf(StartedAction started) {
     return started.decision().decision().decision();
-  }
-
-  private long watchdogResetMs(String target) {
-    return partition.state().status().findNode(target).map(NodeState::selfFencingTimeMs).orElse(0L);
   }
 
   /** Ends a fencing as failed, unless its device is switching already. */

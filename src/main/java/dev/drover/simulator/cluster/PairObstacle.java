@@ -17,6 +17,8 @@ public enum PairObstacle {
       "a member of a pair takes nothing over before it has fenced the other one, whatever a resource `requires`"),
   ONLY_ISOLATED(
       "a pair does not fail over after fencing that leaves the power on: the remaining member waits for `drover stonith confirm`"),
+  NO_REACH(
+      "a member of a pair does not continue alone while none of its `reach` addresses answers"),
   BOOTED_ALONE(
       "a member of a pair that has booted does nothing until the other one is back, or `drover stonith confirm` is run");
 

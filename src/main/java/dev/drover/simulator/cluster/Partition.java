@@ -2,6 +2,8 @@ package dev.drover.simulator.cluster;
 
 import dev.drover.controller.ClusterController;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeState;
 import dev.drover.state.StatusDraft;
 import java.util.List;
 import java.util.function.Consumer;
@@ -55,8 +57,13 @@ public final class Partition {
     members.forEach(this::receiveReport);
   }
 
-  /** Lets a member report its running operations to the leader. */
+  /** Lets a member report its running operations and its watchdog to the leader. */
   void receiveReport(String member) {
     leader.controller().nodeReported(world.nodes().report(this, member), world.machines().clock());
+    long resetMs = world.watchdogResetMs(member);
+    if (resetMs > 0
+        && state().status().findNode(member).map(NodeState::selfFencingTimeMs).orElse(0L) == 0) {
+      updateState(status -> status.node(member).set(NodeFlag.SELF_FENCING_TIME, resetMs));
+    }
   }
 }

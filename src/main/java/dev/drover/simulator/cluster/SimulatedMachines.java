@@ -84,6 +84,7 @@ public final class SimulatedMachines {
   private final Map<String, Integer> networkPartitions = new LinkedHashMap<>();
   private final List<StateChange> stateChanges = new ArrayList<>();
   private final boolean hasWorkerNodes;
+  private List<String> withoutReach = List.of();
   private Instant clock;
 
   public SimulatedMachines(Instant clock, boolean hasWorkerNodes) {
@@ -179,7 +180,20 @@ public final class SimulatedMachines {
     }
   }
 
+  /**
+   * Cuts machines off from their {@code reach} addresses and the fencing devices, until the network
+   * heals.
+   */
+  public void setWithoutReach(List<String> names) {
+    withoutReach = names;
+  }
+
+  boolean hasReach(String name) {
+    return !withoutReach.contains(name);
+  }
+
   public void healNetwork() {
+    withoutReach = List.of();
     networkPartitions.clear();
   }
 

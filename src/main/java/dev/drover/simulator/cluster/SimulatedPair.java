@@ -81,8 +81,8 @@ public final class SimulatedPair {
       splitLoser =
           members.stream()
               .max(
-                  Comparator.comparing(
-                          (String member) -> !LostChanges.runsOwnService(state, member))
+                  Comparator.comparing((String member) -> !world.machines().hasReach(member))
+                      .thenComparing(member -> !LostChanges.runsOwnService(state, member))
                       .thenComparing(Comparator.naturalOrder()))
               .orElseThrow();
     }
@@ -193,6 +193,9 @@ public final class SimulatedPair {
     if (!partition.state().status().quorate()) {
       return Optional.of(PairObstacle.BOOTED_ALONE);
     }
+    if (!world.machines().hasReach(member)) {
+      return Optional.of(PairObstacle.NO_REACH);
+    }
     if (SafeToRunTwice.permitsTakeover(partition.state().configuration())) {
       return Optional.empty();
     }
@@ -212,7 +215,9 @@ public final class SimulatedPair {
 
   private static boolean permits(
       PairObstacle obstacle, Partition partition, TaskName task, String service) {
-    if (obstacle == PairObstacle.NOT_FENCED || obstacle == PairObstacle.BOOTED_ALONE) {
+    if (obstacle == PairObstacle.NOT_FENCED
+        || obstacle == PairObstacle.BOOTED_ALONE
+        || obstacle == PairObstacle.NO_REACH) {
       return false;
     }
     if (task == Task.START) {

@@ -3,6 +3,8 @@ package dev.drover.simulator.cluster;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.simulator.chain.SimulatedChains;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
@@ -42,6 +44,7 @@ public final class SimulatedWorld {
   private final SimulatedCheckRunner checks = new SimulatedCheckRunner(this);
   private final SimulatedHandovers handovers = new SimulatedHandovers(this);
   private final SimulatedPair pair;
+  private final ReportedClusterStatus initialStatus;
   private Duration minimumRecheckInterval = Duration.ZERO;
   private final List<ChainEvent> chainEvents = new ArrayList<>();
   private SimulatedChains chains;
@@ -59,6 +62,7 @@ public final class SimulatedWorld {
       QuorumRule quorumRule) {
     this.planner = planner;
     this.machines = machines;
+    initialStatus = state.status();
     chains = SimulatedChains.of(state, machines.clock());
     timer = new SimulatedTimer(machines);
     nodes = new SimulatedNodes(this);
@@ -169,6 +173,11 @@ public final class SimulatedWorld {
   /** Returns the delay of a periodic task, which is longer if very much time passes. */
   Duration stretch(Duration interval) {
     return interval.compareTo(minimumRecheckInterval) < 0 ? minimumRecheckInterval : interval;
+  }
+
+  /** Returns the time in which a machine's watchdog resets it; 0 if it has none. */
+  long watchdogResetMs(String node) {
+    return initialStatus.findNode(node).map(NodeState::selfFencingTimeMs).orElse(0L);
   }
 
   long nextTerm() {

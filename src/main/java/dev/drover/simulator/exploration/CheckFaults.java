@@ -113,7 +113,7 @@ final class CheckFaults {
     return Fault.of(Fault.Kind.HALT, subject + " stalls everywhere", continueValues(halted, 0));
   }
 
-  private static List<ActiveCheck> withSameSource(ActiveCheck one, List<ActiveCheck> active) {
+  static List<ActiveCheck> withSameSource(ActiveCheck one, List<ActiveCheck> active) {
     String attribute = one.check().attribute();
     return active.stream()
         .filter(
@@ -141,11 +141,11 @@ final class CheckFaults {
     return new ArrayList<>(events);
   }
 
-  private static BigDecimal valueOf(ActiveCheck active) {
+  static BigDecimal valueOf(ActiveCheck active) {
     return Objects.requireNonNullElse(active.value(), FIRST_VALUE);
   }
 
-  private static CheckReturns returns(
+  static CheckReturns returns(
       ActiveCheck active, @Nullable String node, BigDecimal value, int risePerMinute) {
     return new CheckReturns(
         active.check().name(), active.service(), node, false, value.toPlainString(), risePerMinute);

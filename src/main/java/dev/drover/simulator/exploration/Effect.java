@@ -45,7 +45,9 @@ public record Effect(
     GAINS_INSTANCE,
     RESTARTS_INSTANCE,
     MOVES_INSTANCE,
-    /** The service keeps running, although something that it needs has died unnoticed. */
+    /**
+     * The service keeps running, but on a red node, far behind, or without something that it needs.
+     */
     IMPAIRED,
     RESTARTS,
     MOVES,

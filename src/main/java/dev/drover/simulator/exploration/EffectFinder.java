@@ -2,9 +2,11 @@ package dev.drover.simulator.exploration;
 
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.Role;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
@@ -19,6 +21,7 @@ import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.exploration.Effect.Kind;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -103,10 +106,51 @@ final class EffectFinder {
           from.containsAll(to) ? Kind.RESTARTS : Kind.MOVES, to, downtime.orElse(Duration.ZERO));
     }
     Kind kind = findInstanceChange(from, to);
+    Optional<String> impairment =
+        kind == Kind.UNAFFECTED ? findLag(to).or(() -> findRedNode(to)) : Optional.empty();
+    if (impairment.isPresent()) {
+      return new Effect(service.id(), Kind.IMPAIRED, to, Duration.ZERO, impairment.get(), null);
+    }
     Optional<UnnoticedDeath> death =
         kind == Kind.LOSES_INSTANCE ? findUnnoticedDeath() : Optional.empty();
     String reason = death.map(UnnoticedDeath::sentence).orElse(null);
     return new Effect(service.id(), kind, to, Duration.ZERO, reason, null);
+  }
+
+  private Optional<String> findLag(List<String> nodes) {
+    return end.slowChecks().stream()
+        .filter(check -> primitives.contains(check.service()) && nodes.contains(check.node()))
+        .findFirst()
+        .map(
+            check ->
+                "%s stays far behind; only `max-behind` with a shared `attribute` notices that"
+                    .formatted(check.service()));
+  }
+
+  private Optional<String> findRedNode(List<String> nodes) {
+    if (service
+        .selfAndDescendants()
+        .anyMatch(part -> CheckConfig.NODE_AGENT.equals(part.agent()))) {
+      return Optional.empty();
+    }
+    List<String> red =
+        last.views().stream()
+            .flatMap(view -> view.assessment().nodes().stream())
+            .filter(NodeAssessment::isRed)
+            .map(NodeAssessment::name)
+            .toList();
+    return changesCheckOrAttribute() && red.containsAll(nodes)
+        ? Optional.of(
+            "%s stays on %s, whose health is red".formatted(service.id(), String.join(", ", nodes)))
+        : Optional.empty();
+  }
+
+  private boolean changesCheckOrAttribute() {
+    return steps.get(0).step().events().stream()
+        .anyMatch(
+            event ->
+                event instanceof ScenarioEvent.CheckReturns
+                    || event instanceof NodeEvent.AttributeChanged);
   }
 
   private boolean runsTwiceByMark() {
@@ -250,6 +294,9 @@ final class EffectFinder {
     }
     if (lost == null || restored == null) {
       return Optional.empty();
+    }
+    if (!end.detectionDelay().isZero() && lost.equals(steps.get(0).startTime())) {
+      return Optional.of(Duration.between(lost, restored).plus(end.detectionDelay()));
     }
     if (failsCheckOn(formerNodes)) {
       return Optional.of(Duration.between(steps.get(0).startTime(), restored));

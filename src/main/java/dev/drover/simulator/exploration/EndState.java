@@ -1,8 +1,11 @@
 package dev.drover.simulator.exploration;
 
 import dev.drover.simulator.ScenarioSimulator;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.cluster.DetectionDelay;
 import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.cluster.SimulatedCheckRunner.ActiveCheck;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,15 +15,20 @@ import org.jspecify.annotations.Nullable;
  * @param sickChecks the checks of running services that still fail or stall
  * @param pairWait why a member of a pair waits for an operator; null if none does
  * @param ignoredObstacles where a pair would have waited, although the simulation has continued
+ * @param slowChecks the checks whose values are far behind
+ * @param detectionDelay how much longer a real cluster takes to notice the fault
  */
 record EndState(
     List<ActiveCheck> sickChecks,
     @Nullable PairObstacle pairWait,
-    List<PairObstacle> ignoredObstacles) {
+    List<PairObstacle> ignoredObstacles,
+    List<ActiveCheck> slowChecks,
+    Duration detectionDelay) {
   /** The end of a simulation without sick checks, in which no pair has to wait. */
-  static final EndState PLAIN = new EndState(List.of(), null, List.of());
+  static final EndState PLAIN = new EndState(List.of(), null, List.of(), List.of(), Duration.ZERO);
 
-  static EndState of(ScenarioSimulator simulator, FaultSequence faults) {
+  static EndState of(ScenarioSimulator simulator, FaultSequence faults, StepReport last) {
+    boolean isSlow = faults.kinds().contains(Fault.Kind.SLOW_PROGRESS);
     // Nothing is wrong with a service whose value has stopped everywhere.
     boolean hasSickChecks = faults.kinds().contains(Fault.Kind.CHECK_FAILURE);
     return new EndState(
@@ -28,6 +36,12 @@ record EndState(
             .filter(check -> hasSickChecks && check.isUnhealthy() && !check.isAboutNode())
             .toList(),
         simulator.pairWait().orElse(null),
-        simulator.takeIgnoredPairObstacles());
+        simulator.takeIgnoredPairObstacles(),
+        simulator.activeChecks().stream()
+            .filter(check -> isSlow && SlowProgress.isBehind(check))
+            .toList(),
+        faults.kinds().contains(Fault.Kind.POWER_LOSS)
+            ? DetectionDelay.of(last.configuration(), last.endTime())
+            : Duration.ZERO);
   }
 }

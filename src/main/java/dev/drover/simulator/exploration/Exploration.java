@@ -2,18 +2,21 @@ package dev.drover.simulator.exploration;
 
 import dev.drover.format.Prose;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of exploring a cluster.
  *
  * @param assumptions what the simulation takes for granted, as sentences
+ * @param startWarnings about the cluster before the first fault, as sentences
  */
 public record Exploration(
     String name,
     FaultTable table,
     List<Finding> findings,
     Coverage coverage,
-    List<String> assumptions) {
+    List<String> assumptions,
+    List<String> startWarnings) {
   /**
    * How much was tried.
    *
@@ -36,7 +39,12 @@ public record Exploration(
   }
 
   public Exploration withFindings(List<Finding> newFindings) {
-    return new Exploration(name, table, newFindings, coverage, assumptions);
+    return new Exploration(name, table, newFindings, coverage, assumptions, startWarnings);
+  }
+
+  /** Returns the warnings about the start and about the table. */
+  public List<String> warnings() {
+    return Stream.concat(startWarnings.stream(), table.warnings().stream()).toList();
   }
 
   /** The overall result. */

@@ -8,12 +8,15 @@ import dev.drover.model.NodeKind;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.StatedWitnesses;
+import dev.drover.model.fact.FindingText;
+import dev.drover.model.plan.StoppedResource;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.Violation;
 import dev.drover.simulator.chain.ChainSource;
+import dev.drover.simulator.cluster.DetectionDelay;
 import dev.drover.simulator.cluster.MachineSnapshot;
 import dev.drover.simulator.exploration.SequenceRunner.Trial;
 import dev.drover.simulator.scenario.Expectation;
@@ -137,7 +140,8 @@ public final class Explorer {
       String gap = "The search reached its time limit before the cluster had settled.";
       var coverage = new Exploration.Coverage(limits.faults(), 0, 0, 0, true, List.of(gap));
       FaultTable table = FaultTable.of(start.cluster().configuration(), List.of());
-      return new Exploration(start.name(), table, List.of(), coverage, assumptions(startingPoint));
+      return new Exploration(
+          start.name(), table, List.of(), coverage, assumptions(startingPoint), List.of());
     }
     List<Violation> violations =
         setup.stream()
@@ -153,6 +157,15 @@ public final class Explorer {
         new FaultCatalogue(settled.configuration(), startingPoint.attributes());
     Explorer explorer =
         new Explorer(start, limits, listener, catalogue, limited, invariants, startNanos);
+    List<StoppedResource> stopped = StartWarnings.findStopped(settled);
+    if (!stopped.isEmpty()) {
+      List<String> names = stopped.stream().map(StoppedResource::name).distinct().toList();
+      explorer.gaps.add(
+          "The faults of %s, which did not serve before the first fault."
+              .formatted(FindingText.names(names)));
+    } else if (settled.views().isEmpty()) {
+      explorer.gaps.add("The faults of all services, because no node ran before the first fault.");
+    }
     explorer.gaps.addAll(startingPoint.gaps());
     explorer.findings.add(FaultSequence.EMPTY, violations);
     int completed = explorer.searchFrom(simulator, settled, isSelected);
@@ -167,15 +180,18 @@ public final class Explorer {
             explorer.repeatedStates,
             explorer.hasReachedLimit,
             List.copyOf(explorer.gaps)),
-        assumptions(startingPoint));
+        assumptions(startingPoint),
+        StartWarnings.of(stopped, settled.configuration()));
   }
 
   private static List<String> assumptions(StartingPoint start) {
     List<String> assumptions = new ArrayList<>();
     assumptions.add(
         "An operation takes 1 s, or its timeout if it hangs. Fencing takes 2 s after its delay.");
-    assumptions.add("A lost node is noticed at once, and a fenced one stays off.");
     Configuration configuration = start.scenario().cluster().configuration();
+    Duration delay = DetectionDelay.of(configuration, start.scenario().startTime());
+    String when = delay.isZero() ? "at once" : "after " + DurationFormat.format(delay);
+    assumptions.add("A lost node is noticed %s, and a fenced one stays off.".formatted(when));
     assumptions.add(describeVotes(configuration));
     if (CheckConfig.in(configuration).findAny().isPresent()) {
       assumptions.add("A check that fails or stalls does so for good, also after a restart.");
@@ -294,7 +310,9 @@ public final class Explorer {
   /** Runs a sequence. If rules fail, the error names the sequence. */
   private List<Trial> run(FaultSequence sequence, boolean continues) {
     try {
-      return runners.get().run(sequence, continues);
+      return runners
+          .get()
+          .run(sequence, continues && !sequence.faults().get(0).kind().isTriedAlone());
     } catch (InvalidRulesException failed) {
       String faults =
           String.join("; then ", sequence.faults().stream().map(Fault::description).toList());

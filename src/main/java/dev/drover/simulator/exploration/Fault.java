@@ -30,6 +30,12 @@ public record Fault(
     HALT,
     /** A node receives the blocks of a chain late. */
     LAG,
+    /** The value of a health check advances on one node, but falls far behind. */
+    SLOW_PROGRESS,
+    /** A member of a pair loses the other one, its {@code reach} addresses and the devices. */
+    NETWORK_LOSS,
+    /** The promoted role is moved to a node on which each promotion fails. */
+    FAILING_SWITCHOVER,
     LEADER_CHANGE,
     OPERATION_FAILURE,
     FENCING_FAILURE,
@@ -43,7 +49,12 @@ public record Fault(
     }
 
     boolean concernsChecks() {
-      return this == CHECK_FAILURE || this == HALT;
+      return this == CHECK_FAILURE || this == HALT || this == SLOW_PROGRESS;
+    }
+
+    /** Whether the fault is never part of a longer sequence. */
+    boolean isTriedAlone() {
+      return this == SLOW_PROGRESS || this == NETWORK_LOSS || this == FAILING_SWITCHOVER;
     }
 
     /** Whether the fault has no effect until the cluster tries an action. */

@@ -3,9 +3,13 @@ package dev.drover.simulator.exploration;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.Role;
+import dev.drover.model.Score;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.Configuration.ConstraintsByType;
 import dev.drover.model.config.FencingTargetOptions;
+import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.StatedWitnesses;
@@ -21,10 +25,12 @@ import dev.drover.simulator.cluster.InjectedFaults;
 import dev.drover.simulator.cluster.MachineSnapshot;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedAgents;
+import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.exploration.Fault.Kind;
 import dev.drover.simulator.exploration.StepObserver.Observed;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.Expectation.ActionPattern.ActionType;
+import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
@@ -53,12 +59,14 @@ final class FaultCatalogue {
 
   private final Set<String> nodeChecks;
   private final boolean hasChain;
+  private final List<Connectivity> connectivities;
   private final Map<String, Set<String>> attributes;
 
   FaultCatalogue(Configuration configuration, Map<String, Set<String>> attributes) {
     this.attributes = attributes;
     this.configuration = configuration;
     remoteNodes = RemoteNodes.of(configuration);
+    connectivities = Connectivity.allOf(configuration);
     hasChain = !ChainSource.allOf(configuration).isEmpty();
     witnesses = StatedWitnesses.of(configuration).orElse(List.of());
     devices = FencingTargetOptions.allOf(configuration);
@@ -130,7 +138,72 @@ final class FaultCatalogue {
     }
     faults.addAll(CheckFaults.of(simulator.activeChecks()));
     faults.addAll(ChainFaults.whileIdle(simulator.activeChecks()));
+    connectivities.forEach(each -> faults.addAll(each.faults(machines)));
+    if (earlier.faults().isEmpty()) {
+      faults.addAll(SlowProgress.faults(simulator.activeChecks(), machines));
+      faults.addAll(networkLosses(machines));
+      faults.addAll(failingSwitchovers(machines));
+    }
     return faults;
+  }
+
+  private List<Fault> networkLosses(MachineSnapshot machines) {
+    List<String> members = members(machines);
+    if (QuorumRule.defaultFor(configuration) != QuorumRule.PAIR
+        || members.size() != 2
+        || !machines.network().isEmpty()) {
+      return List.of();
+    }
+    List<List<String>> sides = members.stream().map(List::of).toList();
+    return members.stream()
+        .map(
+            node ->
+                Fault.of(
+                    Kind.NETWORK_LOSS,
+                    node + " loses its network",
+                    List.of(new ScenarioEvent.NetworkSplits(sides, List.of(node)))))
+        .toList();
+  }
+
+  private List<Fault> failingSwitchovers(MachineSnapshot machines) {
+    List<Fault> faults = new ArrayList<>();
+    forEachService(
+        machines,
+        (service, node) -> {
+          Map<String, Role> roles = SimulatedMachines.rolesByMachine(machines.services(), service);
+          if (roles.get(node) == Role.UNPROMOTED && roles.containsValue(Role.PROMOTED)) {
+            faults.add(failingSwitchover(service, node));
+          }
+        });
+    return faults;
+  }
+
+  private Fault failingSwitchover(String service, String node) {
+    String clone = outermost(service);
+    var move =
+        new LocationConstraint(
+            "explored-move-" + clone,
+            clone,
+            null,
+            List.of(),
+            Role.PROMOTED,
+            node,
+            Score.INFINITY,
+            List.of(),
+            null);
+    return Fault.of(
+        Kind.FAILING_SWITCHOVER,
+        "move to %s, promote of %s always fails".formatted(node, service),
+        List.of(
+            new AgentEvent.OperationFails(
+                service,
+                Task.PROMOTE.text(),
+                node,
+                InjectedFaults.GENERIC_ERROR,
+                Integer.MAX_VALUE,
+                ""),
+            new ConfigurationChange.ConstraintsAdded(
+                new ConstraintsByType(List.of(move), List.of(), List.of(), List.of()))));
   }
 
   private static Fault report(String node, String name, String value) {

@@ -2,6 +2,7 @@ package dev.drover.simulator.exploration;
 
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.config.StatedWitnesses;
 import dev.drover.simulator.reader.ScenarioReader;
@@ -139,7 +140,8 @@ public record ScenarioWriter(
         YamlNodes.list(step.events().stream().map(ScenarioWriter::toYaml).toList()));
   }
 
-  private static YamlNode operation(String resource, String operation, @Nullable String node) {
+  private static YamlNode.Mapping operation(
+      String resource, String operation, @Nullable String node) {
     return map("resource", resource, "operation", operation, "on", Objects.requireNonNull(node));
   }
 
@@ -160,11 +162,9 @@ public record ScenarioWriter(
     } else if (event instanceof ConfigurationChange.NodeAttributes standby) {
       return map("standby", standby.node());
     } else if (event instanceof ScenarioEvent.NetworkSplits split) {
-      return entry(
-          "network",
-          entry(
-              "splits",
-              YamlNodes.list(split.partitions().stream().map(YamlNodes::texts).toList())));
+      return entry("network", toYaml(split));
+    } else if (event instanceof ConfigurationChange.ConstraintsAdded added) {
+      return entry("add-constraint", toYaml(added.constraints().locations().get(0)));
     } else if (event instanceof ScenarioEvent.NetworkHeals) {
       return map("network", "heals");
     } else if (event instanceof ChainEvent.Halts) {
@@ -187,7 +187,10 @@ public record ScenarioWriter(
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
       return entry("check", toYaml(result));
     } else if (event instanceof AgentEvent.OperationFails fails) {
-      return entry("fails", operation(fails.resource(), fails.operation(), fails.node()));
+      YamlNode.Mapping once = operation(fails.resource(), fails.operation(), fails.node());
+      return entry(
+          "fails",
+          fails.times() == 1 ? once : YamlNodes.with(once, "times", YamlNodes.text("always")));
     } else if (event instanceof AgentEvent.OperationHangs hangs) {
       return entry("hangs", operation(hangs.resource(), hangs.operation(), hangs.node()));
     } else if (event instanceof AgentEvent.ServiceDies dies) {
@@ -209,6 +212,28 @@ public record ScenarioWriter(
               sets.value()));
     }
     throw new IllegalArgumentException("no search creates the event: " + event.description());
+  }
+
+  private static YamlNode toYaml(ScenarioEvent.NetworkSplits split) {
+    YamlNode.Mapping sides =
+        entry("splits", YamlNodes.list(split.partitions().stream().map(YamlNodes::texts).toList()));
+    return split.withoutReach().isEmpty()
+        ? sides
+        : YamlNodes.with(sides, "without-reach", YamlNodes.texts(split.withoutReach()));
+  }
+
+  private static YamlNode toYaml(LocationConstraint move) {
+    return map(
+        "id",
+        move.id(),
+        "locate",
+        Objects.requireNonNull(move.resource()),
+        "on",
+        Objects.requireNonNull(move.node()),
+        "role",
+        String.valueOf(move.role()),
+        "score",
+        String.valueOf(move.score()));
   }
 
   private static YamlNode toYaml(ScenarioEvent.During during) {

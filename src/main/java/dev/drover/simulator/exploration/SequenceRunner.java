@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates sequences of faults, each from the beginning of a scenario. It is not thread-safe. */
@@ -80,7 +81,8 @@ final class SequenceRunner {
       steps = sequence.steps();
       StepReport report = simulator.runUnchecked(steps.get(steps.size() - 1));
       reports.add(report);
-      if (sequence.faults().get(sequence.faults().size() - 1).kind() != Fault.Kind.FENCING_RACE) {
+      Fault.Kind latest = sequence.faults().get(sequence.faults().size() - 1).kind();
+      if (latest != Fault.Kind.FENCING_RACE && latest != Fault.Kind.NETWORK_LOSS) {
         for (Fault outcome : catalogue.raceOutcomes(observer, report)) {
           races.add(sequence.plus(outcome));
         }
@@ -91,7 +93,7 @@ final class SequenceRunner {
       FaultTable.Entry entry =
           wait.isEmpty() && FaultTable.shows(faults, catalogue)
               ? FaultTable.Entry.of(
-                  faults, reports, violations, EndState.of(simulator, faults), planner)
+                  faults, reports, violations, EndState.of(simulator, faults, report), planner)
               : null;
       if (continues && violations.isEmpty()) {
         MachineSnapshot machines = simulator.machines();
@@ -133,10 +135,18 @@ final class SequenceRunner {
     if (reports.size() > MAX_WAITS || left.toSeconds() <= 0) {
       return Optional.empty();
     }
+    if (faults.kinds().contains(Fault.Kind.FAILING_SWITCHOVER)) {
+      // The move is tried again whenever its failures expire, which would count as one long outage.
+      return Optional.empty();
+    }
     List<ActiveCheck> checks = simulator.activeChecks();
+    Predicate<ActiveCheck> willFail =
+        faults.kinds().contains(Fault.Kind.SLOW_PROGRESS)
+            ? SlowProgress::willFail
+            : ActiveCheck::isUnhealthy;
     Optional<Duration> wait =
         faults.faults().get(faults.faults().size() - 1).kind().concernsChecks()
-            ? findCheckFailure(checks, reports, left)
+            ? findCheckFailure(checks.stream().filter(willFail).toList(), reports, left)
             : simulator
                 .nextMonitorChange(last.endTime().plus(left))
                 .or(simulator::lastResetTime)
@@ -164,7 +174,6 @@ final class SequenceRunner {
       return Optional.empty();
     }
     return checks.stream()
-        .filter(ActiveCheck::isUnhealthy)
         .map(active -> CheckFaults.timeToFail(active.check(), hasWaited))
         .max(Comparator.naturalOrder())
         .map(time -> time.compareTo(limit) < 0 ? time : limit);

@@ -82,6 +82,10 @@ public record StartingPoint(
           "Each instance of %s gets the promotion score %s when it starts."
               .formatted(primitive, PROMOTION_SCORE));
     }
+    for (Connectivity connectivity : Connectivity.allOf(state.configuration())) {
+      events.addAll(connectivity.setUp(state));
+      assumptions.add(connectivity.assumption());
+    }
     if (state.status().nodes().stream().allMatch(node -> node.history().isEmpty())) {
       events.addAll(CheckFaults.warmUp(state.configuration()));
       if (CheckConfig.in(state.configuration()).anyMatch(CheckFaults::needsRisingValue)) {
@@ -153,6 +157,12 @@ public record StartingPoint(
             scenario.origin(),
             scenario.usesConnections());
     return new StartingPoint(withWitnesses, assumptions, List.copyOf(allGaps), attributes);
+  }
+
+  /** Adds differences between the simulated cluster and the real one, as sentences. */
+  public StartingPoint withGaps(List<String> more) {
+    return new StartingPoint(
+        scenario, assumptions, Stream.concat(gaps.stream(), more.stream()).toList(), attributes);
   }
 
   /** Also varies the attribute by which an operator has a node fenced. */

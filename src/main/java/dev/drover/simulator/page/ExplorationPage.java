@@ -42,7 +42,7 @@ public final class ExplorationPage {
         "p",
         exploration.result() == Exploration.Result.PASSED ? "sentence" : "sentence failed",
         exploration.summary() + ".");
-    appendList("Warnings", exploration.table().warnings());
+    appendList("Warnings", exploration.warnings());
     appendList("Not covered", exploration.coverage().gaps());
     for (Finding finding : exploration.findings()) {
       appendList(

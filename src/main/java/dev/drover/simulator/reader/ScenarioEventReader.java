@@ -337,7 +337,8 @@ final class ScenarioEventReader {
       mapReader.oneOf(key, List.of("heals"));
       return new ScenarioEvent.NetworkHeals();
     }
-    MapReader splits = MapReader.open(value, "the network", List.of("splits"), problemCollector);
+    MapReader splits =
+        MapReader.open(value, "the network", List.of("splits", "without-reach"), problemCollector);
     List<List<String>> partitions = new ArrayList<>();
     Set<String> seen = new LinkedHashSet<>();
     for (YamlNode each : splits.items("splits")) {
@@ -357,7 +358,13 @@ final class ScenarioEventReader {
           new Prose(partitions.size() + " partitions"),
           "`splits` with at least two lists of nodes");
     }
-    return new ScenarioEvent.NetworkSplits(List.copyOf(partitions));
+    List<YamlNode.Scalar> withoutReach =
+        splits.hasKey("without-reach")
+            ? splits.texts(splits.requiredNode("without-reach"), "nodes")
+            : List.of();
+    withoutReach.forEach(node -> checkNodeOrWitness(node.value(), node.position()));
+    return new ScenarioEvent.NetworkSplits(
+        List.copyOf(partitions), withoutReach.stream().map(YamlNode.Scalar::value).toList());
   }
 
   private ScenarioEvent readChain(MapReader mapReader, String key) {

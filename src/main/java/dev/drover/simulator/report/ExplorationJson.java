@@ -33,7 +33,7 @@ public final class ExplorationJson {
     json.writeTextList("services", exploration.table().services());
     json.writeList("table", exploration.table().rows(), this::writeRow);
     json.writeList("violations", exploration.findings(), this::writeFinding);
-    json.writeTextList("warnings", exploration.table().warnings());
+    json.writeTextList("warnings", exploration.warnings());
     json.writeTextList("assumptions", exploration.assumptions());
     Exploration.Coverage coverage = exploration.coverage();
     json.startObject("coverage");

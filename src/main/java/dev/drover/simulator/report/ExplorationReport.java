@@ -1,6 +1,7 @@
 package dev.drover.simulator.report;
 
 import dev.drover.format.report.Columns;
+import dev.drover.model.config.StatedWitnesses;
 import dev.drover.simulator.Violation;
 import dev.drover.simulator.cluster.PairObstacle;
 import dev.drover.simulator.exploration.Effect;
@@ -35,6 +36,8 @@ public final class ExplorationReport {
   public static String of(Exploration exploration) {
     ExplorationReport report = new ExplorationReport(exploration.table());
     StringBuilder text = report.text;
+    limit(exploration.startWarnings())
+        .forEach(warning -> text.append("WARNING: ").append(warning).append("\n\n"));
     if (!exploration.table().rows().isEmpty()) {
       if (!exploration.coverage().isComplete()) {
         text.append("INCOMPLETE: read `Not covered` at the end before you rely on this table.\n\n");
@@ -61,7 +64,12 @@ public final class ExplorationReport {
   private void appendWarnings() {
     List<String> warnings = table.warnings();
     warnings.forEach(warning -> text.append("WARNING: ").append(warning).append('\n'));
-    text.append(warnings.isEmpty() ? "" : "hint: " + PairObstacle.HINT + "\n\n");
+    if (!warnings.isEmpty()) {
+      text.append("hint: " + PairObstacle.HINT + "\n");
+      text.append(
+          "hint: in a CIB, set the cluster option `%s` to `%s` or to the names instead\n\n"
+              .formatted(StatedWitnesses.OPTION, StatedWitnesses.NONE));
+    }
   }
 
   private void appendTable() {

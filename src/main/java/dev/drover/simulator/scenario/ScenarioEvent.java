@@ -113,14 +113,24 @@ public sealed interface ScenarioEvent
    * The network splits. All services continue to run.
    *
    * @param partitions at least two lists of nodes; a node that is in none reaches no other node
+   * @param withoutReach the nodes that also lose their {@code reach} addresses and the fencing
+   *     devices
    */
-  record NetworkSplits(List<List<String>> partitions) implements ScenarioEvent {
+  record NetworkSplits(List<List<String>> partitions, List<String> withoutReach)
+      implements ScenarioEvent {
+    public NetworkSplits(List<List<String>> partitions) {
+      this(partitions, List.of());
+    }
+
     @Override
     public String description() {
       return "the network separates "
           + partitions.stream()
               .map(partition -> String.join(" and ", partition))
-              .collect(Collectors.joining(" from "));
+              .collect(Collectors.joining(" from "))
+          + (withoutReach.isEmpty()
+              ? ""
+              : ", and " + String.join(" and ", withoutReach) + " from the reach addresses");
     }
   }
 

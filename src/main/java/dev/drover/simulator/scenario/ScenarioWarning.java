@@ -29,6 +29,8 @@ public record ScenarioWarning(
     CANNOT_FAIL,
     UNSTATED_WITNESSES,
     FENCING_TIMING,
+    SIMULATED_TIME,
+    UNLIKE_DAEMON,
     CONNECTION_MODEL;
 
     /** Returns the name in reports. */

@@ -38,6 +38,8 @@ public final class ScenarioWarnings {
     warnings.addAll(EventNameWarnings.find(scenario, steps));
     warnings.addAll(FaultWarnings.find(steps));
     warnings.addAll(ModelWarnings.find(scenario, steps));
+    warnings.addAll(ClockWarnings.find(steps));
+    warnings.addAll(DaemonWarnings.find(scenario, steps));
     Set<Expectation> reportedPermanent = new HashSet<>();
     for (int index = 0; index < steps.size(); index++) {
       for (ExpectationResult result : steps.get(index).expectationResults()) {

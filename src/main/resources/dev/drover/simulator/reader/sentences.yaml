@@ -225,6 +225,9 @@
 - event: {network: {splits: [$1, $2, $3]}}
   sentence: the network separates {names} from {names} from {names}
   example: the network separates "node1" from "node2" from "node3"
+- event: {network: {splits: [$1, $2], without-reach: $3}}
+  sentence: the network separates {names} from {names}, and {names} from the reach addresses
+  example: the network separates "node1" from "node2", and "node1" from the reach addresses
 - event: {network: heals}
   sentence: the network heals
   example: the network heals

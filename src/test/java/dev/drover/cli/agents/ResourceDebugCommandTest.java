@@ -4,14 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.Drover;
+import dev.drover.executor.AgentCall;
+import dev.drover.format.InputException;
+import dev.drover.format.yaml.ClusterFileReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class ResourceDebugCommandTest {
   private final StringWriter out = new StringWriter();
@@ -100,5 +107,24 @@ class ResourceDebugCommandTest {
 
   private int run(String... args) {
     return Drover.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"one, eth1", "two, eth0"})
+  void parametersDependOnTheNameOfTheNode(String node, String expected) throws InputException {
+    String cluster =
+        """
+      nodes: [one, two]
+      resources:
+        - primitive: web
+          agent: ocf:nobody:web
+          parameters: [{when: {attribute: "#uname", is: one}, values: {nic: eth1}}, {values: {nic: eth0}}]
+      """;
+    ResourceDebugCommand command =
+        CommandLine.populateCommand(
+            new ResourceDebugCommand(), "monitor", "web", file, "--node", node);
+    AgentCall call =
+        command.createAgentCall(ClusterFileReader.read(cluster, file), Duration.ofSeconds(1));
+    assertEquals(expected, call.parameters().get("nic"));
   }
 }

@@ -48,6 +48,9 @@ public final class SimulatedRequests {
   /** The height at which each stalled service stays, also after a restart. */
   public final Map<String, Long> stalledHeights = new HashMap<>();
 
+  /** The heights that do not follow the chain, by {@code SERVICE CHECK}. */
+  public final Map<String, LongSupplier> ownHeights = new HashMap<>();
+
   /** What happens once, just before the next check of a service is answered. */
   public final Map<String, Runnable> beforeNextCheck = new HashMap<>();
 
@@ -122,7 +125,8 @@ public final class SimulatedRequests {
 
   /** Returns a response that has the height or the block time where a check looks for it. */
   private String respond(String service, CheckConfig check) {
-    long value = stalledHeights.getOrDefault(service, height.getAsLong());
+    LongSupplier source = ownHeights.getOrDefault(service + " " + check.name(), height);
+    long value = stalledHeights.getOrDefault(service, source.getAsLong());
     String json =
         check
             .blockTimeFormat()

@@ -182,10 +182,14 @@ class ClusterFileReaderTest {
   }
 
   @Test
-  void suggestsCurrentNameForFormerOne() {
+  void readsAFormerNameAsTheCurrentOne() throws InputException {
     assertEquals(
-        "use its current name, `fencing-enabled`",
-        problem("options: {stonith-enabled: false}\n" + TWO_NODES).suggestion());
+        ClusterFileReader.read("options: {fencing-enabled: false}\n" + TWO_NODES, "test"),
+        ClusterFileReader.read("options: {stonith-enabled: false}\n" + TWO_NODES, "test"));
+    assertEquals(
+        "remove it, because `fencing-enabled` is the same option",
+        problem("options: {stonith-enabled: false, fencing-enabled: true}\n" + TWO_NODES)
+            .suggestion());
   }
 
   @Test

@@ -89,6 +89,7 @@ final class OptionSchema {
     ObjectNode changeProperties = changes.putObject("properties");
     for (OptionDefinition option : OptionCatalogue.load().inScopes(scopes)) {
       properties.set(option.name(), optionSchema(option));
+
       ArrayNode alternatives = changeProperties.putObject(option.name()).putArray("anyOf");
       alternatives.add(reference("#/$defs/" + label + "/properties/" + option.name()));
       alternatives.addObject().put("type", "null");
@@ -106,7 +107,9 @@ final class OptionSchema {
       alternatives.addObject().put("type", "null");
     } else {
       String customName = "^" + OptionCatalogue.CUSTOM_PREFIX + ".";
-      values.putObject("patternProperties").set(customName, reference(CLUSTER_FILE + "value"));
+      ObjectNode patterns = values.putObject("patternProperties");
+      patterns.set(customName, reference(CLUSTER_FILE + "value"));
+      addFormerNames(patterns, scopes);
       ArrayNode alternatives =
           changes.putObject("patternProperties").putObject(customName).putArray("anyOf");
       alternatives.add(reference(CLUSTER_FILE + "value"));
@@ -117,6 +120,16 @@ final class OptionSchema {
     defs.set(label, values);
     defs.set(label + "-change", changes);
     defs.set(label + "-settings", settingsSchema(label));
+  }
+
+  /** Adds them as patterns, so that editors accept them, but offer only the current names. */
+  private static void addFormerNames(ObjectNode patterns, OptionScope... scopes) {
+    for (OptionDefinition option : OptionCatalogue.load().inScopes(scopes)) {
+      option.formerNames().stream()
+          .filter(name -> FormerOptionNames.find(name, scopes).isPresent())
+          .forEach(
+              name -> patterns.set("^" + name + "$", optionSchema(option).put("deprecated", true)));
+    }
   }
 
   private static List<String> namePatterns(OptionScope... scopes) {

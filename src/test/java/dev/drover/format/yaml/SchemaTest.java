@@ -145,7 +145,7 @@ class SchemaTest {
         "nodes: ['-a']",
         "nodes: [a]\noptions: {no-quorum-policy: sotp}",
         "nodes: [a]\noptions: {maintenance-mode: perhaps}",
-        "nodes: [a]\noptions: {stonith-enabled: true}",
+        "nodes: [a]\noptions: {stonith-enable: true}",
         "nodes: [a]\ndefaults: {operation: {timeout: soon}}",
         "nodes: [a]\nresources: [{primitive: p}]",
         "nodes: [a]\nresources: [{primitive: p, agent: nginx}]",

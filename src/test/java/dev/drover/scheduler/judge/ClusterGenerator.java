@@ -30,6 +30,12 @@ final class ClusterGenerator {
     generator.addOptions();
     generator.addCapacities();
     generator.addLocations();
+    // This is drawn last, so that the saved seeds keep the rest of their clusters.
+    if (generator.cluster.services().size() <= MAX_SERVICES / 3
+        && !generator.cluster.isOptIn
+        && dice.percent(30)) {
+      new Patterns(generator.cluster, dice, "d-").addInterleavedClone();
+    }
     return generator.cluster;
   }
 

@@ -20,7 +20,9 @@ final class Dependencies {
   enum Type {
     WITH,
     APART,
-    AFTER
+    AFTER,
+    /** An order between interleaved clones, which holds on each node. */
+    AFTER_ON_NODE
   }
 
   record Dependency(
@@ -38,7 +40,7 @@ final class Dependencies {
     boolean isMet(Instances ofDependent, Instances ofPrimary) {
       List<String> nodes = ofPrimary.nodesWith(role);
       return switch (type) {
-        case WITH -> nodes.containsAll(ofDependent.nodes());
+        case WITH, AFTER_ON_NODE -> nodes.containsAll(ofDependent.nodes());
         case APART -> Collections.disjoint(nodes, ofDependent.nodes());
         case AFTER -> !ofDependent.runs() || !nodes.isEmpty();
       };
@@ -55,7 +57,9 @@ final class Dependencies {
     for (Order order : cluster.orders) {
       if (order.isMandatory() && order.isSymmetrical()) {
         Role role = order.firstAction() == Action.PROMOTE ? Role.PROMOTED : Role.ANY;
-        all.add(new Dependency(order.then().first(), Type.AFTER, order.first().last(), role, true));
+        Type type =
+            order.first().isClone() && order.then().isClone() ? Type.AFTER_ON_NODE : Type.AFTER;
+        all.add(new Dependency(order.then().first(), type, order.first().last(), role, true));
       }
     }
   }

@@ -145,6 +145,20 @@ final class Patterns {
     }
   }
 
+  /**
+   * Adds a clone that only an order confines to the promoted node, and a dependent of that clone.
+   */
+  void addInterleavedClone() {
+    Resource database =
+        cluster.addClone(prefix + "db", Kind.PROMOTABLE_CLONE, cluster.nodes.size());
+    cluster.nodes.forEach(node -> database.promotionScores.put(node, dice.oneOf(100, 1000)));
+    Resource api = cloneOnAllNodes("api");
+    cluster.startAfter(api, Action.PROMOTE, database);
+    Resource jobs = primitive("jobs");
+    runOn(jobs, api);
+    cluster.locate(jobs.id, Role.ANY, dice.oneOf(cluster.nodes), 10);
+  }
+
   private void addUniqueClone() {
     Resource clone = cluster.addClone(prefix + "bucket", Kind.UNIQUE_CLONE, dice.between(2, 3));
     clone.maxInstancesPerNode = dice.oneOf(1, 2, clone.maxInstances);

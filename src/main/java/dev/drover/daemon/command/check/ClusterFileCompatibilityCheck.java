@@ -5,6 +5,7 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.configuration.CheckMistake;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.FormerOptionNames;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.SimplifiedDuration;
 import dev.drover.format.yaml.YamlNode;
@@ -36,6 +37,7 @@ public final class ClusterFileCompatibilityCheck {
 
   private static final int WITNESSES_PROTOCOL_VERSION = 5;
   private static final int OTHER_SIGNER_PROTOCOL_VERSION = 6;
+  private static final int FORMER_NAMES_PROTOCOL_VERSION = 6;
   private static final int INFINITE_ATTEMPTS_PROTOCOL_VERSION = 3;
   private static final int SECRET_FILES_PROTOCOL_VERSION = 4;
   private static final int ALERT_SECRET_FILES_PROTOCOL_VERSION = 6;
@@ -106,6 +108,33 @@ public final class ClusterFileCompatibilityCheck {
           older,
           name + ": found a map or list as `post`",
           "write it as JSON in quotes, or " + UPGRADE);
+    }
+  }
+
+  /**
+   * Checks the former names of cluster options, unless the present file has one.
+   *
+   * @throws IllegalArgumentException if a member may not be able to read them
+   */
+  public void checkAddedFormerNames(String name, String text, ClusterStateSnapshot present) {
+    List<String> older = membersBefore(FORMER_NAMES_PROTOCOL_VERSION);
+    Optional<String> former = older.isEmpty() ? Optional.empty() : findFormerName(name, text);
+    if (former.isPresent()
+        && findFormerName(present.configurationName(), present.configurationText()).isEmpty()) {
+      rejectOlder(
+          older,
+          "%s: found `%s`".formatted(name, former.get()),
+          "use the option's current name, or " + UPGRADE);
+    }
+  }
+
+  private static Optional<String> findFormerName(String name, String text) {
+    try {
+      return ConfigurationTextReader.isCibName(name) || text.isBlank()
+          ? Optional.empty()
+          : FormerOptionNames.findIn(text, name);
+    } catch (InputException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
   }
 

@@ -122,7 +122,7 @@ final class ClauseWording {
     if (more > 0 && !wording.is(Length.SHORTEST)) {
       clauses.add(omitted(more));
     }
-    return Wording.join(clauses, ", and ");
+    return Wording.join(clauses.stream().distinct().toList(), ", and ");
   }
 
   private String omitted(int count) {

@@ -207,6 +207,7 @@ final class Phrases {
     return switch (joint) {
       case AND -> ", and ";
       case BUT -> ", but ";
+      case ALTHOUGH -> ", although ";
       case AMONG_THE_REST -> ", and among the other nodes ";
       case ASIDE -> "; ";
       case EXPLAINED_BY -> ": ";

@@ -356,6 +356,7 @@ public sealed interface Reason {
   enum Joint {
     AND,
     BUT,
+    ALTHOUGH,
     AMONG_THE_REST,
     ASIDE,
     EXPLAINED_BY

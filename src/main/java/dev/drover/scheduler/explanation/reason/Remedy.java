@@ -21,6 +21,7 @@ public record Remedy(Kind kind, String name, String node) {
     REPAIR_DEVICE,
     CHECK_AGENT,
     REPAIR_CHECKED_SERVICE,
+    REPAIR_NODE,
     AWAIT_CONDITION,
     CHECK_DATA,
     AWAIT_DRBD,
@@ -32,11 +33,22 @@ public record Remedy(Kind kind, String name, String node) {
 
   /** Returns the advice of a reason and of all that it follows from. */
   public static Stream<Advice> adviceFor(Reason reason) {
-    return reason
-        .all()
-        .flatMap(each -> each instanceof Cited cited ? cited.remedies().stream() : Stream.empty())
-        .distinct()
-        .map(Remedy::toAdvice);
+    return reason.all().flatMap(Remedy::of).distinct().map(Remedy::toAdvice);
+  }
+
+  private static Stream<Remedy> of(Reason reason) {
+    if (reason instanceof Reason.About about && about.topic() == Reason.Topic.UNHEALTHY) {
+      return about.names().stream().map(node -> new Remedy(Kind.REPAIR_NODE, "", node));
+    }
+    return reason instanceof Cited cited ? cited.remedies().stream() : Stream.empty();
+  }
+
+  /** Returns the advice to wait for the next attempt, whose time is in milliseconds since 1970. */
+  public static Advice awaitAttempt(String resource, long time) {
+    return new Advice(
+        "fix the cause; the next attempt to start %s is due at %s"
+            .formatted(resource, Wording.date(time)),
+        List.of());
   }
 
   /** Puts this step into words, with its command. */
@@ -70,6 +82,9 @@ public record Remedy(Kind kind, String name, String node) {
       case REPAIR_CHECKED_SERVICE ->
           advise(
               "repair %s, or correct its check; if it only needs longer to answer after a start, raise the check's `startup`");
+      case REPAIR_NODE ->
+          advise(
+              "repair what the failing health check of %2$s tests; the check resets its attribute when it passes again");
       case AWAIT_CONDITION ->
           advise(
               "wait until the condition of `%s` no longer holds on %s, or fix its cause; the ban may protect data");

@@ -54,6 +54,19 @@ class ClusterFileCompatibilityCheckTest {
   }
 
   @Test
+  void rejectsAFormerOptionNameWhileAMemberCannotReadIt() {
+    String text = "{nodes: [a], options: {stonith-enabled: false}}";
+    NodeProtocolVersions versions = new NodeProtocolVersions("a", () -> false, warning -> {});
+    var check = new ClusterFileCompatibilityCheck(() -> List.of("b"), versions);
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 5, true));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> check.checkAddedFormerNames("c.yaml", text, ClusterStateSnapshot.empty()));
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 6, true));
+    check.checkAddedFormerNames("c.yaml", text, ClusterStateSnapshot.empty());
+  }
+
+  @Test
   void rejectsAddingTheNodeTimeoutUntilAllMembersKnowIt() throws Exception {
     Configuration without = ClusterFileReader.read("{nodes: [a]}", "test").configuration();
     Configuration with =

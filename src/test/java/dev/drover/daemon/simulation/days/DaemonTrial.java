@@ -92,7 +92,8 @@ final class DaemonTrial implements AutoCloseable {
     cluster.time.every(INTERVAL, this::observe);
     faults.forEach(this::inject);
     cluster.time.runUntil(() -> !isMonitorAwaited(), REACTION_TIME.multipliedBy(2));
-    boolean failsCheck = faults.get(0).kind() == Fault.Kind.CHECK_FAILURE;
+    boolean failsCheck =
+        Set.of(Fault.Kind.CHECK_FAILURE, Fault.Kind.SLOW_PROGRESS).contains(faults.get(0).kind());
     cluster.time.runFor(
         Collections.max(
             List.of(downtime.plus(REACTION_TIME), failsCheck ? CHECK_ROUNDS : Duration.ZERO)));
@@ -198,7 +199,21 @@ final class DaemonTrial implements AutoCloseable {
       begin(Step.Kind.POWER_LOSS, loss.node(), "");
     } else if (event instanceof NodeEvent.DaemonFails loss) {
       cluster.machine(loss.node()).killDaemonAndStartWithin(Duration.ofDays(1));
+    } else if (event instanceof ScenarioEvent.TimePasses passes) {
+      cluster.time.runFor(passes.time());
+    } else if (event instanceof ConfigurationChange.ConstraintsAdded added) {
+      added
+          .constraints()
+          .locations()
+          .forEach(move -> begin(Step.Kind.MOVE_PROMOTED, move.node(), move.resource()));
+    } else if (event instanceof AgentEvent.OperationFails fails && fails.times() > 1) {
+      begin(Step.Kind.AGENT_FAILS, fails.node(), fails.operation());
+    } else if (event instanceof ScenarioEvent.CheckReturns result && result.risePerMinute() > 0) {
+      nodes.stream()
+          .filter(node -> result.node() == null || node.name.equals(result.node()))
+          .forEach(node -> letRise(node, result));
     } else if (event instanceof ScenarioEvent.NetworkSplits split) {
+      split.withoutReach().forEach(node -> begin(Step.Kind.ISOLATE, node, ""));
       split
           .partitions()
           .forEach(side -> begin(Step.Kind.PARTITION, side.get(0), String.join(",", side)));
@@ -248,6 +263,14 @@ final class DaemonTrial implements AutoCloseable {
     pending.put(
         result.resource(), () -> nodes.forEach(node -> breakCheck(node.services.requests, result)));
     assertTrue(cluster.time.runUntil(pending::isEmpty, REACTION_TIME), "the check does not run");
+  }
+
+  private void letRise(SimulatedMachine node, ScenarioEvent.CheckReturns result) {
+    long since = cluster.time.millis();
+    long first = nodes.get(0).services.requests.height.getAsLong() + Long.parseLong(result.value());
+    node.services.requests.ownHeights.put(
+        result.resource() + " " + result.check(),
+        () -> first + (cluster.time.millis() - since) * result.risePerMinute() / 60_000);
   }
 
   private void beginLag(ChainEvent.NodeLags lags) {

@@ -1,0 +1,50 @@
+package dev.drover.format.yaml;
+
+import dev.drover.format.InputException;
+import dev.drover.format.OptionCatalogue;
+import dev.drover.format.OptionDefinition;
+import dev.drover.format.OptionDefinition.OptionScope;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Handles the former names of cluster options in a cluster file, such as {@code stonith-enabled}.
+ */
+public final class FormerOptionNames {
+  private FormerOptionNames() {}
+
+  /** Returns the option that had a name, if cluster options are among the scopes. */
+  static Optional<OptionDefinition> find(String name, OptionScope... scopes) {
+    return List.of(scopes).contains(OptionScope.CLUSTER)
+        ? OptionCatalogue.load().findByFormerName(name, OptionScope.CLUSTER)
+        : Optional.empty();
+  }
+
+  /** Returns a former name that the options of a cluster file use. */
+  public static Optional<String> findIn(String text, String source) throws InputException {
+    YamlNode.Mapping file =
+        YamlNodes.asMap(YamlTreeReader.parse(text, new ProblemCollector(source)));
+    YamlNode options = YamlNodes.get(file, "options");
+    Stream<YamlNode.Mapping> sets =
+        options instanceof YamlNode.Mapping values
+            ? Stream.of(values)
+            : YamlNodes.mapItems(options).stream()
+                .map(set -> YamlNodes.asMap(YamlNodes.get(set, "values")));
+    return sets.flatMap(set -> set.entries().keySet().stream())
+        .filter(name -> find(name, OptionScope.CLUSTER).isPresent())
+        .findFirst();
+  }
+
+  /** Returns changes of cluster options that also remove these options under their former names. */
+  public static Map<String, String> withRemovals(Map<String, String> changes) {
+    Map<String, String> all = new LinkedHashMap<>(changes);
+    changes.keySet().stream()
+        .flatMap(name -> OptionCatalogue.load().find(name, OptionScope.CLUSTER).stream())
+        .flatMap(option -> option.formerNames().stream())
+        .forEach(former -> all.put(former, ""));
+    return all;
+  }
+}

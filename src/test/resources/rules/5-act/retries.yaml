@@ -1,0 +1,40 @@
+"A cleanly stopped service that its failures keep from running awaits a retry, if it has x-drover-retry-after":
+  fires:
+    given:
+      - Resource: {id: web, kind: PRIMITIVE, failCountName: web, options: {x-drover-retry-after: 10s}}
+      - CurrentFailCount: [web, n1, 3]
+      - Online: n1
+      - FailureBanTarget: [web, web]
+      - Ban: [web, n1, migration-threshold]
+    concludes: [{AwaitsRetry: [web, n1, 10000]}]
+  silent:
+    - changed: {Resource: {id: web, options: {x-drover-retry-after: "0"}}}
+    - with: {Placed: [web, n2, STARTED, web]}
+    - with: {Active: [web, n2, STARTED]}
+    - with: {RoleLimit: [web, STOPPED, target-role=Stopped]}
+    - with: {MustNotBePlaced: [web, stop-all-resources]}
+    - with: {FailureResponse: [{resource: web}, STOP]}
+    - with: {FailedResult: [{resource: web, operation: stop}]}
+    - with: {BlockingFailure: [web, n2]}
+    - with: {OtherSignerDetected: [web, n2]}
+
+"The pause before a retry doubles with each recent retry":
+  fires:
+    given:
+      - AwaitsRetry: [web, n1, 10000]
+      - RecordedFailCount: [web, web, n1, 3, 5000]
+      - BecameTrue: ["#has-failures", web, 4970, 2]
+      - BecameTrue: ["#has-failures", web, 4950, 3]
+    concludes: [{RetryAt: [web, n1, 5040]}, {RecheckAt: 5040}]
+  silent:
+    - without: RecordedFailCount
+
+"The failures of a service are cleared when its retry is due":
+  fires:
+    given:
+      - RetryAt: [web, n1, 5040]
+      - CurrentTime: 5040
+      - RecordedResult: {historyId: web@n1, resource: web, node: n1}
+    concludes: [{ClearFailCount: [web@n1, n1, "it runs nowhere, and is tried again"]}]
+  silent:
+    - changed: {CurrentTime: 5039}
