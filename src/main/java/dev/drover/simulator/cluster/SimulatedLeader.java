@@ -131,13 +131,18 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
 
   @Override
   public void transitionPlanned(ExecutableDecision decision, ClusterState state) {
+    // A recheck during a transition must not hide the decision that shows its result.
+    boolean followsActions =
+        latest != null
+            && latest.performedActions().stream()
+                .anyMatch(performed -> performed.action().kind() != ExecutorKind.PSEUDO);
     latest = new LoggedDecision(partition.members(), now(), decision, new ArrayList<>());
     latestState = state;
     names = new RecordedResourceNames(decision.decision().assessment());
     boolean isIdle =
         decision.decision().transition().executedActions().stream()
             .allMatch(action -> action.kind() == ExecutorKind.PSEUDO);
-    if (!isRechecking || !isIdle) {
+    if (!isRechecking || !isIdle || followsActions) {
       world.log().add(latest);
     }
     isRechecking = false;

@@ -3,6 +3,8 @@ package dev.drover.cli.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.drover.cli.Drover;
 import dev.drover.cli.common.TerminalWriter;
 import java.io.ByteArrayOutputStream;
@@ -47,6 +49,22 @@ class TimelineOptionTest {
     onTerminal("--output-dir " + folder + " " + start);
     assertThat(folder.resolve("first-start.summary")).content().contains("Transition Summary");
     assertThat(piped("--timeline --explain " + start)).endsWith("exit 64");
+  }
+
+  @Test
+  void eachStepEndsWithItsResultAlthoughARecheckFallsIntoItsLastTransition() throws IOException {
+    JsonNode steps =
+        new ObjectMapper()
+            .readTree(piped("--output-as=json src/test/lab/validator-pair.yaml"))
+            .get("steps");
+
+    assertThat(steps)
+        .isNotEmpty()
+        .allSatisfy(
+            step ->
+                assertThat(step.get("decisions"))
+                    .map(decision -> decision.get("at"))
+                    .contains(step.get("ended")));
   }
 
   @Test
