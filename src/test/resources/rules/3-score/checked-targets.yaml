@@ -9,6 +9,9 @@
   silent:
     - with: {HealthColour: [n1, red]}
     - with: {ColocationPair: {dependent: web, primary: dbs, primaryRole: PROMOTED}}
+    - with:
+        - ColocationPair: {dependent: web, primary: proxy}
+        - ColocationPair: {dependent: proxy, primary: dbs, primaryRole: PROMOTED}
 
 "A running service avoids a node whose own checks have no result yet":
   fires:

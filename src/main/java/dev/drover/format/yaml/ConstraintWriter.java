@@ -189,7 +189,7 @@ final class ConstraintWriter {
     if (ticket.sets().isEmpty()) {
       map.put("resource", ticket.resource()).put("role", role(ticket.role()));
     } else {
-      map.put("sets", sets(ticket.id(), ticket.sets()));
+      map.put("sets", sets(ticket.id(), ticket.sets())).put("role", role(ticket.role()));
     }
     String lossPolicy = ticket.lossPolicy();
     map.put(

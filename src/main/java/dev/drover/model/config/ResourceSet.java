@@ -30,18 +30,4 @@ public record ResourceSet(
     @Nullable Score score,
     @Nullable String ordering,
     @Nullable String kind,
-    boolean orderedAtEndsOnly) {
-  ResourceSet withRole(Role newRole) {
-    return new ResourceSet(
-        id,
-        resources,
-        sequential,
-        requireAll,
-        action,
-        newRole,
-        score,
-        ordering,
-        kind,
-        orderedAtEndsOnly);
-  }
-}
+    boolean orderedAtEndsOnly) {}

@@ -17,13 +17,4 @@ public record TicketConstraint(
     @Nullable Role role,
     String ticket,
     @Nullable String lossPolicy,
-    List<ResourceSet> sets) {
-  /** Moves a role beside sets into those sets, which is the only form that Pacemaker reads. */
-  public TicketConstraint {
-    if (role != null && !sets.isEmpty()) {
-      Role shared = role;
-      sets = sets.stream().map(set -> set.role() == null ? set.withRole(shared) : set).toList();
-      role = null;
-    }
-  }
-}
+    List<ResourceSet> sets) {}

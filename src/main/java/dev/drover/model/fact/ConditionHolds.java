@@ -10,5 +10,5 @@ import dev.drover.model.contract.Stage;
  * @param name what is true, such as {@code overloaded}
  * @param subject what it is true of, such as a node's id; may be empty
  */
-@ConcludedFact(from = Stage.SCORE, until = Stage.EXECUTE)
+@ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)
 public record ConditionHolds(String name, String subject) {}

@@ -1,8 +1,11 @@
 package dev.drover.scheduler.constraints;
 
+import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceSet;
+import dev.drover.model.config.SettingSet;
 import dev.drover.model.config.TicketConstraint;
 import dev.drover.model.fact.TicketNeed;
 import java.util.ArrayList;
@@ -20,29 +23,38 @@ public final class TicketFacts {
     List<TicketNeed> needs = new ArrayList<>();
     for (TicketConstraint constraint : configuration.tickets()) {
       for (ResourceSet set : constraint.sets()) {
-        add(needs, constraint, set.id(), set.resources(), set.role(), nameResolver);
+        for (String resource : nameResolver.resolveAll(set.resources()).orElse(List.of())) {
+          // With the role of the constraint, a resource without roles would run without the ticket.
+          Role role =
+              set.role() == null && hasRoles(resource, configuration)
+                  ? constraint.role()
+                  : set.role();
+          needs.add(needOf(constraint, set.id(), resource, role));
+        }
       }
       if (constraint.sets().isEmpty() && constraint.resource() != null) {
         List<String> resources = List.of(constraint.resource());
-        add(needs, constraint, constraint.id(), resources, constraint.role(), nameResolver);
+        for (String resource : nameResolver.resolveAll(resources).orElse(List.of())) {
+          needs.add(needOf(constraint, constraint.id(), resource, constraint.role()));
+        }
       }
     }
     return needs;
   }
 
-  private static void add(
-      List<TicketNeed> needs,
-      TicketConstraint constraint,
-      String id,
-      List<String> resources,
-      @Nullable Role role,
-      ConstraintNameResolver nameResolver) {
+  private static boolean hasRoles(String resource, Configuration configuration) {
+    return configuration.resources().stream()
+        .filter(outermost -> outermost.kind() == ResourceKind.CLONE)
+        .filter(clone -> ResourceConfig.isPromotable(SettingSet.combine(clone.meta())))
+        .flatMap(ResourceConfig::selfAndDescendants)
+        .anyMatch(each -> each.id().equals(resource));
+  }
+
+  private static TicketNeed needOf(
+      TicketConstraint constraint, String id, String resource, @Nullable Role role) {
     String policy =
         constraint.lossPolicy() == null ? null : constraint.lossPolicy().toLowerCase(Locale.ROOT);
-    for (String resource : nameResolver.resolveAll(resources).orElse(List.of())) {
-      needs.add(
-          new TicketNeed(
-              id, resource, ConstraintRoles.forColocation(role), constraint.ticket(), policy));
-    }
+    return new TicketNeed(
+        id, resource, ConstraintRoles.forColocation(role), constraint.ticket(), policy);
   }
 }
