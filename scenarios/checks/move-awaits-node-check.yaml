@@ -13,6 +13,8 @@ cluster:
 steps:
   - then: [{runs: web, on: node1}]
   - when: [{loses-power: node1}]
+    then:
+      - {runs: web, on: node2}
   - when: [{check: {name: storage, on: node1, fails: true}}, {comes-up: node1}, {time-passes: 20s}]
     then: [{never: stop web on node2}]
   - when: [{check: {name: storage, on: node1, fails: false}}, {time-passes: 10s}]

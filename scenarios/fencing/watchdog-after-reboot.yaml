@@ -9,6 +9,8 @@ cluster:
 steps:
   - then: [{runs: db, on: node1}]
   - when: [{loses-power: [node1, node2, node3]}]
+    then:
+      - {stopped: db}
   - when: [{comes-up: [node1, node2, node3]}]
     then: [{runs: db, on: node1}]
   - when: [{loses-power: node1}]

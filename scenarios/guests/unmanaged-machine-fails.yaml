@@ -14,6 +14,8 @@ steps:
       - {runs: web, on: vm}
   - when:
       - resource-options: {resource: machine, values: {is-managed: false}}
+    then:
+      - {runs: web, on: vm}
   - when:
       - fails: {resource: machine, operation: monitor}
     then:

@@ -14,9 +14,13 @@ steps:
       - {runs: web, on: a}
   - when:
       - resource-options: {resource: web, values: {is-managed: false}}
+    then:
+      - {runs: web, on: a}
   - when:
       - started-manually: {resource: web, on: b}
       - cleaned-up: {resource: web, on: b}
+    then:
+      - {runs: web, on: [a, b]}
   - when:
       - add-constraint: {locate: disk, on: c, score: 100}
     then:

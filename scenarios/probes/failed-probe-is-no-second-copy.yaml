@@ -11,6 +11,8 @@ steps:
       - {runs: web, on: a}
   - when:
       - shuts-down: b
+    then:
+      - {runs: web, on: a}
   - when:
       - fails: {resource: web, operation: probe, on: b, code: 1}
       - comes-up: b

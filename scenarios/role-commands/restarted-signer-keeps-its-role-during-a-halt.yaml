@@ -17,6 +17,8 @@ steps:
       - time-passes: 40s
       - check: {name: block, on: pcmk1, value: "2026-01-01T00:00:30Z"}
       - time-passes: 1min
+    then:
+      - {runs: validator, role: Promoted, on: pcmk1}
   - when:
       - time-passes: 3min
     then:

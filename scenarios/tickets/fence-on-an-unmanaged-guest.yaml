@@ -22,6 +22,8 @@ steps:
       - {runs: shop, on: guest}
   - when:
       - resource-options: {resource: vm, values: {is-managed: false}}
+    then:
+      - {runs: shop, on: guest}
   - when:
       - ticket: {name: site, is: revoked}
     then:

@@ -82,7 +82,7 @@ resource:
   requires: {type: choice, values: [nothing, quorum, fencing, unfencing], meaning: "What the resource needs before it may start; by default fencing if fencing is enabled, and quorum otherwise and for fencing devices."}
   migration-threshold: {type: score, default: INFINITY, meaning: "After how many failures on a node the resource may no longer run there; 0 for never."}
   failure-timeout: {type: duration, default: "0", meaning: "After how long a failure is forgotten; 0 for never."}
-  x-drover-retry-after: {type: duration, default: "0", meaning: "The first pause after which a cleanly stopped service is tried again if its failures have left it no node; it doubles with each retry. 0 for never."}
+  x-drover-retry-after: {type: duration, default: "0", meaning: "The first pause after which a cleanly stopped service is tried again if its failures have left it no node; it doubles with each retry, and 0 means never."}
   x-drover-other-signer-exit-codes: {type: text, applies: unit, protects: true, instead: "run the service as a systemd unit, and set the option there", meaning: "For a systemd unit: the exit codes, separated by commas, with which its process says that it has detected another signer; it then signs nowhere until a cleanup."}
   multiple-active: {type: choice, values: [block, stop_only, stop_start, stop_unexpected], default: stop_start, meaning: "What to do with a resource that is found active on more than one node."}
   x-drover-handover-margin: {type: duration, applies: service, protects: true, meaning: "For a signer: it starts, or is promoted, on a node only when that node holds a block that was made this long after its end on all other nodes."}

@@ -131,7 +131,10 @@ final class FactFlowCheck {
   private int lastRead(String fact) {
     int readByRules = lastConditions.getOrDefault(fact, moment(StageNames.ASSESS));
     String unlisted = readByShippedRules.contains(fact) ? StageNames.ASSESS : StageNames.EXECUTE;
-    return Math.max(readByRules, moment(SchedulerFacts.lastReadAfter(fact).orElse(unlisted)));
+    // Later rules may still read a conclusion, but it no longer has its documented effect.
+    return SchedulerFacts.lastReadAfter(fact)
+        .map(FactFlowCheck::moment)
+        .orElse(Math.max(readByRules, moment(unlisted)));
   }
 
   /**
