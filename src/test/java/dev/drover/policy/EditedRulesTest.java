@@ -75,7 +75,15 @@ class EditedRulesTest {
 
   @Test
   void groupsMayShareMachineWithoutColocationRules() throws IOException {
-    Path scenario = PAIR.resolve("active-node-loses-power.yaml");
+    // With a handover, its own rules would keep the groups apart.
+    Files.copy(
+        Path.of("src/test/simulation/validators/unprotected/validator-pair.yaml"),
+        temp.resolve("cluster.yaml"));
+    String text = Files.readString(PAIR.resolve("active-node-loses-power.yaml"));
+    Path scenario =
+        Files.writeString(
+            temp.resolve("active-node-loses-power.yaml"),
+            text.replace("  - never-signed-twice: peerservice\n", ""));
     assertTrue(holds(simulate(scenario, ShippedRules.rules())));
 
     RuleCopy copy = new RuleCopy(temp.resolve("no-colocations"));

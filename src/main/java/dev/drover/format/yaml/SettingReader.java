@@ -205,8 +205,20 @@ public final class SettingReader {
     return switch (scope) {
       case CLUSTER ->
           isOfResources ? "set it on a resource, or under `defaults` for all resources" : null;
-      case RESOURCE -> isOfResources ? null : "move agent parameters under `parameters`";
+      case RESOURCE -> isOfResources ? null : suggestForResource(name);
       default -> null;
     };
+  }
+
+  private static String suggestForResource(String name) {
+    OptionCatalogue catalogue = OptionCatalogue.load();
+    if (catalogue.find(name, OptionScope.OPERATION).isPresent()) {
+      return "set it on an operation, under `operations`";
+    }
+    return catalogue.all().stream()
+        .filter(option -> List.of("x-drover-" + name, "resource-" + name).contains(option.name()))
+        .findFirst()
+        .map(option -> "did you mean `%s`?".formatted(option.name()))
+        .orElse("move agent parameters under `parameters`");
   }
 }
