@@ -135,9 +135,11 @@ public final class DemoFolder {
         .replaceAll("agent: stonith:\\S+", "agent: stonith:fence_demo")
         .replaceAll("(pcmk_host_list: \\w+), ip: [^}]*", "$1")
         .replaceAll("(?m)^ *parameters: \\{ip: .*\\R", "")
-        // The demo's chain always has a block of the present time.
-        .replaceAll("http: \\S+", "command: date +%s%6N")
-        .replaceAll("(interval|handover-margin): \\w+", "$1: 1s")
+        // The dummy services are no units, and follow no chain.
+        .replaceAll("(?m)^ {8}checks:\\R( {10}.*\\R)+", "")
+        .replaceAll(
+            "(?m)^( {8}options:)\\R( {10}.*\\R)+",
+            "$1 {x-suppress-signer-without-handover: The dummy service signs nothing.}\n")
         .replaceAll("monitor: \\w+", "monitor: 2s")
         .replaceAll("(?m)^# yaml-language-server: .*\\R#\\R", "");
   }

@@ -1,5 +1,6 @@
 package dev.drover.cli.demo;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.format.yaml.ClusterFileReader;
@@ -16,8 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that the demo's cluster file differs from that of the validator pair only in agents and
- * timeouts.
+ * Tests that the demo's cluster file differs from that of the validator pair only in agents,
+ * timeouts and what needs a real signer.
  */
 class DemoClusterFileTest {
   private static Configuration original;
@@ -39,6 +40,16 @@ class DemoClusterFileTest {
             .map(Object::toString)
             .collect(Collectors.toSet());
     assertEquals(Set.of("ocf:demo:dummy", "stonith:fence_demo"), agents);
+  }
+
+  @Test
+  void hasNoSettingsThatNeedAUnitOrAChain() {
+    assertThat(
+            resources(adapted)
+                .flatMap(resource -> resource.meta().stream())
+                .flatMap(set -> set.values().keySet().stream()))
+        .contains("priority")
+        .noneMatch(name -> name.contains("drover-"));
   }
 
   @Test
