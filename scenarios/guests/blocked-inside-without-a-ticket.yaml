@@ -12,6 +12,7 @@ cluster:
   constraints:
     - {locate: machine, on: a, score: 50}
     - {locate: disk, on: b, score: 50}
+    - {locate: disk, on: vm, score: -INFINITY}
     - {locate: mail, on: b, score: 50}
     - {locate: web, on: vm, score: 50}
     - {order: [disk, machine]}

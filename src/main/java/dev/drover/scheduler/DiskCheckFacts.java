@@ -1,10 +1,11 @@
 package dev.drover.scheduler;
 
 import dev.drover.model.Role;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.ColocationPair;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.DiskOrder;
-import dev.drover.model.fact.GroupMemberOrder;
+import dev.drover.model.fact.GroupMember;
 import dev.drover.model.fact.OrderPair;
 import dev.drover.model.fact.PathOnDisk;
 import dev.drover.model.fact.Resource;
@@ -107,12 +108,8 @@ final class DiskCheckFacts {
       }
       orderOwnStart(resource.baseName());
     }
-    all(GroupMemberOrder.class)
-        .filter(
-            member ->
-                resourcesById.containsKey(member.group())
-                    && member.ordered()
-                    && !member.previous().isEmpty())
+    all(GroupMember.class)
+        .filter(member -> isOrdered(member.group()) && !member.previous().isEmpty())
         .forEach(member -> orderStarts(nameOf(member.previous()), nameOf(member.member())));
     all(OrderPair.class)
         .filter(DiskCheckFacts::ordersStarts)
@@ -128,6 +125,11 @@ final class DiskCheckFacts {
               addOrdersOf(disk.resource(), true);
               addOrdersOf(disk.resource(), false);
             });
+  }
+
+  private boolean isOrdered(String group) {
+    Resource resource = resourcesById.get(group);
+    return resource != null && ResourceConfig.isOrderedGroup(resource.options());
   }
 
   private static boolean ordersStarts(OrderPair pair) {

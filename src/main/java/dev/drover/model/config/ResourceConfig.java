@@ -64,6 +64,11 @@ public record ResourceConfig(
     return ValueParser.isTrue(options.getOrDefault("promotable", "false"));
   }
 
+  /** Whether the options of a group let its members start in order. */
+  public static boolean isOrderedGroup(Map<String, String> options) {
+    return !ValueParser.isFalse(options.getOrDefault("ordered", "true"));
+  }
+
   /** Returns this resource and all of its descendants, parents first. */
   public Stream<ResourceConfig> selfAndDescendants() {
     return Stream.concat(

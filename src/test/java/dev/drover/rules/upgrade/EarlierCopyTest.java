@@ -116,15 +116,20 @@ class EarlierCopyTest {
   }
 
   @Test
-  void copyOfTheFourthReleasePassesTodaysScenarios() {
-    assertPasses(
-        ReleasedRules.folder("0.4.0"),
-        "failures",
-        "migration",
-        "remote",
-        "guests",
-        "monitors",
-        "recorded");
+  void copyOfTheFourthReleasePassesTodaysScenarios() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("scenarios/failures"))) {
+      // That release has no rules for x-drover-retry-after.
+      Stream<String> failures =
+          files
+              .filter(file -> !file.endsWith("no-retry-after-unsafe-ends.yaml"))
+              .map(file -> "failures/" + file.getFileName())
+              .sorted();
+      assertPasses(
+          ReleasedRules.folder("0.4.0"),
+          Stream.concat(
+                  failures, Stream.of("migration", "remote", "guests", "monitors", "recorded"))
+              .toArray(String[]::new));
+    }
   }
 
   /** Unlike its successors, this rule also selects results whose parameters have not changed. */
