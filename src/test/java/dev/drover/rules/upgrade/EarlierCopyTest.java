@@ -121,6 +121,7 @@ class EarlierCopyTest {
       // That release has no rules for x-drover-retry-after.
       Stream<String> failures =
           files
+              .filter(file -> file.toString().endsWith(".yaml"))
               .filter(file -> !file.endsWith("no-retry-after-unsafe-ends.yaml"))
               .map(file -> "failures/" + file.getFileName())
               .sorted();
