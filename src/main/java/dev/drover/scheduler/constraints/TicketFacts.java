@@ -1,11 +1,9 @@
 package dev.drover.scheduler.constraints;
 
-import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceSet;
-import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.config.TicketConstraint;
 import dev.drover.model.fact.TicketNeed;
 import java.util.ArrayList;
@@ -43,11 +41,7 @@ public final class TicketFacts {
   }
 
   private static boolean hasRoles(String resource, Configuration configuration) {
-    return configuration.resources().stream()
-        .filter(outermost -> outermost.kind() == ResourceKind.CLONE)
-        .filter(clone -> ResourceConfig.isPromotable(SettingSet.combine(clone.meta())))
-        .flatMap(ResourceConfig::selfAndDescendants)
-        .anyMatch(each -> each.id().equals(resource));
+    return SignerConfig.roleOf(resource, configuration) == Role.PROMOTED;
   }
 
   private static TicketNeed needOf(
