@@ -12,8 +12,8 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.simulator.chain.ChainSource;
-import dev.drover.simulator.exploration.FaultRehearsal;
-import dev.drover.simulator.exploration.RehearsalResult;
+import dev.drover.simulator.forecast.Forecast;
+import dev.drover.simulator.forecast.Forecaster;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.InitialStatus;
 import dev.drover.simulator.scenario.ScenarioEvent;
@@ -35,7 +35,7 @@ final class IntendedPlacement {
   private static final String STANDBY = "standby";
   private static final Set<String> NODE_MODES = Set.of(STANDBY, "maintenance");
 
-  private record Comparison(RehearsalResult withNode, RehearsalResult withoutNode) {}
+  private record Comparison(Forecast withNode, Forecast withoutNode) {}
 
   private final LiveCluster cluster;
   private final Instant now;
@@ -54,7 +54,7 @@ final class IntendedPlacement {
   }
 
   private Comparison compare(String node) {
-    RehearsalResult withNode = rehearse(healthyState(node), now, List.of());
+    Forecast withNode = rehearse(healthyState(node), now, List.of());
     ScenarioEvent standby = new ConfigurationChange.NodeAttributes(node, Map.of(STANDBY, "true"));
     return new Comparison(
         withNode,
@@ -64,9 +64,8 @@ final class IntendedPlacement {
             .orElse(withNode));
   }
 
-  private RehearsalResult rehearse(ClusterState state, Instant time, List<ScenarioEvent> events) {
-    return new FaultRehearsal(
-            cluster.builtInPlanner(), state, time, cluster.votes().voters().size())
+  private Forecast rehearse(ClusterState state, Instant time, List<ScenarioEvent> events) {
+    return new Forecaster(cluster.builtInPlanner(), state, time, cluster.votes().voters().size())
         .run(events, List.of());
   }
 

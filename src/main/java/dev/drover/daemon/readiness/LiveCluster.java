@@ -3,7 +3,7 @@ package dev.drover.daemon.readiness;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
-import dev.drover.simulator.exploration.FaultRehearsal;
+import dev.drover.simulator.forecast.Forecaster;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.time.Instant;
 import java.util.List;
@@ -50,7 +50,7 @@ public record LiveCluster(
         new ClusterState(configuration, state.status()), planner, builtInPlanner, votes, fencings);
   }
 
-  FaultRehearsal createRehearsal(Instant now) {
-    return new FaultRehearsal(planner, state, now, votes.voters().size());
+  Forecaster createForecaster(Instant now) {
+    return new Forecaster(planner, state, now, votes.voters().size());
   }
 }

@@ -9,18 +9,15 @@ import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
-import dev.drover.model.plan.StoppedResource;
-import dev.drover.model.plan.SubjectExplanation;
-import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.status.FaultPrediction.Obstacle;
 import dev.drover.model.status.FaultPrediction.Trigger;
 import dev.drover.simulator.exploration.Effect;
-import dev.drover.simulator.exploration.RehearsalResult;
 import dev.drover.simulator.exploration.StalledHandover;
+import dev.drover.simulator.forecast.Forecast;
+import dev.drover.simulator.forecast.OutageFinder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -28,8 +25,6 @@ import java.util.stream.Collectors;
 final class OutageCauses {
   /** The search for a remedy takes further decisions, so only the first services get one. */
   private static final int MAX_SEARCHES = 10;
-
-  private static final int MAX_CLAUSES = 3;
 
   private final DeviceResults devices;
   private final Map<List<String>, String> commands = new HashMap<>();
@@ -73,7 +68,7 @@ final class OutageCauses {
   }
 
   /** Returns why a node is still not fenced at the end of a simulation; empty if all are. */
-  Optional<Obstacle> findUnfencedNode(RehearsalResult result) {
+  Optional<Obstacle> findUnfencedNode(Forecast result) {
     return result.finalView().stream()
         .flatMap(view -> view.assessment().uncleanNodes().stream())
         .findFirst()
@@ -91,17 +86,17 @@ final class OutageCauses {
   }
 
   /** Explains an effect by which a service stays down. */
-  Obstacle explain(Effect effect, RehearsalResult result) {
+  Obstacle explain(Effect effect, Forecast result) {
     String service = effect.service();
     Optional<StalledHandover> handover = result.findStalledHandover(service);
     if (handover.isPresent()) {
       return explain(handover.get());
     }
-    String cause = causeOf(effect, result);
+    String cause = OutageFinder.causeOf(effect, result);
     String fallback = "drover why " + ShellCommand.quote(service);
     List<String> key = List.of(service, cause);
     if (!commands.containsKey(key) && commands.size() < MAX_SEARCHES) {
-      commands.put(key, findCommand(service, explanationOf(result)).orElse(fallback));
+      commands.put(key, findCommand(service, result.explanation()).orElse(fallback));
     }
     String command = commands.getOrDefault(key, fallback);
     return new Obstacle(
@@ -117,56 +112,6 @@ final class OutageCauses {
             : "Let %s catch up, or repair its follower or the check of its block time."
                 .formatted(handover.node());
     return new Obstacle(handover.cause(), remedy, "drover status --full");
-  }
-
-  /** Returns why a service stays down, as a clause. */
-  static String causeOf(Effect effect, RehearsalResult result) {
-    String reason = Objects.requireNonNullElse(effect.reason(), "the cluster does not recover it");
-    return explanationOf(result).stoppedResources().stream()
-        .filter(stopped -> stopped.sentence().equals(reason))
-        .findFirst()
-        .map(stopped -> describeOtherNodes(stopped, result).orElse(stopped.reason()))
-        .orElse(reason.replaceFirst("\\.$", ""));
-  }
-
-  /**
-   * Leaves out the node of the imagined fault, which the usual reason describes as a past event.
-   */
-  private static Optional<String> describeOtherNodes(
-      StoppedResource stopped, RehearsalResult result) {
-    List<NodeSuitability> nodes =
-        explanationOf(result)
-            .explainBriefly(stopped.resource())
-            .map(SubjectExplanation::nodes)
-            .orElse(List.of());
-    List<Optional<String>> obstacles =
-        nodes.stream()
-            .filter(node -> !result.hasRemoved(node.node()))
-            .map(
-                node ->
-                    Optional.ofNullable(
-                        stopped.lacksPromotion() && node.obstacle() == null
-                            ? node.promotionObstacle()
-                            : node.obstacle()))
-            .toList();
-    if (obstacles.size() == nodes.size() || obstacles.contains(Optional.<String>empty())) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        obstacles.isEmpty()
-            ? "there is no other node"
-            : obstacles.stream()
-                .flatMap(Optional::stream)
-                .distinct()
-                .limit(MAX_CLAUSES)
-                .collect(Collectors.joining(", and ")));
-  }
-
-  private static DecisionExplanation explanationOf(RehearsalResult result) {
-    return result
-        .finalView()
-        .map(view -> view.decision().explanation())
-        .orElse(DecisionExplanation.NONE);
   }
 
   /** The advice of an explanation is left out, because it may concern the imagined fault. */

@@ -1,14 +1,12 @@
 package dev.drover.daemon.readiness;
 
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.Outage;
 import dev.drover.model.status.FaultPrediction.Obstacle;
-import dev.drover.simulator.exploration.Effect;
-import dev.drover.simulator.exploration.FaultRehearsal;
-import dev.drover.simulator.exploration.RehearsalResult;
+import dev.drover.simulator.forecast.Forecast;
+import dev.drover.simulator.forecast.Forecaster;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -16,16 +14,6 @@ import java.util.function.Function;
 
 /** Finds the running services that an operator's command would leave down. */
 public final class OutagePredictor {
-  /**
-   * A service that would be down.
-   *
-   * @param cause a clause without a full stop
-   */
-  public record Outage(String service, String cause) {}
-
-  /** The end of a simulation, with the services that are down then. */
-  public record Prediction(RehearsalResult result, List<Outage> outages) {}
-
   private final LiveCluster cluster;
   private final Instant now;
   private final Runnable checkLimit;
@@ -47,8 +35,8 @@ public final class OutagePredictor {
   }
 
   /** Simulates until the cluster has carried out another configuration. */
-  public Prediction simulateChange(Configuration configuration) {
-    return simulate(cluster.withConfiguration(configuration).createRehearsal(now), List.of());
+  public Forecast simulateChange(Configuration configuration) {
+    return cluster.withConfiguration(configuration).createForecaster(now).run(List.of(), List.of());
   }
 
   /**
@@ -59,36 +47,18 @@ public final class OutagePredictor {
    */
   public List<Outage> afterDeparture(
       List<String> nodes, Function<String, ScenarioEvent> departure, boolean isForced) {
-    FaultRehearsal rehearsal = cluster.createRehearsal(now);
-    RehearsalResult present = rehearsal.run(List.of(), List.of());
+    Forecaster forecaster = cluster.createForecaster(now);
+    Forecast present = forecaster.run(List.of(), List.of());
     Optional<Obstacle> noMajority =
         isForced ? cluster.votes().findMissingVotes(nodes) : Optional.empty();
     if (noMajority.isPresent()) {
-      return rehearsal.services().stream()
+      return forecaster.services().stream()
           .filter(service -> !present.effectOn(service).nodes().isEmpty())
           .map(service -> new Outage(service.id(), noMajority.get().cause()))
           .toList();
     }
-    return simulate(rehearsal, nodes.stream().filter(present::isAnswering).map(departure).toList())
+    return forecaster
+        .run(nodes.stream().filter(present::isAnswering).map(departure).toList(), List.of())
         .outages();
-  }
-
-  private Prediction simulate(FaultRehearsal rehearsal, List<ScenarioEvent> events) {
-    RehearsalResult result = rehearsal.run(events, List.of());
-    List<Outage> outages = new ArrayList<>();
-    for (ResourceConfig service : rehearsal.services()) {
-      checkLimit.run();
-      Effect effect = result.effectOn(service);
-      if (effect.kind() == Effect.Kind.STAYS_DOWN) {
-        outages.add(new Outage(service.id(), OutageCauses.causeOf(effect, result)));
-      } else if (effect.kind() == Effect.Kind.MOVES) {
-        FailingChecks checks = new FailingChecks(cluster.state().status());
-        effect.nodes().stream()
-            .flatMap(node -> checks.findObstacle(service, node).stream())
-            .findFirst()
-            .ifPresent(obstacle -> outages.add(new Outage(service.id(), obstacle.cause())));
-      }
-    }
-    return new Prediction(result, outages);
   }
 }

@@ -12,8 +12,8 @@ import dev.drover.model.status.FaultPrediction.Obstacle;
 import dev.drover.model.status.FaultPrediction.Trigger;
 import dev.drover.model.status.ServiceReadiness;
 import dev.drover.simulator.exploration.Effect;
-import dev.drover.simulator.exploration.FaultRehearsal;
-import dev.drover.simulator.exploration.RehearsalResult;
+import dev.drover.simulator.forecast.Forecast;
+import dev.drover.simulator.forecast.Forecaster;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
@@ -77,12 +77,11 @@ public final class ReadinessPredictor {
   private final LiveCluster cluster;
   private final Runnable checkLimit;
   private final Consumer<ServiceReadiness> onEarlyRisk;
-  private final FaultRehearsal rehearsal;
-  private final RehearsalResult present;
+  private final Forecaster forecaster;
+  private final Forecast present;
   private final Decision decision;
   private final DeviceResults devices;
   private final OutageCauses causes;
-  private final FailingChecks checks;
   private final IntendedPlacement intended;
   private final Map<String, Service> running = new LinkedHashMap<>();
 
@@ -94,12 +93,11 @@ public final class ReadinessPredictor {
     this.cluster = cluster;
     this.checkLimit = checkLimit;
     this.onEarlyRisk = onEarlyRisk;
-    rehearsal = cluster.createRehearsal(now);
-    present = rehearsal.run(List.of(), List.of());
+    forecaster = cluster.createForecaster(now);
+    present = forecaster.run(List.of(), List.of());
     decision = cluster.planner().plan(cluster.state(), now).decision();
     devices = new DeviceResults(cluster, decision.assessment());
     causes = new OutageCauses(devices);
-    checks = new FailingChecks(cluster.state().status());
     intended = new IntendedPlacement(cluster, now);
   }
 
@@ -129,7 +127,7 @@ public final class ReadinessPredictor {
 
   private List<ServiceReadiness> predictAll() {
     Set<String> down = findServicesThatAreDown();
-    for (ResourceConfig config : rehearsal.services()) {
+    for (ResourceConfig config : forecaster.services()) {
       checkLimit.run();
       List<String> hosts = present.effectOn(config).nodes();
       if (!hosts.isEmpty() && !down.contains(config.id())) {
@@ -138,7 +136,7 @@ public final class ReadinessPredictor {
     }
     simulateFaults();
     List<ServiceReadiness> services = new ArrayList<>();
-    for (ResourceConfig config : rehearsal.services()) {
+    for (ResourceConfig config : forecaster.services()) {
       Service service = running.get(config.id());
       if (service != null) {
         services.add(service.readiness());
@@ -196,7 +194,7 @@ public final class ReadinessPredictor {
     for (Service service : running.values()) {
       String host = service.hosts.get(0);
       List<String> primitives =
-          present.primitivesOn(host, service.config).stream().filter(rehearsal::canFail).toList();
+          present.primitivesOn(host, service.config).stream().filter(forecaster::canFail).toList();
       service.openSimulations += primitives.size();
       for (int i = 0; i < primitives.size(); i++) {
         if (i == rounds.size()) {
@@ -230,7 +228,7 @@ public final class ReadinessPredictor {
     }
     List<ScenarioEvent> events = new ArrayList<>(deviceFailures(node));
     events.add(loss);
-    RehearsalResult result = rehearsal.run(events, List.of(node));
+    Forecast result = forecaster.run(events, List.of(node));
     boolean lacksFencing =
         cluster.votes().needsFencing(node) && !result.fencedNodes().contains(node);
     for (Service service : hosted) {
@@ -284,8 +282,8 @@ public final class ReadinessPredictor {
         .distinct()
         .forEach(node -> events.addAll(deviceFailures(node)));
     failures.forEach(
-        failure -> events.addAll(rehearsal.failureOf(failure.primitive, failure.node)));
-    RehearsalResult result = rehearsal.run(events, List.of());
+        failure -> events.addAll(forecaster.failureOf(failure.primitive, failure.node)));
+    Forecast result = forecaster.run(events, List.of());
     for (Failure failure : failures) {
       // A failure may lead to the fencing of its node. Even a restart must be committed first.
       Optional<Obstacle> obstacle =
@@ -305,8 +303,7 @@ public final class ReadinessPredictor {
     }
   }
 
-  private FaultPrediction judge(
-      Service service, Trigger trigger, String node, RehearsalResult result) {
+  private FaultPrediction judge(Service service, Trigger trigger, String node, Forecast result) {
     checkLimit.run();
     Effect effect = result.effectOn(service.config);
     if (effect.nodes().isEmpty() || effect.kind() == Effect.Kind.BLOCKED) {
@@ -323,7 +320,7 @@ public final class ReadinessPredictor {
     }
     return effect.nodes().stream()
         .filter(target -> !target.equals(node))
-        .flatMap(target -> checks.findObstacle(service.config, target).stream())
+        .flatMap(target -> result.findObstacleOn(target, service.config).stream())
         .findFirst()
         .map(obstacle -> staysDown(trigger, node, obstacle))
         .orElseGet(

@@ -3,8 +3,6 @@ package dev.drover.daemon.switchover;
 import dev.drover.change.ChangeEffect;
 import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.OutagePredictor;
-import dev.drover.daemon.readiness.OutagePredictor.Outage;
-import dev.drover.daemon.readiness.OutagePredictor.Prediction;
 import dev.drover.format.DurationFormat;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.Score;
@@ -12,6 +10,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.plan.Outage;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
@@ -22,6 +21,7 @@ import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.protocol.SwitchoverReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.chain.HandoverForecast;
+import dev.drover.simulator.forecast.Forecast;
 import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.state.ConfigurationOverride;
 import java.time.Duration;
@@ -150,8 +150,8 @@ public final class SwitchoverPlanner {
    * @param target the only node that is left to the service; null for all but the present one
    */
   private SwitchedService simulateFailover(SwitchedService service, @Nullable String target) {
-    Prediction prediction = predictor.simulateChange(effective.apply(toBans(service, target)));
-    return prediction.result().finalView().map(view -> service.in(view.decision())).orElse(service);
+    Forecast prediction = predictor.simulateChange(effective.apply(toBans(service, target)));
+    return prediction.finalView().map(view -> service.in(view.decision())).orElse(service);
   }
 
   private List<ConfigurationOverride> toBans(SwitchedService service, @Nullable String target) {
@@ -213,8 +213,8 @@ public final class SwitchoverPlanner {
     if (tooLong.isPresent()) {
       return new Rejected(tooLong.get());
     }
-    Prediction prediction = predictor.simulateChange(effective.apply(overrides));
-    List<String> warnings = prediction.outages().stream().map(SwitchoverPlanner::describe).toList();
+    Forecast prediction = predictor.simulateChange(effective.apply(overrides));
+    List<String> warnings = prediction.outages().stream().map(Outage::describe).toList();
     Optional<String> obstacle = findObstacle(service, target, overrides, prediction);
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
@@ -286,15 +286,15 @@ public final class SwitchoverPlanner {
       SwitchedService service,
       String target,
       List<ConfigurationOverride> overrides,
-      Prediction prediction) {
+      Forecast prediction) {
     Optional<Outage> outage =
         prediction.outages().stream()
             .filter(each -> each.service().equals(service.name()))
             .findFirst();
     if (outage.isPresent()) {
-      return outage.map(SwitchoverPlanner::describe);
+      return outage.map(Outage::describe);
     }
-    PartitionView last = prediction.result().finalView().orElseThrow();
+    PartitionView last = prediction.finalView().orElseThrow();
     SwitchedService moved = service.in(last.decision());
     if (!moved.presentNodes().equals(List.of(target))) {
       return Optional.of(moved.describeObstacle(target));
@@ -307,7 +307,7 @@ public final class SwitchoverPlanner {
                 service.primitiveNames())
             .exchange(service.presentNodes().get(0), target);
     SwitchedService afterwards =
-        service.in(cluster.planner().plan(released, prediction.result().endTime()).decision());
+        service.in(cluster.planner().plan(released, prediction.endTime()).decision());
     if (afterwards.nextNodes().equals(List.of(target))) {
       return Optional.empty();
     }
@@ -326,10 +326,6 @@ public final class SwitchoverPlanner {
         .filter(placement -> placement.nextRole().isActive())
         .map(ResourcePlacement::resource)
         .toList();
-  }
-
-  private static String describe(Outage outage) {
-    return "%s would be down afterwards: %s".formatted(outage.service(), outage.cause());
   }
 
   private Decision decideWith(List<ConfigurationOverride> changes) {

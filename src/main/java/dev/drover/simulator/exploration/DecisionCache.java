@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Remembers recent decisions, because each sequence repeats those of its beginning. It is not
  * thread-safe.
  */
-final class DecisionCache implements TransitionPlanner {
+public final class DecisionCache implements TransitionPlanner {
   /** The limit for the sum of resources times nodes over all remembered decisions. */
   private static final int MAX_PLACES = 20_000;
 
@@ -39,7 +39,7 @@ final class DecisionCache implements TransitionPlanner {
   private final long capacity;
   private final Map<Question, ExecutableDecision> decisions = new LinkedHashMap<>(16, 0.75f, true);
 
-  DecisionCache(TransitionPlanner planner, Configuration configuration) {
+  public DecisionCache(TransitionPlanner planner, Configuration configuration) {
     this.planner = planner;
     capacity =
         Math.max(

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what some steps have done to one service, by the true state of the machines. */
-final class EffectFinder {
+public final class EffectFinder {
   private final ResourceConfig service;
   private final List<StepReport> steps;
   private final StepReport last;
@@ -62,6 +62,11 @@ final class EffectFinder {
                     SimulatedMachines.rolesByMachine(before, primitive)
                         .containsValue(Role.PROMOTED))
             .collect(Collectors.toSet());
+  }
+
+  /** Finds the effect of a step in which all checks pass, and no pair has to wait. */
+  public static Effect find(ResourceConfig service, StepReport step) {
+    return new EffectFinder(service, List.of(step), EndState.PLAIN).find(List.of());
   }
 
   Effect find(List<Violation> violations) {

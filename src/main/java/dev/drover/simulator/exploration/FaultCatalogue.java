@@ -47,7 +47,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the faults that can happen to a cluster next. */
-final class FaultCatalogue {
+public final class FaultCatalogue {
 
   private final Configuration configuration;
   private final List<FencingTargetOptions> devices;
@@ -62,7 +62,7 @@ final class FaultCatalogue {
   private final List<Connectivity> connectivities;
   private final Map<String, Set<String>> attributes;
 
-  FaultCatalogue(Configuration configuration, Map<String, Set<String>> attributes) {
+  public FaultCatalogue(Configuration configuration, Map<String, Set<String>> attributes) {
     this.attributes = attributes;
     this.configuration = configuration;
     remoteNodes = RemoteNodes.of(configuration);
@@ -97,11 +97,11 @@ final class FaultCatalogue {
    * Whether a service can die, and its operations can fail. The checks of a node have no process
    * and no agent: the daemon itself answers their operations.
    */
-  boolean canFail(String service) {
+  public boolean canFail(String service) {
     return isConfigured(service) && !nodeChecks.contains(InstanceName.primitiveOf(service));
   }
 
-  boolean isFencingDevice(String service) {
+  public boolean isFencingDevice(String service) {
     return devices.stream().anyMatch(device -> ServiceNames.isInstanceOf(service, device.id()));
   }
 

@@ -263,7 +263,7 @@ public record FaultTable(List<String> services, List<Row> rows) {
         && !catalogue.isFencingDevice(((AgentEvent) event).resource());
   }
 
-  private static Stream<ResourceConfig> findServices(Configuration configuration) {
+  public static Stream<ResourceConfig> findServices(Configuration configuration) {
     return configuration.resources().stream()
         .filter(
             service ->

@@ -16,7 +16,7 @@ import java.util.Optional;
 public record StalledHandover(String node, boolean isChainHalted, String cause) {
 
   /** Finds the handover of a service that still waits for a block after a step. */
-  static Optional<StalledHandover> find(String service, StepReport step) {
+  public static Optional<StalledHandover> find(String service, StepReport step) {
     List<String> primitives = ServiceNames.primitivesOf(step.configuration(), service).toList();
     return step.views().stream()
         .flatMap(view -> HandoverPreview.waitsOf(view.decision()).stream())

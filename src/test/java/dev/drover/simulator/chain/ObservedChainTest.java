@@ -10,8 +10,8 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.TestValidators;
 import dev.drover.simulator.TestValidators.Form;
-import dev.drover.simulator.exploration.FaultRehearsal;
-import dev.drover.simulator.exploration.RehearsalResult;
+import dev.drover.simulator.forecast.Forecast;
+import dev.drover.simulator.forecast.Forecaster;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import java.time.Duration;
 import java.util.List;
@@ -23,9 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests predictions that know a chain only from the status of a cluster. */
 class ObservedChainTest {
 
-  private static RehearsalResult rehearsePowerLoss(StepReport step) {
-    return new FaultRehearsal(
-            TestValidators.PLANNER, step.views().get(0).state(), step.endTime(), 2)
+  private static Forecast rehearsePowerLoss(StepReport step) {
+    return new Forecaster(TestValidators.PLANNER, step.views().get(0).state(), step.endTime(), 2)
         .run(List.of(new NodeEvent.LosesPower("a")), List.of("a"));
   }
 
@@ -57,8 +56,8 @@ class ObservedChainTest {
           decisions.incrementAndGet();
           return TestValidators.PLANNER.plan(state, now);
         };
-    RehearsalResult result =
-        new FaultRehearsal(
+    Forecast result =
+        new Forecaster(
                 counting,
                 new ClusterState(slow, step.views().get(0).state().status()),
                 step.endTime(),

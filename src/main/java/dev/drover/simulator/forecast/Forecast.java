@@ -1,14 +1,22 @@
-package dev.drover.simulator.exploration;
+package dev.drover.simulator.forecast;
 
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.Role;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.plan.Outage;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FaultPrediction.Obstacle;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
+import dev.drover.simulator.exploration.Effect;
+import dev.drover.simulator.exploration.EffectFinder;
+import dev.drover.simulator.exploration.StalledHandover;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -21,8 +29,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what a {@link FaultRehearsal} has done to the services. */
-public final class RehearsalResult {
+/** Tells what a {@link Forecaster} has done to the services. */
+public final class Forecast {
+  private final ClusterState before;
   private final Instant startTime;
   private final List<PerformedAction> actions;
   private final List<String> answeringNodes;
@@ -34,12 +43,16 @@ public final class RehearsalResult {
    */
   private final StepReport summary;
 
-  RehearsalResult(
-      List<StepReport> steps, Collection<String> lostNodes, List<String> answeringNodes) {
+  Forecast(
+      ClusterState before,
+      List<StepReport> steps,
+      Collection<String> lostNodes,
+      List<String> answeringNodes) {
     StepReport first = steps.get(0);
     StepReport last = steps.get(steps.size() - 1);
     Map<String, Map<String, Role>> reachable = new LinkedHashMap<>(last.servicesAfter());
     lostNodes.forEach(reachable::remove);
+    this.before = before;
     this.answeringNodes = answeringNodes;
     this.lostNodes = Set.copyOf(lostNodes);
     startTime = first.startTime();
@@ -72,7 +85,7 @@ public final class RehearsalResult {
   /** Returns where a service runs afterwards, or why it does not. The effect has no downtime. */
   public Effect effectOn(ResourceConfig service) {
     return hasSettled
-        ? new EffectFinder(service, List.of(summary), EndState.PLAIN).find(List.of())
+        ? EffectFinder.find(service, summary)
         : new Effect(
             service.id(),
             Effect.Kind.STAYS_DOWN,
@@ -115,6 +128,26 @@ public final class RehearsalResult {
   private static boolean isPartOf(@Nullable String name, List<String> primitives) {
     return name != null
         && primitives.stream().anyMatch(each -> ServiceNames.isInstanceOf(name, each));
+  }
+
+  /** Returns the running services that would be down afterwards. */
+  public List<Outage> outages() {
+    return OutageFinder.findAll(this);
+  }
+
+  /** Returns why a service would not work on a node, although its simulated start succeeds. */
+  public Optional<Obstacle> findObstacleOn(String node, ResourceConfig service) {
+    return new FailingChecks(before.status()).findObstacle(service, node);
+  }
+
+  /** Returns the configuration at the end. */
+  public Configuration configuration() {
+    return summary.configuration();
+  }
+
+  /** Returns the explanation of the last decision. */
+  public DecisionExplanation explanation() {
+    return finalView().map(view -> view.decision().explanation()).orElse(DecisionExplanation.NONE);
   }
 
   /** Returns the handover of a service that has not ended. */

@@ -1,7 +1,6 @@
-package dev.drover.simulator.exploration;
+package dev.drover.simulator.forecast;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.status.ClusterState;
@@ -9,6 +8,9 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.exploration.DecisionCache;
+import dev.drover.simulator.exploration.FaultCatalogue;
+import dev.drover.simulator.exploration.FaultTable;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import dev.drover.simulator.scenario.Scenario.Step;
@@ -22,13 +24,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Simulates single faults, each from the same state of a running cluster. The remaining nodes
  * always keep their quorum: the caller knows the real votes. It is not thread-safe.
  */
-public final class FaultRehearsal {
+public final class Forecaster {
   /** A service that rules hold back for longer counts as down. */
   private static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
@@ -40,11 +41,11 @@ public final class FaultRehearsal {
   private final FaultCatalogue catalogue;
 
   /**
-   * Creates a rehearsal.
+   * Creates a forecaster.
    *
    * @param votes the number of members and witnesses with a vote
    */
-  public FaultRehearsal(TransitionPlanner planner, ClusterState state, Instant now, int votes) {
+  public Forecaster(TransitionPlanner planner, ClusterState state, Instant now, int votes) {
     this.planner = new DecisionCache(planner, state.configuration());
     this.votes = votes;
     start =
@@ -55,9 +56,7 @@ public final class FaultRehearsal {
 
   /** Returns the outermost resources, without fencing devices. */
   public List<ResourceConfig> services() {
-    Configuration configuration = start.cluster().configuration();
-    Set<String> names = Set.copyOf(FaultTable.of(configuration, List.of()).services());
-    return configuration.resources().stream().filter(each -> names.contains(each.id())).toList();
+    return FaultTable.findServices(start.cluster().configuration()).toList();
   }
 
   /** Returns the events by which a running primitive dies, and its monitor reports that at once. */
@@ -81,7 +80,7 @@ public final class FaultRehearsal {
    *
    * @param lostNodes the nodes whose services no client reaches afterwards
    */
-  public RehearsalResult run(List<ScenarioEvent> events, Collection<String> lostNodes) {
+  public Forecast run(List<ScenarioEvent> events, Collection<String> lostNodes) {
     ScenarioSimulator simulator = new ScenarioSimulator(planner, start);
     simulator.overrideVotes(votes);
     simulator.decideOnlyAtAwaitedBlocks();
@@ -95,7 +94,7 @@ public final class FaultRehearsal {
       ScenarioEvent pause = new ScenarioEvent.TimePasses(wait.get());
       steps.add(simulator.runUnchecked(new Step(null, List.of(pause), List.of())));
     }
-    return new RehearsalResult(steps, lostNodes, simulator.machines().answering());
+    return new Forecast(start.cluster(), steps, lostNodes, simulator.machines().answering());
   }
 
   private Optional<Duration> findWait(StepReport step) {

@@ -1,4 +1,4 @@
-package dev.drover.daemon.readiness;
+package dev.drover.simulator.forecast;
 
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.CheckConfig;

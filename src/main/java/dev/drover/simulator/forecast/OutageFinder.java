@@ -1,0 +1,80 @@
+package dev.drover.simulator.forecast;
+
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.Outage;
+import dev.drover.model.plan.StoppedResource;
+import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
+import dev.drover.simulator.exploration.Effect;
+import dev.drover.simulator.exploration.FaultTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Finds the services that are down at the end of a forecast, and the causes. */
+public final class OutageFinder {
+  private static final int MAX_CLAUSES = 3;
+
+  private OutageFinder() {}
+
+  static List<Outage> findAll(Forecast forecast) {
+    List<Outage> outages = new ArrayList<>();
+    for (ResourceConfig service : FaultTable.findServices(forecast.configuration()).toList()) {
+      Effect effect = forecast.effectOn(service);
+      if (effect.kind() == Effect.Kind.STAYS_DOWN) {
+        outages.add(new Outage(service.id(), causeOf(effect, forecast)));
+      } else if (effect.kind() == Effect.Kind.MOVES) {
+        effect.nodes().stream()
+            .flatMap(node -> forecast.findObstacleOn(node, service).stream())
+            .findFirst()
+            .ifPresent(obstacle -> outages.add(new Outage(service.id(), obstacle.cause())));
+      }
+    }
+    return outages;
+  }
+
+  /** Returns why a service stays down, as a clause. */
+  public static String causeOf(Effect effect, Forecast result) {
+    String reason = Objects.requireNonNullElse(effect.reason(), "the cluster does not recover it");
+    return result.explanation().stoppedResources().stream()
+        .filter(stopped -> stopped.sentence().equals(reason))
+        .findFirst()
+        .map(stopped -> describeOtherNodes(stopped, result).orElse(stopped.reason()))
+        .orElse(reason.replaceFirst("\\.$", ""));
+  }
+
+  /**
+   * Leaves out the node of the imagined fault, which the usual reason describes as a past event.
+   */
+  private static Optional<String> describeOtherNodes(StoppedResource stopped, Forecast result) {
+    List<NodeSuitability> nodes =
+        result
+            .explanation()
+            .explainBriefly(stopped.resource())
+            .map(SubjectExplanation::nodes)
+            .orElse(List.of());
+    List<Optional<String>> obstacles =
+        nodes.stream()
+            .filter(node -> !result.hasRemoved(node.node()))
+            .map(
+                node ->
+                    Optional.ofNullable(
+                        stopped.lacksPromotion() && node.obstacle() == null
+                            ? node.promotionObstacle()
+                            : node.obstacle()))
+            .toList();
+    if (obstacles.size() == nodes.size() || obstacles.contains(Optional.<String>empty())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        obstacles.isEmpty()
+            ? "there is no other node"
+            : obstacles.stream()
+                .flatMap(Optional::stream)
+                .distinct()
+                .limit(MAX_CLAUSES)
+                .collect(Collectors.joining(", and ")));
+  }
+}
