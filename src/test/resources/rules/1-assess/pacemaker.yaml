@@ -30,6 +30,7 @@
           - n1
           - "this node has not reported that Pacemaker is stopped: start Drover there, or turn it off and confirm that"
           - drover stonith confirm --it-is-off NODE
+          - CONFIRM_FENCING
   silent:
     - changed: {ClusterOption: [pacemaker-migration, finished]}
     - with: {PacemakerOnNode: [n1, STOPPED]}

@@ -5,7 +5,9 @@
       - NodeWarning:
           - n1
           - "no fencing device can fence this node: when it fails, its services start nowhere else"
-          - drover config apply FILE
+          - drover stonith config
+          - FENCING_DEVICE_MISSING
+          - CONFIGURE_DEVICE
   silent:
     - changed: {ClusterOption: [fencing-enabled, false]}
     - with: {ClusterOption: [fencing-watchdog-timeout, "-1"]}
@@ -20,6 +22,8 @@
           - n1
           - "the devices that could fence this node are disabled, or banned from all other nodes: when it fails, its services start nowhere else"
           - drover stonith config
+          - FENCING_DEVICE_MISSING
+          - ENABLE_DEVICE
   silent:
     - changed: {ClusterOption: [fencing-enabled, false]}
     - with: {ClusterOption: [fencing-watchdog-timeout, "-1"]}
@@ -32,6 +36,8 @@
           - n1
           - "fencing it fails again and again: nothing that ran there starts elsewhere until it is fenced, or `drover stonith confirm` says that it is off"
           - drover stonith confirm --it-is-off NODE
+          - FENCING_FAILED
+          - CONFIRM_FENCING
   silent:
     - changed: {FencingFailed: [n1, 9]}
     - changed: {Unclean: [n2, it is lost, 0, true]}

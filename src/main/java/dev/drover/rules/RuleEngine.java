@@ -17,10 +17,12 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.kie.api.KieBase;
@@ -48,6 +50,7 @@ public final class RuleEngine {
   private volatile @Nullable KieSessionsPool sessionPool;
   private volatile @Nullable RuleCatalogue catalogue;
   private @Nullable RuleEngine checks;
+  private @Nullable RuleEngine diagnosis;
   private @Nullable Set<String> checkIds;
 
   /** The network of some rules, on which sessions are opened. */
@@ -60,14 +63,17 @@ public final class RuleEngine {
       RuleFolder folder,
       List<String> renamingNotices,
       boolean isPackaged) {
-    Network buildNetwork(boolean forChecks) {
-      KieBase base = models.select(forChecks).build(coverage);
+    Network buildNetwork(Predicate<String> stages) {
+      KieBase base = models.select(stages).build(coverage);
       return new Network(base, new DeferredPropagation(base));
     }
   }
 
   private RuleEngine(Loaded loaded) {
-    this(loaded, loaded.buildNetwork(false), settings(loaded.coverage));
+    this(
+        loaded,
+        loaded.buildNetwork(stage -> !StageNames.onlyReports(stage)),
+        settings(loaded.coverage));
   }
 
   private RuleEngine(Loaded loaded, Network network, RuleSession.SessionSettings settings) {
@@ -270,9 +276,20 @@ public final class RuleEngine {
       checks = load(BuiltInRules.path()).checks();
     }
     if (checks == null) {
-      checks = new RuleEngine(loaded, loaded.buildNetwork(true), settings);
+      checks = new RuleEngine(loaded, loaded.buildNetwork(StageNames.VERIFY::equals), settings);
     }
     return checks;
+  }
+
+  /**
+   * Returns the engine for the problems of {@code status}; empty if these rules lack that stage.
+   */
+  public synchronized Optional<RuleEngine> diagnosis() {
+    if (diagnosis == null && stages.contains(StageNames.DIAGNOSE)) {
+      diagnosis =
+          new RuleEngine(loaded, loaded.buildNetwork(StageNames.DIAGNOSE::equals), settings);
+    }
+    return Optional.ofNullable(diagnosis);
   }
 
   /** Returns the ids of all checks, including built-in ones that these rules do without. */

@@ -1,13 +1,13 @@
 package dev.drover.rules;
 
 import dev.drover.rules.RulePrecompiler.PrecompiledRules;
-import dev.drover.rules.source.StageNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.drools.core.impl.RuleBaseFactory;
 import org.drools.model.AccumulatePattern;
@@ -52,14 +52,11 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
     return new RuleModels(rules, loader);
   }
 
-  /** Returns only the checks of {@code cluster verify}, or only the other rules. */
-  RuleModels select(boolean checks) {
+  /** Returns the rules of some stages. */
+  RuleModels select(Predicate<String> stages) {
     return new RuleModels(
         rules.stream()
-            .filter(
-                rule ->
-                    StageNames.VERIFY.equals(rule.getAttribute(Rule.Attribute.AGENDA_GROUP))
-                        == checks)
+            .filter(rule -> stages.test(rule.getAttribute(Rule.Attribute.AGENDA_GROUP)))
             .toList(),
         loader);
   }

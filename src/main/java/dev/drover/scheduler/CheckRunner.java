@@ -1,5 +1,6 @@
 package dev.drover.scheduler;
 
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.rules.RuleEngine;
@@ -9,6 +10,7 @@ import dev.drover.rules.source.StageNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
@@ -16,7 +18,10 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the rules of the stage {@code 8-verify} on all facts of a decision. */
+/**
+ * Runs the rules of the stage {@code 8-verify} on all facts of a decision, and those of {@code
+ * 9-diagnose} on given facts.
+ */
 final class CheckRunner implements ConfigurationChecks {
   private static final Pattern REPORTED_FACT =
       Pattern.compile(
@@ -61,8 +66,22 @@ final class CheckRunner implements ConfigurationChecks {
     String literal = "\"" + option + "\"";
     // A check may name an option, but gives it no effect.
     return rules.catalogue().rules().stream()
-        .filter(rule -> !rule.stage().equals(StageNames.VERIFY))
+        .filter(rule -> !StageNames.onlyReports(rule.stage()))
         .noneMatch(rule -> rule.text().contains(literal));
+  }
+
+  @Override
+  public Optional<List<ClusterProblem>> diagnose(List<Object> observedFacts) {
+    return rules
+        .diagnosis()
+        .map(
+            engine -> {
+              try (RuleSession session = engine.openSession()) {
+                session.insertAll(observedFacts);
+                session.fireStage(StageNames.DIAGNOSE);
+                return List.copyOf(session.facts(ClusterProblem.class));
+              }
+            });
   }
 
   /** Finds the ids of the checks that read facts which nodes report. */

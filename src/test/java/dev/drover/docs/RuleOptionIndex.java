@@ -65,6 +65,7 @@ final class RuleOptionIndex {
               .filter(each -> each.toString().endsWith(".drl"))
               // Checks give an option no effect.
               .filter(each -> !each.startsWith(FOLDER.resolve(StageNames.VERIFY)))
+              .filter(each -> !each.startsWith(FOLDER.resolve(StageNames.DIAGNOSE)))
               .toList()) {
         String text = COMMENTS_AND_RULE_NAMES.matcher(Files.readString(file)).replaceAll("");
         textByFile.put(FOLDER.relativize(file).toString(), text);

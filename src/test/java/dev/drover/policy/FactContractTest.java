@@ -23,6 +23,7 @@ import dev.drover.rules.source.FactUse;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleSourceText;
+import dev.drover.rules.source.StageNames;
 import dev.drover.scheduler.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,7 +73,8 @@ class FactContractTest {
           Map.entry("PreferenceReader", PLACE),
           Map.entry("ConstraintFacts", PLACE),
           Map.entry("Prerequisites DependsOn", ORDER),
-          Map.entry("CheckRunner", VERIFY));
+          Map.entry("CheckRunner", VERIFY),
+          Map.entry("CheckRunner ClusterProblem", StageNames.DIAGNOSE));
 
   /** The stage that runs next if facts are inserted after another. Some stages run repeatedly. */
   private static final Map<String, String> NEXT_STAGE =

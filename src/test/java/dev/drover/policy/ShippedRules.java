@@ -29,7 +29,7 @@ final class ShippedRules {
   /** Returns the rules that decide. {@code BuiltInChecksTest} covers the checks. */
   static List<RuleDescription> decidingRules() {
     return CATALOGUE.rules().stream()
-        .filter(rule -> !rule.stage().equals(StageNames.VERIFY))
+        .filter(rule -> !StageNames.onlyReports(rule.stage()))
         .toList();
   }
 

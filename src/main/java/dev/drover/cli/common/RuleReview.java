@@ -86,6 +86,7 @@ public final class RuleReview {
     }
     List<RuleDescription> unfired =
         recorded.own.stream()
+            .filter(rule -> !rule.stage().equals(StageNames.DIAGNOSE))
             .filter(rule -> canRunChecks || !rule.stage().equals(StageNames.VERIFY))
             .filter(rule -> !recorded.coverage.hasFired(rule))
             .toList();

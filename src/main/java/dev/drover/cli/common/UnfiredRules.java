@@ -17,13 +17,14 @@ import java.util.stream.Collectors;
 public final class UnfiredRules {
   private UnfiredRules() {}
 
-  /** Returns the rules that a user has added or edited. */
+  /** Returns the rules that a user has added or edited, except those that only a daemon runs. */
   public static List<RuleDescription> findOwn(RuleFolder rules, RuleFolder builtIn) {
     Set<String> builtInTexts =
         RuleCatalogue.of(builtIn).rules().stream()
             .map(RuleDescription::text)
             .collect(Collectors.toSet());
     return RuleCatalogue.of(rules).rules().stream()
+        .filter(rule -> !rule.stage().equals(StageNames.DIAGNOSE))
         .filter(rule -> !builtInTexts.contains(rule.text()))
         .toList();
   }

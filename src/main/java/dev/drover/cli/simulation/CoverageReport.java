@@ -32,7 +32,7 @@ record CoverageReport(String text, int percent) {
     List<RuleDescription> own = UnfiredRules.findOwn(rules, shippedRules);
     List<RuleDescription> all =
         own.isEmpty()
-            ? tested.stream().filter(rule -> !rule.stage().equals(StageNames.VERIFY)).toList()
+            ? tested.stream().filter(rule -> !StageNames.onlyReports(rule.stage())).toList()
             : own;
     List<RuleDescription> silent = all.stream().filter(rule -> !coverage.hasFired(rule)).toList();
     StringBuilder text = new StringBuilder(own.isEmpty() ? "" : "Your own rules:\n");

@@ -14,12 +14,13 @@ import dev.drover.daemon.diagnosis.StoredRulesProblems;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.membership.VoterReachability;
 import dev.drover.daemon.messaging.Messaging;
+import dev.drover.daemon.rules.DiagnosisWithFallback;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
-import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -76,6 +77,7 @@ public final class ClusterObserver {
   private final ReplicatedState replicatedState;
   private final NodeConditionCollector conditions;
   private final AutostartCollector autostartCollector;
+  private final DiagnosisWithFallback diagnosis;
   private final StoredRulesProblems storedRulesProblems = new StoredRulesProblems();
 
   /** Creates an observer, which asks the other nodes regularly from now on. */
@@ -92,6 +94,7 @@ public final class ClusterObserver {
             () -> dependencies.leadershipManager().activeLeader() != null);
     this.autostartCollector =
         new AutostartCollector(context, replicatedState, new NodeSurvey(dependencies));
+    this.diagnosis = new DiagnosisWithFallback(dependencies.rules().builtInPlanner());
     conditions.start();
     autostartCollector.start();
     context.loop().repeat(Duration.ofSeconds(1), this::reportMemberFaults);
@@ -171,6 +174,7 @@ public final class ClusterObserver {
     Map<String, Set<String>> autostartedServices = autostartCollector.autostartedServices();
     String rulesProblem = dependencies.rules().problem();
     Map<String, String> storedRules = replicatedState.current().snapshot().rules();
+    Map<String, String> rulesInUse = dependencies.rules().filesForReports();
     List<ClusterProblem> otherProblems = new ArrayList<>();
     dependencies.nodeListUpdater().describeChange().ifPresent(otherProblems::add);
     dependencies.membership().nodeTimeout().advice().ifPresent(otherProblems::add);
@@ -208,7 +212,8 @@ public final class ClusterObserver {
           autostartedServices,
           rulesProblem,
           Stream.concat(otherProblems.stream(), storedRulesProblems.find(storedRules).stream())
-              .toList());
+              .toList(),
+          facts -> diagnosis.diagnose(rulesInUse, decision.checks(), facts));
     };
   }
 
@@ -327,12 +332,16 @@ public final class ClusterObserver {
     return countVotes(this::isLinked);
   }
 
-  /** Leaves out the reachable voters that have stored no entries for some seconds. */
+  /**
+   * Leaves out the reachable voters that keep restarting, or have stored no entries for some
+   * seconds.
+   */
   private Votes votesThatWork(ReplicationState replication) {
     return countVotes(
         voter ->
             isLinked(voter)
                 && dependencies.health().problemOf(voter) == null
+                && !dependencies.health().isFaulty(voter)
                 && !replication.silentMembers().contains(voter));
   }
 

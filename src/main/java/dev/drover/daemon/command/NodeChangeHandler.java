@@ -3,7 +3,8 @@ package dev.drover.daemon.command;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.NodeListUpdater;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.format.ShellCommand;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.CancelNodeChange;
@@ -43,7 +44,8 @@ final class NodeChangeHandler {
   }
 
   private static String describe(ClusterProblem progress) {
-    return progress.sentence() + (progress.command() == null ? "" : "\n  $ " + progress.command());
+    String command = ShellCommand.of(progress.remedy());
+    return progress.sentence() + (command == null ? "" : "\n  $ " + command);
   }
 
   void change(ChangeNodes command, LeaderCommandContext request) {

@@ -20,11 +20,13 @@ import dev.drover.format.report.ClusterStatusReport;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.format.report.MonitoringStatusXml;
 import dev.drover.format.report.ReadinessReport;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.CheckState;
-import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
@@ -151,7 +153,12 @@ final class StatusReporter {
       String text = String.valueOf(failure.getMessage());
       return formatProblems(
           command,
-          List.of(ClusterProblem.error(ClusterProblem.CLUSTER, text, "journalctl -u drover")),
+          List.of(
+              ClusterProblem.error(
+                  ProblemId.RULES_FAILED,
+                  ClusterProblem.CLUSTER,
+                  text,
+                  RemedyKind.READ_OWN_LOG.of())),
           null);
     }
     if (command.isXml()) {

@@ -7,8 +7,8 @@ import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
-import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.state.ConfigurationOverride;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param rulesProblem why the cluster's rules are not used; null if they are
  * @param otherProblems what the cluster's own rules lack in this release, and a change of nodes in
  *     progress
+ * @param problemRules runs the rules of the stage {@code 9-diagnose} on some facts
  */
 public record ClusterObservation(
     Instant now,
@@ -54,8 +56,8 @@ public record ClusterObservation(
     Map<String, NodeCondition> conditions,
     Map<String, Set<String>> autostartedServices,
     @Nullable String rulesProblem,
-    List<ClusterProblem> otherProblems) {
-  private static final int MAX_NAMES = 5;
+    List<ClusterProblem> otherProblems,
+    Function<List<Object>, List<ClusterProblem>> problemRules) {
 
   /**
    * Another node, and the links to it.
@@ -108,16 +110,6 @@ public record ClusterObservation(
     return latestFencing(node)
         .filter(entry -> entry.state() == FencingReportEntry.State.PENDING)
         .isPresent();
-  }
-
-  /** Lists names as in a sentence, such as {@code a, b and c}. Of many names it shows the first. */
-  static String join(List<String> names) {
-    int last = names.size() <= MAX_NAMES ? names.size() - 1 : MAX_NAMES - 1;
-    if (last < 1) {
-      return String.join("", names);
-    }
-    String end = last == names.size() - 1 ? names.get(last) : (names.size() - last) + " more";
-    return String.join(", ", names.subList(0, last)) + " and " + end;
   }
 
   /** Returns a duration in its largest unit. */

@@ -1,8 +1,9 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
-import dev.drover.format.ShellCommand;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.Instability;
 import java.util.Comparator;
 import java.util.List;
@@ -21,21 +22,22 @@ public final class ClusterProblemFinder {
       // All else that this member knows may be outdated, and no other node must be confirmed off.
       return List.of(
           ClusterProblem.error(
+              ProblemId.NODE_CHANGING,
               node,
-              "%s was being removed, and reaches no other node: they reject it if its removal is complete. Run `drover cluster node list` on another member. If it is not listed there, turn Drover off here."
+              "%s was being removed, and reaches no other node: they reject it if its removal is complete"
                   .formatted(node),
-              "systemctl disable --now drover"));
+              RemedyKind.DISABLE_REMOVED_NODE.of(node)));
     }
+    ConcludedProblems concluded = new ConcludedProblems(observation);
     return Stream.of(
             new LeadershipProblems(observation).find(),
             new MembershipProblems(observation).find(),
-            new NodeProblems(observation).find(),
+            concluded.ofNodes(),
             new SafetyGateProblems(observation).find(),
             new ForeignStartProblems(observation).find(),
             new HandoverProblems(observation).find(),
-            new ResourceProblems(observation).find(),
+            concluded.ofResources(),
             new HoldProblems(observation).find(),
-            new LocationProblems(observation).find(),
             new ProtectionProblems(observation).find(),
             Instability.findAll(observation.state().status(), observation.now()).stream()
                 .map(ClusterProblemFinder::toProblem)
@@ -47,7 +49,11 @@ public final class ClusterProblemFinder {
   }
 
   private static ClusterProblem toProblem(Instability found) {
-    String command = "drover why " + ShellCommand.quote(found.resource());
-    return ClusterProblem.error(found.resource(), found.text() + ".", command);
+
+    return ClusterProblem.error(
+        ProblemId.RESOURCE_UNSTABLE,
+        found.resource(),
+        found.text(),
+        RemedyKind.ASK_WHY.of(found.resource()));
   }
 }

@@ -1,10 +1,13 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.format.ShellCommand;
 import dev.drover.model.config.GuardedUnits;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.StartedByOtherUnit;
 import dev.drover.model.fact.ValueParser;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.ProblemText;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
@@ -50,13 +53,17 @@ final class ForeignStartProblems extends ProblemSearch {
                 resource,
                 node.name(),
                 ClusterObservation.describe(Duration.between(time, observation.now())));
-    String cleanup = "drover resource cleanup " + ShellCommand.quote(resource);
+    Remedy cleanup = RemedyKind.FIND_FOREIGN_START.of(resource);
     if (history.isForeignCopy()) {
-      error(resource, start + ", although it already ran on another node.", null);
+      error(
+          ProblemId.FOREIGN_START,
+          resource,
+          start + ", although it already ran on another node",
+          Remedy.NONE);
     } else if (history.mayBeActive()) {
-      warning(resource, start + ".", cleanup);
+      warning(ProblemId.FOREIGN_START, resource, start, cleanup);
     } else {
-      warning(resource, start + ", and has been stopped there.", cleanup);
+      warning(ProblemId.FOREIGN_START, resource, start + ", and has been stopped there", cleanup);
     }
   }
 
@@ -64,10 +71,10 @@ final class ForeignStartProblems extends ProblemSearch {
     String reason = node.get(NodeFlag.START_GUARD_FAILURE);
     if (reason != null && node.belongsToCluster()) {
       warning(
+          ProblemId.START_GUARD_FAILED,
           node.name(),
-          "%s cannot apply the option `%s`: %s."
-              .formatted(node.name(), GuardedUnits.OPTION, reason),
-          null);
+          "%s cannot apply the option `%s`: %s".formatted(node.name(), GuardedUnits.OPTION, reason),
+          Remedy.NONE);
     }
   }
 
@@ -76,12 +83,12 @@ final class ForeignStartProblems extends ProblemSearch {
     List<String> nodes = facts.stream().map(StartedByOtherUnit::nodeName).distinct().toList();
     boolean hasOption = GuardedUnits.of(observation.state().configuration()).containsKey(resource);
     warning(
+        ProblemId.FOREIGN_STARTER,
         resource,
-        "%s can start %s on %s, even while it runs on another node."
-            .formatted(ClusterObservation.join(starters), resource, ClusterObservation.join(nodes)),
+        "%s can start %s on %s, even while it runs on another node"
+            .formatted(ProblemText.join(starters), resource, ProblemText.join(nodes)),
         hasOption
-            ? null
-            : "drover resource meta %s %s=true"
-                .formatted(ShellCommand.quote(resource), GuardedUnits.OPTION));
+            ? Remedy.NONE
+            : RemedyKind.ENABLE_RESOURCE_OPTION.of(resource, GuardedUnits.OPTION));
   }
 }

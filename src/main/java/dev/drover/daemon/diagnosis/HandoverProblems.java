@@ -2,13 +2,15 @@ package dev.drover.daemon.diagnosis;
 
 import dev.drover.controller.gate.BlockReports;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
-import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.SignerConfig;
 import dev.drover.model.fact.AwaitsHandover;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.HandoverWait;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.ProblemText;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.NodeState;
 import dev.drover.rules.source.StoredRules;
 import java.time.Instant;
@@ -36,16 +38,16 @@ public final class HandoverProblems extends ProblemSearch {
     if (signers.isEmpty()) {
       return List.of();
     }
-    String text =
-        "%s runs a release without the handover: while it leads, %s can sign twice. Upgrade it.";
+    String text = "%s runs a release without the handover: while it leads, %s can sign twice";
     return members.stream()
         .filter(member -> versions.hasReportedOlder(member, NodeProtocolVersions.HANDOVER_VERSION))
         .map(
             member ->
                 ClusterProblem.error(
+                    ProblemId.HANDOVER_UNSUPPORTED,
                     member,
-                    text.formatted(member, ClusterObservation.join(signers)),
-                    ShellCommand.onNode(member, "drover --version")))
+                    text.formatted(member, ProblemText.join(signers)),
+                    RemedyKind.UPGRADE_NODE.of(member)))
         .toList();
   }
 
@@ -59,10 +61,16 @@ public final class HandoverProblems extends ProblemSearch {
       return List.of();
     }
     String text =
-        "The cluster's copy of the rules lacks the handover. The safety gate still enforces it, but %s may then stay down after a move.";
+        "The cluster's copy of the rules lacks the handover. The safety gate still enforces it, but %s may then stay down after a move";
     return SignerConfig.in(configuration).stream()
         .map(SignerConfig::resource)
-        .map(name -> ClusterProblem.warning(name, text.formatted(name), "drover policy upgrade"))
+        .map(
+            name ->
+                ClusterProblem.warning(
+                    ProblemId.HANDOVER_UNSUPPORTED,
+                    name,
+                    text.formatted(name),
+                    RemedyKind.UPGRADE_POLICY.of()))
         .toList();
   }
 
@@ -74,9 +82,9 @@ public final class HandoverProblems extends ProblemSearch {
 
   private void addWait(HandoverWait wait) {
     String name = wait.resource();
-    String command = "drover why " + ShellCommand.quote(name);
+
     if (!wait.isOverdue(observation.now())) {
-      warning(name, wait.describe() + ".", command);
+      warning(ProblemId.HANDOVER_WAITING, name, wait.describe(), RemedyKind.ASK_WHY.of(name));
       return;
     }
     String cause =
@@ -86,8 +94,12 @@ public final class HandoverProblems extends ProblemSearch {
     String alternative =
         wait.lastSigner() == null
             ? ""
-            : " On %s, which signed last, it would not have to wait.".formatted(wait.lastSigner());
-    error(name, "%s. %s.%s".formatted(wait.describe(), cause, alternative), command);
+            : ". On %s, which signed last, it would not have to wait".formatted(wait.lastSigner());
+    error(
+        ProblemId.HANDOVER_STALLED,
+        name,
+        "%s. %s%s".formatted(wait.describe(), cause, alternative),
+        RemedyKind.ASK_WHY.of(name));
   }
 
   private void addFutureBlocks(SignerConfig signer) {
@@ -96,11 +108,12 @@ public final class HandoverProblems extends ProblemSearch {
       Long blockTime = reports.findCurrent(node);
       if (blockTime != null && reports.isInFuture(node, blockTime)) {
         error(
+            ProblemId.BLOCK_TIME_AHEAD,
             signer.resource(),
-            "%1$s reports the block time %2$s, which was more than the margin ahead of the leader's clock, so %3$s cannot be handed over to %1$s. Correct the clocks, or the check's `block-time`."
+            "%1$s reports the block time %2$s, which was more than the margin ahead of the leader's clock, so %3$s cannot be handed over to %1$s"
                 .formatted(node.name(), Instant.ofEpochMilli(blockTime), signer.resource()),
-            "drover resource check "
-                + ShellCommand.quote(node.claims(signer.followers()::contains).get(0).primitive()));
+            RemedyKind.CORRECT_CLOCKS.of(
+                node.claims(signer.followers()::contains).get(0).primitive()));
       }
     }
   }

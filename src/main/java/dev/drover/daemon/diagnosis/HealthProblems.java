@@ -1,10 +1,12 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.daemon.membership.HealthExchange;
-import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.protocol.DiskProblem;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.ArrayList;
@@ -33,9 +35,10 @@ public final class HealthProblems {
     if (isLeader && health.secondsWithoutCommit() > MAX_SECONDS_WITHOUT_COMMIT) {
       problems.add(
           ClusterProblem.error(
+              ProblemId.STATE_NOT_STORED,
               ClusterProblem.CLUSTER,
-              "Too few members can store the cluster state: no node is fenced, and no service is started, moved or recovered, until more members are back or their disks work.",
-              null));
+              "Too few members can store the cluster state: no node is fenced, and no service is started, moved or recovered, until more members are back or their disks work",
+              Remedy.NONE));
     }
     health.restartingNodes().forEach(node -> problems.add(ofRestarts(node)));
     return problems;
@@ -53,10 +56,11 @@ public final class HealthProblems {
         .map(
             member ->
                 ClusterProblem.error(
+                    ProblemId.NODE_UNFENCED,
                     ClusterProblem.CLUSTER,
-                    "%s does not work, and cannot be fenced: no service is started, moved or recovered until it works or has given up its vote, or you have turned it off and confirmed that."
+                    "%s does not work, and cannot be fenced: no service is started, moved or recovered until it works or has given up its vote"
                         .formatted(member),
-                    LeadershipProblems.confirmCommand(member)))
+                    RemedyKind.RETURN_OR_CONFIRM.of(member)))
         .toList();
   }
 
@@ -68,30 +72,31 @@ public final class HealthProblems {
 
   private static ClusterProblem ofDisk(String member, DiskProblem problem) {
     return ClusterProblem.error(
+        ProblemId.DISK_FAILED,
         member,
-        "%s. It stores no cluster state, and takes part again when its disk works."
+        "%s. It stores no cluster state, and takes part again when its disk works"
             .formatted(problem.describe(member)),
-        ShellCommand.onNode(
-            member,
-            problem.error() == null
-                ? "dmesg"
-                : "findmnt -o +AVAIL -T " + ShellCommand.quote(problem.folder())));
+        problem.error() == null
+            ? RemedyKind.READ_KERNEL_LOG.of(member)
+            : RemedyKind.SHOW_MOUNT.of(member, problem.folder()));
   }
 
   /** Returns the problem of a reachable node that has sent no report to the leader. */
   public static ClusterProblem ofMissingReport(String node) {
     return ClusterProblem.error(
+        ProblemId.NODE_SILENT,
         node,
-        "%s is reachable, but its daemon does not report to the leader: its services are shown as they were last known, and are not recovered if they fail. Its disk may hang."
+        "%s is reachable, but its daemon does not report to the leader: its services are shown as they were last known, and are not recovered if they fail. Its disk may hang"
             .formatted(node),
-        ShellCommand.onNode(node, "journalctl -u drover"));
+        RemedyKind.READ_LOG.of(node));
   }
 
   private static ClusterProblem ofRestarts(String node) {
     return ClusterProblem.error(
+        ProblemId.DAEMON_RESTARTING,
         node,
-        "The daemon of %s keeps restarting: it has exited at least three times in five minutes."
+        "The daemon of %s keeps restarting: it has exited at least three times in five minutes"
             .formatted(node),
-        ShellCommand.onNode(node, "journalctl -u drover"));
+        RemedyKind.READ_LOG.of(node));
   }
 }

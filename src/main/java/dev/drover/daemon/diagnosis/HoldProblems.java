@@ -1,8 +1,9 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.format.ShellCommand;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.DefeatedRequest;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.InstanceName;
 import java.util.List;
 
@@ -16,7 +17,10 @@ final class HoldProblems extends ProblemSearch {
     for (DefeatedRequest request : observation.decision().explanation().defeatedRequests()) {
       String name = InstanceName.primitiveOf(request.primitives().get(0));
       warning(
-          request.resource(), request.sentence() + ".", "drover why " + ShellCommand.quote(name));
+          ProblemId.REQUEST_HELD,
+          request.resource(),
+          request.sentence(),
+          RemedyKind.ASK_WHY.of(name));
     }
     return problems;
   }

@@ -2,16 +2,20 @@ package dev.drover.daemon.diagnosis;
 
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.membership.UnopenedLog;
-import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.config.SafeToRunTwice;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.ClusterAssessment.ManagementMode;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.ProblemText;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.transport.peer.Address;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds out why no member leads, and what may soon end the present leadership. */
 final class LeadershipProblems extends ProblemSearch {
@@ -41,14 +45,16 @@ final class LeadershipProblems extends ProblemSearch {
       addOnlyOutdatedLog(replication.memberWithoutLog());
     } else if (replication.memberWithoutLog() != null) {
       addError(
-          "%1$s has lost its copy of the cluster state, and cannot vote: %2$s until it is fenced. If fencing fails, power it off and confirm that it is off."
+          ProblemId.STATE_LOST,
+          "%1$s has lost its copy of the cluster state, and cannot vote: %2$s until it is fenced"
               .formatted(replication.memberWithoutLog(), NOTHING_HAPPENS),
-          confirmCommand(replication.memberWithoutLog()));
+          RemedyKind.CONFIRM_FENCING.of(replication.memberWithoutLog()));
     } else if (replication.lostPartner() != null) {
       addError(
-          "%1$s failed while a third member was gaining or losing its vote: %2$s until it is back with its copy of the cluster state. If it or that copy is lost for good, power %1$s off, and continue on %3$s without the changes that only the others have."
-              .formatted(replication.lostPartner(), NOTHING_HAPPENS, replication.node()),
-          confirmLossCommand(replication.lostPartner()));
+          ProblemId.STATE_AWAITED,
+          "%1$s failed while a third member was gaining or losing its vote: %2$s until it is back with its copy of the cluster state"
+              .formatted(replication.lostPartner(), NOTHING_HAPPENS),
+          RemedyKind.CONFIRM_LOST_STATE.of(replication.lostPartner(), replication.node()));
     } else if (observation.votes().present() >= observation.votes().majority()) {
       addMissingLeader();
     } else {
@@ -59,9 +65,10 @@ final class LeadershipProblems extends ProblemSearch {
 
   private void addOnlyOutdatedLog(String other) {
     addError(
-        "%1$s has lost its copy of the cluster state, and that of %2$s may be outdated: %3$s. To continue without the changes that only %1$s had, power %1$s off, and confirm that on %2$s."
+        ProblemId.STATE_LOST,
+        "%1$s has lost its copy of the cluster state, and that of %2$s may be outdated: %3$s"
             .formatted(other, replication.node(), NOTHING_HAPPENS),
-        confirmLossCommand(other));
+        RemedyKind.CONFIRM_LOST_STATE.of(other, replication.node()));
   }
 
   private String countedVotes() {
@@ -73,63 +80,65 @@ final class LeadershipProblems extends ProblemSearch {
     Votes votes = observation.votes();
     if (votes.present() == votes.majority() && votes.present() < votes.expected()) {
       warning(
+          ProblemId.QUORUM_AT_RISK,
           ClusterProblem.CLUSTER,
-          "Only %s are present: if one more is lost, the cluster loses quorum."
+          "Only %s are present: if one more is lost, the cluster loses quorum"
               .formatted(countedVotes()),
-          null);
+          Remedy.NONE);
     }
   }
 
   private void addSilentMember(String member) {
     Address address = Objects.requireNonNull(replication.addresses().get(member));
     warning(
+        ProblemId.VOTE_MISSING,
         member,
-        "%s is reachable, but does not receive the cluster state, so its vote is missing. Check whether a firewall blocks %s."
-            .formatted(member, address),
-        connectCommand(address));
+        "%s is reachable, but does not receive the cluster state, so its vote is missing"
+            .formatted(member),
+        checkFirewall(address));
   }
 
   private void addUnopenedLog(UnopenedLog unopenedLog) {
     List<String> members = unopenedLog.members();
-    String names = ClusterObservation.join(members);
+    String names = ProblemText.join(members);
     String node = replication.node();
     switch (unopenedLog.reason()) {
       case NEW_CLUSTER ->
           addError(
+              ProblemId.STATE_AWAITED,
               members.isEmpty()
-                  ? "%s has no copy of the cluster state: it waits for a member that has one."
+                  ? "%s has no copy of the cluster state: it waits for a member that has one"
                       .formatted(node)
-                  : "The cluster starts when all members have reached each other: %s has not answered %s yet."
+                  : "The cluster starts when all members have reached each other: %s has not answered %s yet"
                       .formatted(names, node),
-              members.isEmpty() ? "drover quorum status" : startCommand(members.get(0)));
+              members.isEmpty()
+                  ? RemedyKind.SHOW_QUORUM.of()
+                  : RemedyKind.START_DAEMON.of(members.get(0)));
       case MAYBE_OUTDATED -> {
         boolean isOneOfTwo = members.size() == 1;
         String other = isOneOfTwo ? names : "one of " + names;
         addError(
-            "%s waits for %s, which may have continued while %s was off: until then, %s%s."
-                .formatted(
-                    node,
-                    other,
-                    node,
-                    NOTHING_HAPPENS,
-                    isOneOfTwo
-                        ? ". If %1$s is off and will never return, you can continue without the changes that only it has"
-                            .formatted(other)
-                        : ""),
-            isOneOfTwo ? confirmLossCommand(other) : startCommand(members.get(0)));
+            ProblemId.STATE_AWAITED,
+            "%s waits for %s, which may have continued while %s was off: until then, %s"
+                .formatted(node, other, node, NOTHING_HAPPENS),
+            isOneOfTwo
+                ? RemedyKind.CONFIRM_DATA_LOSS.of(other)
+                : RemedyKind.START_DAEMON.of(members.get(0)));
       }
       case INCOMPLETE -> addIncompleteLog(names);
       case LAST_COPY -> addOnlyOutdatedLog(names);
       case DIFFERENT_ORIGIN ->
           addError(
-              "%s and %s have different copies of the cluster state, possibly because one was restored: %s. On the node with the wrong one, stop Drover, move the directory aside, and start Drover."
+              ProblemId.STATE_DIVERGED,
+              "%s and %s have different copies of the cluster state, possibly because one was restored: %s"
                   .formatted(node, names, NOTHING_HAPPENS),
-              "mv %1$s %1$s.wrong".formatted(unopenedLog.detail()));
+              RemedyKind.DISCARD_STATE.of(unopenedLog.detail()));
       case ADDRESS_UNAVAILABLE ->
           addError(
-              "%s cannot take part in replication: %s."
+              ProblemId.REPLICATION_ADDRESS_UNAVAILABLE,
+              "%s cannot take part in replication: %s"
                   .formatted(node, unopenedLog.detail().replaceAll("\\s*\n\\s*", "; ")),
-              ShellCommand.onNode(node, "ss -ltnp"));
+              RemedyKind.SHOW_PORTS.of(node));
     }
   }
 
@@ -138,15 +147,17 @@ final class LeadershipProblems extends ProblemSearch {
     if (observation.otherNodes().stream()
         .noneMatch(each -> each.name().equals(other) && each.isMissing())) {
       addError(
-          "%1$s has no vote yet, and waits for the cluster state from %2$s: until then, no failover is possible."
+          ProblemId.STATE_AWAITED,
+          "%1$s has no vote yet, and waits for the cluster state from %2$s: until then, no failover is possible"
               .formatted(node, other),
-          null);
+          Remedy.NONE);
       return;
     }
     addError(
-        "%1$s waits for %2$s, which was lost before %1$s had regained its vote and caught up: until %2$s is back, %3$s. If %2$s is off and will never return, you can continue without the changes that only it has."
+        ProblemId.STATE_AWAITED,
+        "%1$s waits for %2$s, which was lost before %1$s had regained its vote and caught up: until %2$s is back, %3$s"
             .formatted(node, other, NOTHING_HAPPENS),
-        confirmLossCommand(other));
+        RemedyKind.CONFIRM_DATA_LOSS.of(other));
   }
 
   /** Adds that no member leads although enough of them reach each other. */
@@ -154,9 +165,10 @@ final class LeadershipProblems extends ProblemSearch {
     for (OtherNode other : observation.otherNodes()) {
       if (!other.isMissing() && observation.isBeingFenced(other.name())) {
         addError(
-            "%s is being fenced, because it was lost. It is back, but may still lose its power: %s until the fencing device has answered."
+            ProblemId.FENCING_PENDING,
+            "%s is being fenced, because it was lost. It is back, but may still lose its power: %s until the fencing device has answered"
                 .formatted(other.name(), NOTHING_HAPPENS),
-            null);
+            Remedy.NONE);
         return;
       }
     }
@@ -168,16 +180,17 @@ final class LeadershipProblems extends ProblemSearch {
             .orElse(null);
     if (!observation.membersReachedWithin(ELECTION_TIME).isEmpty()) {
       addError(
-          "The cluster has no leader, because its members have only just reached each other: %s until they have elected one."
+          ProblemId.NO_LEADER,
+          "The cluster has no leader, because its members have only just reached each other: %s until they have elected one"
               .formatted(NOTHING_HAPPENS),
-          null);
+          Remedy.NONE);
     } else if (blocked == null) {
-      addError("The cluster has no leader: " + NOTHING_HAPPENS + ".", null);
+      addError(ProblemId.NO_LEADER, "The cluster has no leader: " + NOTHING_HAPPENS, Remedy.NONE);
     } else {
       addError(
-          "The cluster has no leader: %s. If this persists, check whether a firewall blocks the replication address %s."
-              .formatted(NOTHING_HAPPENS, blocked),
-          connectCommand(blocked));
+          ProblemId.NO_LEADER,
+          "The cluster has no leader: %s".formatted(NOTHING_HAPPENS),
+          checkFirewall(blocked));
     }
   }
 
@@ -190,7 +203,9 @@ final class LeadershipProblems extends ProblemSearch {
             .toList();
     if (observation.votes().expected() != 2 || missing.size() != 1) {
       addError(
-          text + "more members are back. If they are lost, see docs/disaster-recovery.md.", null);
+          ProblemId.NO_QUORUM,
+          text + "more members are back",
+          RemedyKind.RECOVER_FROM_DISASTER.of());
       return;
     }
     String other = missing.get(0);
@@ -198,12 +213,14 @@ final class LeadershipProblems extends ProblemSearch {
     String inPlace = NO_QUORUM.formatted(countedVotes(), ONLY_RESTARTS);
     if (problem != null) {
       addError(
-          "%s%s is back. %s does not continue alone: %s. If %s is off and will never return, you can continue without the changes that only it has."
-              .formatted(text, other, replication.node(), problem.replace("`", ""), other),
-          confirmLossCommand(other));
+          ProblemId.NO_QUORUM,
+          "%s%s is back. %s does not continue alone: %s"
+              .formatted(text, other, replication.node(), problem.replace("`", "")),
+          RemedyKind.CONFIRM_DATA_LOSS.of(other));
     } else if (!replication.silentNetwork().isEmpty()) {
       addError(
-          "%s%s is back, or this node has a network: it does not %s %s, because none of %s answers."
+          ProblemId.REACH_LOST,
+          "%s%s is back, or this node has a network: it does not %s %s, because none of %s answers"
               .formatted(
                   inPlace,
                   other,
@@ -211,40 +228,32 @@ final class LeadershipProblems extends ProblemSearch {
                       ? "take over from"
                       : "fence",
                   other,
-                  ClusterObservation.join(
+                  ProblemText.join(
                       replication.silentNetwork().stream().map(Address::toString).toList())),
-          "ping " + replication.silentNetwork().get(0).host());
+          RemedyKind.REPAIR_REACH.of(replication.silentNetwork().get(0).host(), other));
     } else if (isToBeFenced(other)) {
-      addError("%s%s is back or fenced.".formatted(inPlace, other), null);
+      addError(
+          ProblemId.NO_QUORUM, "%s%s is back or fenced".formatted(inPlace, other), Remedy.NONE);
     } else {
       addError(
-          "%s%s is back, or you have checked and confirmed that it is off.".formatted(text, other),
-          confirmCommand(other));
+          ProblemId.NO_QUORUM,
+          "%s%s is back".formatted(text, other),
+          RemedyKind.CONFIRM_FENCING.of(other));
     }
   }
 
   private boolean isToBeFenced(String node) {
-    return observation.decision().assessment().nodes().stream()
-        .anyMatch(assessed -> assessed.name().equals(node) && assessed.uncleanReason() != null);
+    ClusterAssessment assessment = observation.decision().assessment();
+    return assessment.management() != ManagementMode.MAINTENANCE
+        && assessment.nodes().stream()
+            .anyMatch(assessed -> assessed.name().equals(node) && assessed.uncleanReason() != null);
   }
 
-  private void addError(String text, @Nullable String command) {
-    error(ClusterProblem.CLUSTER, text, command);
+  private void addError(ProblemId id, String text, Remedy remedy) {
+    error(id, ClusterProblem.CLUSTER, text, remedy);
   }
 
-  static String startCommand(String node) {
-    return ShellCommand.onNode(node, "systemctl start drover");
-  }
-
-  static String confirmCommand(String node) {
-    return "drover stonith confirm --it-is-off " + ShellCommand.quote(node);
-  }
-
-  static String confirmLossCommand(String node) {
-    return "drover stonith confirm --it-is-off --accept-data-loss " + ShellCommand.quote(node);
-  }
-
-  static String connectCommand(Address address) {
-    return "nc -zv %s %d".formatted(address.host(), address.port());
+  static Remedy checkFirewall(Address address) {
+    return RemedyKind.CHECK_FIREWALL.of(address.host(), String.valueOf(address.port()));
   }
 }

@@ -1,15 +1,16 @@
 package dev.drover.daemon.diagnosis;
 
-import static dev.drover.daemon.diagnosis.LeadershipProblems.startCommand;
-
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
-import dev.drover.format.ShellCommand;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.ProblemText;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterMemory.Fencing;
-import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.NodeState;
 import dev.drover.transport.peer.Address;
 import java.time.Duration;
@@ -66,19 +67,20 @@ final class MembershipProblems extends ProblemSearch {
     String problem = observation.rulesProblem();
     if (problem != null) {
       error(
+          ProblemId.RULES_FAILED,
           ClusterProblem.CLUSTER,
           "The cluster's rules are not in use: " + problem.replaceAll("\\s*\n\\s*", "; "),
-          "drover policy apply DIR");
+          RemedyKind.APPLY_POLICY.of());
     }
   }
 
   private void addVoteProblems() {
     for (String node : observation.votes().unlisted()) {
       warning(
+          ProblemId.VOTE_UNLISTED,
           node,
-          "%s has a vote, but is missing from the site file: add it there, or remove its vote if it is permanently off."
-              .formatted(node),
-          "drover stonith confirm --it-is-off " + ShellCommand.quote(node));
+          "%s has a vote, but is missing from the site file".formatted(node),
+          RemedyKind.LIST_OR_REMOVE_VOTER.of(node));
     }
     for (String node : observation.votes().withoutVote()) {
       // A node that is missing is reported as such.
@@ -98,20 +100,24 @@ final class MembershipProblems extends ProblemSearch {
     // A daemon does not start on a disk that has failed.
     boolean hasOtherCause =
         observation.otherProblems().stream().anyMatch(other -> other.subject().equals(node));
-    String waiting = text + ": it regains it when its daemon rejoins.";
+    String waiting = text + ": it regains it when its daemon rejoins";
     if (hasOtherCause) {
-      warning(node, waiting, null);
+      warning(ProblemId.VOTE_MISSING, node, waiting, Remedy.NONE);
     } else if (hasJustReturned(node)) {
-      warning(node, text + ": it has just returned, and is catching up.", null);
+      warning(
+          ProblemId.VOTE_MISSING,
+          node,
+          text + ": it has just returned, and is catching up",
+          Remedy.NONE);
     } else if (address != null && replication.joiningMembers().contains(node)) {
       warning(
+          ProblemId.VOTE_MISSING,
           node,
-          "%s: it has not received the whole cluster state yet. If its disk works and this persists, check whether a firewall blocks %s."
-              .formatted(text, address),
-          LeadershipProblems.connectCommand(address));
+          "%s: it has not received the whole cluster state yet".formatted(text),
+          LeadershipProblems.checkFirewall(address));
     } else {
       // The daemon restarts by itself if it must. Any other restart begins the transfer again.
-      warning(node, waiting, ShellCommand.onNode(node, "journalctl -u drover"));
+      warning(ProblemId.VOTE_MISSING, node, waiting, RemedyKind.READ_LOG.of(node));
     }
   }
 
@@ -136,23 +142,25 @@ final class MembershipProblems extends ProblemSearch {
     if (isDown
         && (wasFencedAfter(since, name) || (fencing != null && fencing.returnedAt() == null))) {
       error(
+          ProblemId.NODE_FENCED,
           name,
-          "%s was fenced, and has been unreachable since %s: fix the cause, power it on if it is off, and start its daemon."
+          "%s was fenced, and has been unreachable since %s"
               .formatted(name, AssessmentReport.date(since)),
-          "drover why " + ShellCommand.quote(name));
+          RemedyKind.RECOVER_FENCED_NODE.of(name));
     } else if (isDown) {
       warning(
+          ProblemId.NODE_SHUT_DOWN,
           name,
-          "%s was shut down at %s.".formatted(name, AssessmentReport.date(since)),
-          startCommand(name));
+          "%s was shut down at %s".formatted(name, AssessmentReport.date(since)),
+          RemedyKind.START_DAEMON.of(name));
     } else {
-      String addresses =
-          node.isWorkerNode() ? "" : " at " + ClusterObservation.join(node.addresses());
+      String addresses = node.isWorkerNode() ? "" : " at " + ProblemText.join(node.addresses());
       error(
+          ProblemId.NODE_UNREACHABLE,
           name,
-          "%s has been unreachable%s since %s: power it on if it is off, or else start its daemon."
+          "%s has been unreachable%s since %s"
               .formatted(name, addresses, AssessmentReport.date(since)),
-          startCommand(name));
+          RemedyKind.POWER_ON.of(name));
     }
   }
 
@@ -167,22 +175,24 @@ final class MembershipProblems extends ProblemSearch {
 
   private void addMissingWorkerNodes(List<OtherNode> missing) {
     error(
+        ProblemId.NODE_UNREACHABLE,
         ClusterProblem.CLUSTER,
-        "%d worker nodes are unreachable: %s."
+        "%d worker nodes are unreachable: %s"
             .formatted(
-                missing.size(),
-                ClusterObservation.join(missing.stream().map(OtherNode::name).toList())),
-        "drover status --full");
+                missing.size(), ProblemText.join(missing.stream().map(OtherNode::name).toList())),
+        RemedyKind.SHOW_FULL_STATUS.of());
   }
 
   private void addBrokenLinks(OtherNode node) {
     for (LinkState link : node.links()) {
       if (!link.isUp()) {
         warning(
+            ProblemId.LINK_DOWN,
             node.name(),
-            "The link with %s at %s has been down since %s."
+            "The link with %s at %s has been down since %s"
                 .formatted(node.name(), link.address(), AssessmentReport.date(link.since())),
-            "ping " + link.address().replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", ""));
+            RemedyKind.TEST_LINK.of(
+                link.address().replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "")));
       }
     }
   }
@@ -204,36 +214,37 @@ final class MembershipProblems extends ProblemSearch {
       return;
     }
     String subject = nodes.size() == 1 ? nodes.get(0) : ClusterProblem.CLUSTER;
-    String names = ClusterObservation.join(nodes);
-    String command =
+    String names = ProblemText.join(nodes);
+    Remedy remedy =
         nodes.size() == 1
-            ? "drover cluster renew --node " + ShellCommand.quote(subject) + " --directory DIR"
-            : "drover cluster renew --directory DIR";
+            ? RemedyKind.RENEW_CERTIFICATE.of(subject)
+            : RemedyKind.RENEW_CERTIFICATES.of();
     problems.add(
         shortest.isNegative()
             ? ClusterProblem.error(
+                ProblemId.CERTIFICATE_EXPIRED,
                 subject,
-                "The certificate of %s has expired: no other node accepts its connections."
+                "The certificate of %s has expired: no other node accepts its connections"
                     .formatted(names),
-                command)
+                remedy)
             : ClusterProblem.warning(
+                ProblemId.CERTIFICATE_EXPIRING,
                 subject,
-                "The certificate of %s expires in %s: from then on, no other node accepts its connections."
+                "The certificate of %s expires in %s: from then on, no other node accepts its connections"
                     .formatted(names, ClusterObservation.describe(shortest)),
-                command));
+                remedy));
   }
 
   private void addDiskProblem(String node, NodeCondition condition) {
     if (condition.freeBytes() < LITTLE_SPACE) {
       String text =
-          "%s has only %d MB left for its data: it cannot store the cluster state when the disk is full."
+          "%s has only %d MB left for its data: it cannot store the cluster state when the disk is full"
               .formatted(node, condition.freeBytes() / MEGABYTE);
-      String command =
-          ShellCommand.onNode(node, "df -h " + ShellCommand.quote(condition.dataFolder()));
+      Remedy remedy = RemedyKind.SHOW_FREE_SPACE.of(node, condition.dataFolder());
       problems.add(
           condition.freeBytes() < HARDLY_ANY_SPACE
-              ? ClusterProblem.error(node, text, command)
-              : ClusterProblem.warning(node, text, command));
+              ? ClusterProblem.error(ProblemId.DISK_SPACE_LOW, node, text, remedy)
+              : ClusterProblem.warning(ProblemId.DISK_SPACE_LOW, node, text, remedy));
     }
   }
 }

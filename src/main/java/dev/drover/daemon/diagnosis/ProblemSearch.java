@@ -1,9 +1,10 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Collects the problems of one kind that an observation shows. Each search runs once. */
 abstract class ProblemSearch {
@@ -14,11 +15,11 @@ abstract class ProblemSearch {
     this.observation = observation;
   }
 
-  void error(String subject, String sentence, @Nullable String command) {
-    problems.add(ClusterProblem.error(subject, sentence, command));
+  void error(ProblemId id, String subject, String cause, Remedy remedy) {
+    problems.add(ClusterProblem.error(id, subject, cause, remedy));
   }
 
-  void warning(String subject, String sentence, @Nullable String command) {
-    problems.add(ClusterProblem.warning(subject, sentence, command));
+  void warning(ProblemId id, String subject, String cause, Remedy remedy) {
+    problems.add(ClusterProblem.warning(id, subject, cause, remedy));
   }
 }

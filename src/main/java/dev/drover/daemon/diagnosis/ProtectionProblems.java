@@ -1,7 +1,9 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.Finding;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.verification.Verification;
 import dev.drover.verification.settings.IneffectiveSettings;
@@ -35,10 +37,11 @@ final class ProtectionProblems extends ProblemSearch {
   private void add(Finding finding) {
     boolean isOfCluster = finding.subject().isEmpty();
     warning(
+        ProblemId.PROTECTION_ABSENT,
         isOfCluster ? ClusterProblem.CLUSTER : finding.subject(),
-        "In the settings of %s, %s (%s)."
+        "In the settings of %s, %s (%s)"
             .formatted(
                 isOfCluster ? "the cluster" : finding.subject(), finding.text(), finding.remedy()),
-        "drover cluster verify");
+        RemedyKind.VERIFY.of());
   }
 }

@@ -1,12 +1,12 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.daemon.membership.MachineProbe.Answer;
-import dev.drover.format.ShellCommand;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Corrects the advice to confirm that a node is off, if its machine is known to be on.
@@ -21,43 +21,36 @@ public record RunningMachines(Set<String> withDaemon, Map<String, Answer> withou
   }
 
   private ClusterProblem correct(ClusterProblem problem) {
-    for (Map.Entry<String, Answer> machine : withoutDaemon.entrySet()) {
-      if (advisesConfirmation(problem, machine.getKey())) {
-        return withAnswer(problem, machine.getKey(), machine.getValue());
-      }
+    Remedy remedy = problem.remedy();
+    if (!remedy.kind().confirmsPowerOff()) {
+      return problem;
     }
-    for (String node : withDaemon) {
-      if (advisesConfirmation(problem, node)) {
-        return extend(
+    String node = remedy.subject();
+    Answer answer = withoutDaemon.get(node);
+    if (answer != null) {
+      RemedyKind instead =
+          answer.isPortOpen() ? RemedyKind.EXAMINE_OR_POWER_OFF : RemedyKind.START_OR_POWER_OFF;
+      return extend(
+          problem,
+          "The machine of %s is on: it answers at %s, so its services may still run"
+              .formatted(node, answer.address().host()),
+          new Remedy(instead, node, "", remedy.next()));
+    }
+    return withDaemon.contains(node)
+        ? extend(
             problem,
-            "The machine of %s is on, and its daemon is reachable: the confirmation is rejected until you power it off."
+            "The machine of %s is on, and its daemon is reachable: the confirmation is rejected until you power it off"
                 .formatted(node),
-            problem.command());
-      }
-    }
-    return problem;
+            remedy)
+        : problem;
   }
 
-  private static boolean advisesConfirmation(ClusterProblem problem, String node) {
-    return LeadershipProblems.confirmCommand(node).equals(problem.command())
-        || LeadershipProblems.confirmLossCommand(node).equals(problem.command());
-  }
-
-  private static ClusterProblem withAnswer(ClusterProblem problem, String node, Answer answer) {
-    String advice =
-        answer.isPortOpen() ? "Find out why its daemon is silent" : "Start Drover there";
-    return extend(
-        problem,
-        "The machine of %s is on: it answers at %s, so its services may still run. %s, or power it off and check the status again."
-            .formatted(node, answer.address().host(), advice),
-        answer.isPortOpen()
-            ? ShellCommand.onNode(node, "journalctl -u drover")
-            : LeadershipProblems.startCommand(node));
-  }
-
-  private static ClusterProblem extend(
-      ClusterProblem problem, String sentences, @Nullable String command) {
+  private static ClusterProblem extend(ClusterProblem problem, String observation, Remedy remedy) {
     return new ClusterProblem(
-        problem.severity(), problem.subject(), problem.sentence() + " " + sentences, command);
+        problem.id(),
+        problem.severity(),
+        problem.subject(),
+        problem.cause() + ". " + observation,
+        remedy);
   }
 }

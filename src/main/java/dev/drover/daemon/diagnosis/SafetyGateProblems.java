@@ -1,8 +1,10 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.ProblemText;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
@@ -31,25 +33,28 @@ final class SafetyGateProblems {
       if (state.awaitsLostMember(node)) {
         problems.add(
             ClusterProblem.error(
+                ProblemId.NODE_UNFENCED,
                 node.name(),
-                "%s is lost, and fencing is disabled: its services may still run there, so they start nowhere else. Bring it back, or turn it off and confirm that."
+                "%s is lost, and fencing is disabled: its services may still run there, so they start nowhere else"
                     .formatted(node.name()),
-                confirmation(node.name())));
+                RemedyKind.RETURN_OR_CONFIRM.of(node.name())));
       } else if (node.isTakeoverWithheld()) {
         problems.add(
             ClusterProblem.error(
+                ProblemId.REACH_LOST,
                 node.name(),
-                "%1$s is lost, but the leader does not take over until one of its `reach` addresses answers. Repair the network, or turn %1$s off and confirm that."
+                "%1$s is lost, but the leader does not take over until one of its `reach` addresses answers"
                     .formatted(node.name()),
-                confirmation(node.name())));
+                RemedyKind.RECONNECT_OR_CONFIRM.of(node.name())));
       }
       if (node.has(NodeFlag.SPLIT_INDEX) && !node.belongsToCluster()) {
         problems.add(
             ClusterProblem.warning(
+                ProblemId.NODE_UNFENCED,
                 node.name(),
-                "%s was lost and not fenced, so services may run there too. If it has continued alone, the changes on one member are lost when they meet again. Bring it back, or turn it off and confirm that."
+                "%s was lost and not fenced, so services may run there too. If it has continued alone, the changes on one member are lost when they meet again"
                     .formatted(node.name()),
-                confirmation(node.name())));
+                RemedyKind.RETURN_OR_CONFIRM.of(node.name())));
       }
       if (node.wentOffline()
           && node
@@ -60,10 +65,11 @@ final class SafetyGateProblems {
           && !node.hasLeftWithRunningResources()) {
         problems.add(
             ClusterProblem.warning(
+                ProblemId.NODE_UNFENCED,
                 node.name(),
-                "%s was shut down while services were not managed, so they may have been started there by hand. It is fenced before one of them starts elsewhere. Start Drover there, or turn it off and confirm that."
+                "%s was shut down while services were not managed, so they may have been started there by hand. It is fenced before one of them starts elsewhere"
                     .formatted(node.name()),
-                confirmation(node.name())));
+                RemedyKind.RETURN_OR_CONFIRM.of(node.name())));
       }
     }
     return problems;
@@ -74,32 +80,29 @@ final class SafetyGateProblems {
     boolean isPromotion = refusal.task() == Task.PROMOTE;
     if (refusal.awaitsHandover()) {
       return ClusterProblem.error(
+          ProblemId.GATE_REFUSAL,
           resource,
-          "%s is not %s on %s: the safety gate refuses that, because its handover is not complete. The cluster's rules lack or override those of the handover, so its follower may not run there."
+          "%s is not %s on %s: the safety gate refuses that, because its handover is not complete. The cluster's rules lack or override those of the handover, so its follower may not run there"
               .formatted(resource, isPromotion ? "promoted" : "started", node),
-          "drover policy upgrade");
+          RemedyKind.UPGRADE_POLICY.of());
     }
     String text =
-        "%s is not %s on %s: the safety gate refuses that, because it may be %s on %s."
+        "%s is not %s on %s: the safety gate refuses that, because it may be %s on %s"
             .formatted(
                 resource,
                 isPromotion ? "promoted" : "started",
                 node,
                 isPromotion ? "promoted" : "active",
-                ClusterObservation.join(refusal.holders()));
+                ProblemText.join(refusal.holders()));
     for (NodeState holder : nodes) {
       if (refusal.holders().contains(holder.name()) && !holder.belongsToCluster()) {
-        String advice = " Start Drover on " + holder.name() + ", or turn it off and confirm that.";
-        return ClusterProblem.error(resource, text + advice, confirmation(holder.name()));
+
+        return ClusterProblem.error(
+            ProblemId.GATE_REFUSAL, resource, text, RemedyKind.RETURN_OR_CONFIRM.of(holder.name()));
       }
     }
-    String advice =
-        " If this lasts, end the maintenance there if there is one; or stop it there yourself, and clean it up.";
-    return ClusterProblem.error(
-        resource, text + advice, "drover resource cleanup " + ShellCommand.quote(resource));
-  }
 
-  private static String confirmation(String node) {
-    return "drover stonith confirm --it-is-off " + ShellCommand.quote(node);
+    return ClusterProblem.error(
+        ProblemId.GATE_REFUSAL, resource, text, RemedyKind.RELEASE_CLAIM.of(resource));
   }
 }

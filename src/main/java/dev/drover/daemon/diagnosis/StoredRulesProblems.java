@@ -1,6 +1,8 @@
 package dev.drover.daemon.diagnosis;
 
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.Policy;
@@ -50,10 +52,11 @@ public final class StoredRulesProblems {
               problem ->
                   problems.add(
                       ClusterProblem.warning(
+                          ProblemId.RULES_OUTDATED,
                           ClusterProblem.CLUSTER,
                           "The cluster's policy does not fit this release: "
                               + problem.toString().replaceAll("\\s*\n\\s*", "; "),
-                          "drover policy apply DIR")));
+                          RemedyKind.APPLY_POLICY.of())));
     } else {
       new SafetyRules(builtIn)
           .findGaps(rules.ruleFiles())
@@ -61,9 +64,10 @@ public final class StoredRulesProblems {
               gaps ->
                   problems.add(
                       ClusterProblem.warning(
+                          ProblemId.RULES_OUTDATED,
                           ClusterProblem.CLUSTER,
                           "The cluster's copy of the rules " + gaps.describe(),
-                          "drover policy upgrade")));
+                          RemedyKind.UPGRADE_POLICY.of())));
     }
     return List.copyOf(problems);
   }

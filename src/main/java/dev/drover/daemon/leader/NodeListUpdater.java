@@ -6,8 +6,10 @@ import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.messaging.Messaging;
-import dev.drover.format.ShellCommand;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
@@ -63,9 +65,9 @@ public final class NodeListUpdater {
    *
    * @param command helps if the wait does not end; null if the cluster ends it
    */
-  private record Step(String obstacle, @Nullable String command, Runnable action) {
-    static Step waitFor(String obstacle, @Nullable String command) {
-      return new Step(obstacle, command, () -> {});
+  private record Step(String obstacle, Remedy remedy, Runnable action) {
+    static Step waitFor(String obstacle, Remedy remedy) {
+      return new Step(obstacle, remedy, () -> {});
     }
   }
 
@@ -106,14 +108,15 @@ public final class NodeListUpdater {
     }
     Step step =
         leader == null || replica == null
-            ? Step.waitFor("a leader", null)
+            ? Step.waitFor("a leader", Remedy.NONE)
             : nextStep(leader, replica, list, change);
     return Optional.of(
         ClusterProblem.warning(
+            ProblemId.NODE_CHANGING,
             change.node(),
-            "%s (requested by %s). The change waits for %s. To cancel it, run `drover cluster node cancel`."
+            "%s (requested by %s). The change waits for %s"
                 .formatted(change.describe(), change.author(), step.obstacle()),
-            step.command()));
+            step.remedy().followedBy(RemedyKind.CANCEL_NODE_CHANGE.of())));
   }
 
   private Step nextStep(ActiveLeader leader, RaftReplica replica, NodeList list, Change change) {
@@ -131,9 +134,7 @@ public final class NodeListUpdater {
       return commit(leader, list, list.withChange(null), node + " was added to the cluster");
     }
     if (!hasArrived) {
-      return Step.waitFor(
-          "its daemon: copy its directory to /etc/drover on that machine, and start Drover there",
-          ShellCommand.onNode(node, "systemctl enable --now drover"));
+      return Step.waitFor("its daemon", RemedyKind.INSTALL_NODE.of(node));
     }
     return change.phase() == Phase.AWAITED
         ? commit(
@@ -144,7 +145,7 @@ public final class NodeListUpdater {
         : Step.waitFor(
             "it to receive the log: if that does not end, check that no firewall blocks "
                 + list.member(node).orElseThrow().replicationAddress(),
-            null);
+            Remedy.NONE);
   }
 
   private static boolean belongsToCluster(ClusterState state, String node) {
@@ -153,22 +154,20 @@ public final class NodeListUpdater {
 
   private Step nextDrainStep(ActiveLeader leader, String node) {
     Optional<NodeState> status = leader.state().status().findNode(node);
-    String confirm = "drover stonith confirm --it-is-off " + ShellCommand.quote(node);
+    Remedy confirm = RemedyKind.CONFIRM_FENCING.of(node);
     if (status.filter(NodeState::wentOffline).isPresent() && !runsNothing(leader.state(), node)) {
       return Step.waitFor(
-          "the end of the unmanaged services that it may have left running: power it off, and confirm that",
-          confirm);
+          "the end of the unmanaged services that it may have left running", confirm);
     }
     if (!isConnected(node) || status.filter(NodeState::belongsToCluster).isEmpty()) {
-      return Step.waitFor(
-          "it to be fenced: if that fails, power it off, and confirm that", confirm);
+      return Step.waitFor("it to be fenced", confirm);
     }
     if (LeadershipTransfer.nodesShuttingDown(leader.state()).contains(node)) {
-      return Step.waitFor("its services to stop", null);
+      return Step.waitFor("its services to stop", Remedy.NONE);
     }
     return findQuorumProblem(leader, node)
         .map(NodeListUpdater::waitForVoters)
-        .orElseGet(() -> new Step("its daemon to stop", null, () -> requestStop(node)));
+        .orElseGet(() -> new Step("its daemon to stop", Remedy.NONE, () -> requestStop(node)));
   }
 
   private void requestStop(String node) {
@@ -178,17 +177,17 @@ public final class NodeListUpdater {
   }
 
   private static Step waitForVoters(String problem) {
-    return Step.waitFor("the other members, because " + problem, null);
+    return Step.waitFor("the other members, because " + problem, Remedy.NONE);
   }
 
   private Step nextRemovalStep(
       ActiveLeader leader, RaftReplica replica, NodeList list, Change change) {
     String node = change.node();
     if (node.equals(context.node())) {
-      return Step.waitFor("another leader", null);
+      return Step.waitFor("another leader", Remedy.NONE);
     }
     if (replica.isChangingVoters()) {
-      return Step.waitFor("a change of the votes", null);
+      return Step.waitFor("a change of the votes", Remedy.NONE);
     }
     if (replica.hasVote(node)) {
       return findQuorumProblem(leader, node)
@@ -196,11 +195,13 @@ public final class NodeListUpdater {
           .orElseGet(
               () ->
                   new Step(
-                      "the removal of its vote", null, () -> removeVote(leader, replica, node)));
+                      "the removal of its vote",
+                      Remedy.NONE,
+                      () -> removeVote(leader, replica, node)));
     }
     if (leader.runningFencing().keySet().stream()
         .anyMatch(fencing -> fencing.target().equals(node))) {
-      return Step.waitFor("the end of its fencing", null);
+      return Step.waitFor("the end of its fencing", Remedy.NONE);
     }
     NodeList.NewNode successor = change.successor();
     String event = node + " was removed from the cluster";
@@ -321,7 +322,7 @@ public final class NodeListUpdater {
   private Step commit(ActiveLeader leader, NodeList present, NodeList next, String event) {
     return new Step(
         "its next step to be committed",
-        null,
+        Remedy.NONE,
         () -> append(leader, present.version(), next, event, response -> {}));
   }
 

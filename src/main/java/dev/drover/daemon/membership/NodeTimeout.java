@@ -3,7 +3,9 @@ package dev.drover.daemon.membership;
 import dev.drover.format.DurationFormat;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -82,13 +84,14 @@ public final class NodeTimeout {
         Math.min(3 * (longest.silence.toSeconds() + 1), SiteConfiguration.Timeouts.MAX.toSeconds());
     return Optional.of(
         ClusterProblem.warning(
+            ProblemId.NODE_TIMEOUT_TIGHT,
             ClusterProblem.CLUSTER,
-            "Nodes were almost lost %d times within a day: %s did not answer for %s, and the node timeout is %s."
+            "Nodes were almost lost %d times within a day: %s did not answer for %s, and the node timeout is %s"
                 .formatted(
                     nearMisses.size(),
                     longest.node,
                     DurationFormat.format(longest.silence),
                     DurationFormat.format(get())),
-            "drover property set %s=%ds".formatted(Configuration.NODE_TIMEOUT, advised)));
+            RemedyKind.SET_CLUSTER_OPTION.of(Configuration.NODE_TIMEOUT, advised + "s")));
   }
 }

@@ -1,10 +1,11 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.format.ShellCommand;
 import dev.drover.model.config.FencingTargetOptions;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
-import dev.drover.model.status.FaultPrediction.Obstacle;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
@@ -23,12 +24,13 @@ import java.util.stream.Stream;
 final class DeviceResults {
   /** A device that counts as broken, and its last error. */
   record BrokenDevice(String name, String error) {
-    Obstacle toObstacle(String target) {
-      String quoted = ShellCommand.quote(name);
-      return new Obstacle(
+    ClusterProblem toObstacle(String target) {
+
+      return ClusterProblem.warning(
+          ProblemId.FENCING_DEVICE_FAILED,
+          name,
           "%s cannot be fenced, because %s has failed (%s)".formatted(target, name, error),
-          "Repair the device, test it, and clean up its failures.",
-          "drover stonith test %s && drover resource cleanup %s".formatted(quoted, quoted));
+          RemedyKind.REPAIR_FAILED_DEVICE.of(name));
     }
   }
 

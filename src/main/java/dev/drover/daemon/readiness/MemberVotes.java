@@ -1,6 +1,8 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.model.status.FaultPrediction.Obstacle;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -33,12 +35,12 @@ public record MemberVotes(
   }
 
   /** Returns why no leader would remain after the sudden loss of a node. */
-  Optional<Obstacle> findObstacleToLoss(String node) {
+  Optional<ClusterProblem> findObstacleToLoss(String node) {
     return findMissingVotes(List.of(node)).or(() -> findMissingFencing(node));
   }
 
   /** Returns why the other members would be too few without some nodes. */
-  Optional<Obstacle> findMissingVotes(Collection<String> nodes) {
+  Optional<ClusterProblem> findMissingVotes(Collection<String> nodes) {
     long remaining =
         voters.stream()
             .filter(voter -> !nodes.contains(voter) && !problems.containsKey(voter))
@@ -53,14 +55,16 @@ public record MemberVotes(
             .collect(Collectors.joining(", and "));
     return Optional.of(
         missing.isEmpty()
-            ? new Obstacle(
+            ? ClusterProblem.warning(
+                ProblemId.NO_QUORUM,
+                ClusterProblem.CLUSTER,
                 "the other members would have no majority",
-                "Add a member or a witness.",
-                "drover cluster node list")
-            : new Obstacle(
+                RemedyKind.ADD_VOTER.of())
+            : ClusterProblem.warning(
+                ProblemId.VOTE_MISSING,
+                ClusterProblem.CLUSTER,
                 missing + ", so no majority would remain",
-                "Bring back each member that is away or has a fault; it regains its vote by itself.",
-                "drover cluster wait --ready"));
+                RemedyKind.RESTORE_VOTES.of()));
   }
 
   /** Whether the other member continues only after it has fenced this node. */
@@ -68,23 +72,24 @@ public record MemberVotes(
     return isPair && voters.contains(node) && marks != Marks.REPLACE_FENCING;
   }
 
-  private Optional<Obstacle> findMissingFencing(String node) {
+  private Optional<ClusterProblem> findMissingFencing(String node) {
     if (!needsFencing(node) || powerFenceable.contains(node)) {
       return Optional.empty();
     }
     if (marks == Marks.INSUFFICIENT) {
       return Optional.of(
-          new Obstacle(
+          ClusterProblem.warning(
+              ProblemId.PAIR_WITHOUT_FENCING,
+              node,
               "the pair has no fencing, and does not meet the conditions for a takeover without it",
-              "Every service must be safe to run twice. Both members need `reach` and this release, and there must be no other node.",
-              "drover cluster verify"));
+              RemedyKind.PERMIT_UNFENCED_TAKEOVER.of()));
     }
     return Optional.of(
-        new Obstacle(
+        ClusterProblem.warning(
+            ProblemId.PAIR_WITHOUT_FENCING,
+            node,
             "one of two members continues only after it has cut the power of the other, and it cannot do that to "
                 + node,
-            "Enable fencing with a device that cuts the power of %s, or add a witness."
-                .formatted(node),
-            "drover stonith config"));
+            RemedyKind.ADD_POWER_FENCING.of(node)));
   }
 }

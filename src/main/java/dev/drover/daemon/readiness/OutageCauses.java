@@ -1,15 +1,17 @@
 package dev.drover.daemon.readiness;
 
 import dev.drover.daemon.readiness.DeviceResults.BrokenDevice;
-import dev.drover.format.ShellCommand;
 import dev.drover.format.report.StateReferenceCommands;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
-import dev.drover.model.status.FaultPrediction.Obstacle;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.FaultPrediction.Trigger;
 import dev.drover.simulator.exploration.Effect;
 import dev.drover.simulator.exploration.StalledHandover;
@@ -19,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Explains why a service is down at the end of a simulation, and finds the remedy. */
 final class OutageCauses {
@@ -27,14 +28,14 @@ final class OutageCauses {
   private static final int MAX_SEARCHES = 10;
 
   private final DeviceResults devices;
-  private final Map<List<String>, String> commands = new HashMap<>();
+  private final Map<List<String>, Remedy> remedies = new HashMap<>();
 
   OutageCauses(DeviceResults devices) {
     this.devices = devices;
   }
 
   /** Returns why the cluster does not manage a service on its node; empty if it does. */
-  static Optional<Obstacle> findUnmanaged(
+  static Optional<ClusterProblem> findUnmanaged(
       ClusterAssessment assessment, String service, String node, Trigger trigger) {
     if (trigger != Trigger.SERVICE_FAILURE && isOnlyNodeInMaintenance(assessment, node)) {
       // Such a node is still fenced when it is lost, and its services fail over.
@@ -53,73 +54,81 @@ final class OutageCauses {
         && assessment.findNode(node).filter(NodeAssessment::maintenance).isPresent();
   }
 
-  private static Obstacle explainUnmanaged(
+  private static ClusterProblem explainUnmanaged(
       ClusterAssessment assessment, String primitive, String node) {
-    String why = "drover why " + ShellCommand.quote(primitive);
+
     if (assessment.management() == ManagementMode.MAINTENANCE) {
-      return new Obstacle("the whole cluster is in maintenance", "End the maintenance.", why);
+      return ClusterProblem.warning(
+          ProblemId.CLUSTER_MAINTENANCE,
+          ClusterProblem.CLUSTER,
+          "the whole cluster is in maintenance",
+          RemedyKind.END_CLUSTER_MAINTENANCE.of());
     }
     return isOnlyNodeInMaintenance(assessment, node)
-        ? new Obstacle(
+        ? ClusterProblem.warning(
+            ProblemId.NODE_MAINTENANCE,
+            node,
             node + " is in maintenance",
-            "",
-            "drover node unmaintenance " + ShellCommand.quote(node))
-        : new Obstacle(primitive + " is not managed", "", why);
+            RemedyKind.END_NODE_MAINTENANCE.of(node))
+        : ClusterProblem.warning(
+            ProblemId.RESOURCE_UNMANAGED,
+            primitive,
+            primitive + " is not managed",
+            RemedyKind.ASK_WHY.of(primitive));
   }
 
   /** Returns why a node is still not fenced at the end of a simulation; empty if all are. */
-  Optional<Obstacle> findUnfencedNode(Forecast result) {
+  Optional<ClusterProblem> findUnfencedNode(Forecast result) {
     return result.finalView().stream()
         .flatMap(view -> view.assessment().uncleanNodes().stream())
         .findFirst()
         .map(this::explainUnfenced);
   }
 
-  private Obstacle explainUnfenced(String node) {
+  private ClusterProblem explainUnfenced(String node) {
     List<BrokenDevice> broken = devices.findBroken(node);
     return broken.isEmpty()
-        ? new Obstacle(
+        ? ClusterProblem.warning(
+            ProblemId.FENCING_DEVICE_MISSING,
+            node,
             "no device or watchdog can fence " + node,
-            "Configure a fencing device for %s.".formatted(node),
-            "drover cluster verify")
+            RemedyKind.CONFIGURE_DEVICE.of(node))
         : broken.get(0).toObstacle(node);
   }
 
   /** Explains an effect by which a service stays down. */
-  Obstacle explain(Effect effect, Forecast result) {
+  ClusterProblem explain(Effect effect, Forecast result) {
     String service = effect.service();
     Optional<StalledHandover> handover = result.findStalledHandover(service);
     if (handover.isPresent()) {
       return explain(handover.get());
     }
     String cause = OutageFinder.causeOf(effect, result);
-    String fallback = "drover why " + ShellCommand.quote(service);
+    Remedy fallback = RemedyKind.REMOVE_CAUSE.of(service);
     List<String> key = List.of(service, cause);
-    if (!commands.containsKey(key) && commands.size() < MAX_SEARCHES) {
-      commands.put(key, findCommand(service, result.explanation()).orElse(fallback));
+    if (!remedies.containsKey(key) && remedies.size() < MAX_SEARCHES) {
+      remedies.put(key, findRemedy(service, result.explanation()).orElse(fallback));
     }
-    String command = commands.getOrDefault(key, fallback);
-    return new Obstacle(
-        cause,
-        command.equals(fallback) ? "Remove that cause, or wait until it has ended." : "",
-        command);
+
+    return ClusterProblem.warning(
+        ProblemId.NO_PLACE, service, cause, remedies.getOrDefault(key, fallback));
   }
 
-  private static Obstacle explain(StalledHandover handover) {
-    String remedy =
+  private static ClusterProblem explain(StalledHandover handover) {
+    Remedy remedy =
         handover.isChainHalted()
-            ? "Leave the signer on its node until the chain resumes."
-            : "Let %s catch up, or repair its follower or the check of its block time."
-                .formatted(handover.node());
-    return new Obstacle(handover.cause(), remedy, "drover status --full");
+            ? RemedyKind.AWAIT_CHAIN.of()
+            : RemedyKind.REPAIR_FOLLOWER.of(handover.node());
+    return ClusterProblem.warning(
+        ProblemId.HANDOVER_STALLED, handover.node(), handover.cause(), remedy);
   }
 
   /** The advice of an explanation is left out, because it may concern the imagined fault. */
-  private static Optional<String> findCommand(String service, DecisionExplanation explanation) {
+  private static Optional<Remedy> findRemedy(String service, DecisionExplanation explanation) {
     return explanation.explain(service).stream()
         .flatMap(found -> found.changes().stream())
         .filter(together -> together.stream().allMatch(OutageCauses::isSafeToRemove))
-        .flatMap(together -> toCommand(together).stream())
+        .flatMap(together -> toRemedy(together).stream())
         .findFirst();
   }
 
@@ -132,12 +141,12 @@ final class OutageCauses {
     };
   }
 
-  /** Returns the commands for some changes; empty if any of them has none. */
-  private static Optional<String> toCommand(List<StateReference> changes) {
-    List<Optional<String>> parts =
-        changes.stream().map(StateReferenceCommands::of).distinct().toList();
-    return parts.isEmpty() || parts.contains(Optional.<String>empty())
+  /** Returns the steps for some changes; empty if any of them has none. */
+  private static Optional<Remedy> toRemedy(List<StateReference> changes) {
+    List<Optional<Remedy>> steps =
+        changes.stream().map(StateReferenceCommands::remedyFor).distinct().toList();
+    return steps.contains(Optional.<Remedy>empty())
         ? Optional.empty()
-        : Optional.of(parts.stream().flatMap(Optional::stream).collect(Collectors.joining(" && ")));
+        : steps.stream().flatMap(Optional::stream).reduce(Remedy::followedBy);
   }
 }

@@ -1,8 +1,8 @@
 package dev.drover.daemon.readiness;
 
 import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Outage;
-import dev.drover.model.status.FaultPrediction.Obstacle;
 import dev.drover.simulator.forecast.Forecast;
 import dev.drover.simulator.forecast.Forecaster;
 import dev.drover.simulator.scenario.ScenarioEvent;
@@ -49,7 +49,7 @@ public final class OutagePredictor {
       List<String> nodes, Function<String, ScenarioEvent> departure, boolean isForced) {
     Forecaster forecaster = cluster.createForecaster(now);
     Forecast present = forecaster.run(List.of(), List.of());
-    Optional<Obstacle> noMajority =
+    Optional<ClusterProblem> noMajority =
         isForced ? cluster.votes().findMissingVotes(nodes) : Optional.empty();
     if (noMajority.isPresent()) {
       return forecaster.services().stream()

@@ -1,14 +1,15 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.format.ShellCommand;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterReadiness.Limitation;
 import dev.drover.model.status.FaultPrediction;
-import dev.drover.model.status.FaultPrediction.Obstacle;
 import dev.drover.model.status.FaultPrediction.Trigger;
 import dev.drover.model.status.ServiceReadiness;
 import dev.drover.simulator.exploration.Effect;
@@ -219,7 +220,7 @@ public final class ReadinessPredictor {
   private void loseNode(Trigger trigger, String node, ScenarioEvent loss) {
     List<Service> hosted =
         running.values().stream().filter(each -> each.hosts.contains(node)).toList();
-    Optional<Obstacle> leaderless =
+    Optional<ClusterProblem> leaderless =
         cluster.votes().findObstacleToLoss(node).or(this::findPendingFencing);
     if (leaderless.isPresent()) {
       hosted.forEach(
@@ -242,27 +243,31 @@ public final class ReadinessPredictor {
     }
   }
 
-  private static Obstacle notFenced(String node) {
-    return new Obstacle(
+  private static ClusterProblem notFenced(String node) {
+    return ClusterProblem.warning(
+        ProblemId.PAIR_WITHOUT_FENCING,
+        node,
         "one of two members continues only after it has fenced the other, and the rules do not fence "
             + node,
-        "",
-        "drover cluster verify");
+        RemedyKind.VERIFY.of());
   }
 
   /** The simulator would fence such a node at once, whereas the cluster has not managed to. */
-  private Optional<Obstacle> findPendingFencing() {
+  private Optional<ClusterProblem> findPendingFencing() {
     return decision.assessment().uncleanNodes().stream()
         .findFirst()
         .map(
             node ->
-                new Obstacle(
-                    node + " is not fenced yet", "", "drover why " + ShellCommand.quote(node)));
+                ClusterProblem.warning(
+                    ProblemId.FENCING_PENDING,
+                    node,
+                    node + " is not fenced yet",
+                    RemedyKind.ASK_WHY.of(node)));
   }
 
   /** Nothing starts. Only a member of a pair keeps the instances that it runs already. */
   private FaultPrediction withoutTakeover(
-      Service service, Trigger trigger, String node, Obstacle obstacle) {
+      Service service, Trigger trigger, String node, ClusterProblem obstacle) {
     List<String> others = service.hosts.stream().filter(host -> !host.equals(node)).toList();
     return cluster.votes().isPair() && !others.isEmpty()
         ? new FaultPrediction(trigger, node, others, Duration.ZERO, null)
@@ -286,7 +291,7 @@ public final class ReadinessPredictor {
     Forecast result = forecaster.run(events, List.of());
     for (Failure failure : failures) {
       // A failure may lead to the fencing of its node. Even a restart must be committed first.
-      Optional<Obstacle> obstacle =
+      Optional<ClusterProblem> obstacle =
           result.fencedNodes().contains(failure.node)
               ? cluster.votes().findObstacleToLoss(failure.node)
               : cluster.votes().findMissingVotes(List.of());
@@ -329,7 +334,7 @@ public final class ReadinessPredictor {
                     trigger, node, effect.nodes(), result.recoveryTimeOf(service.config), null));
   }
 
-  private static FaultPrediction staysDown(Trigger trigger, String node, Obstacle obstacle) {
+  private static FaultPrediction staysDown(Trigger trigger, String node, ClusterProblem obstacle) {
     return new FaultPrediction(trigger, node, List.of(), Duration.ZERO, obstacle);
   }
 

@@ -237,7 +237,7 @@ final class RulesWithFallback implements TransitionPlanner {
         : "you replace them with `drover policy apply`";
   }
 
-  private static boolean hasCause(Throwable error, Class<?> type) {
+  static boolean hasCause(Throwable error, Class<?> type) {
     return Stream.iterate(error, Objects::nonNull, Throwable::getCause).anyMatch(type::isInstance);
   }
 }

@@ -1,10 +1,10 @@
 package dev.drover.format.report;
 
 import dev.drover.model.Score;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.status.CheckState;
-import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;

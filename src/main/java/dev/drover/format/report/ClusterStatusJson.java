@@ -3,7 +3,7 @@ package dev.drover.format.report;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.status.ClusterReadiness;
 import java.io.IOException;
 import java.time.Instant;
@@ -82,10 +82,11 @@ public final class ClusterStatusJson {
   }
 
   private void write(ClusterProblem problem) throws IOException {
+    json.writeText("id", problem.id());
     json.writeText("severity", DecisionJson.toKebabCase(problem.severity()));
     json.writeText("subject", problem.subject());
     json.writeText("sentence", problem.sentence());
-    json.writeText("command", ShellCommand.forPrograms(problem.command()));
+    json.writeText("command", ShellCommand.forPrograms(ShellCommand.of(problem.remedy())));
   }
 
   private void write(FailedOperation failed) throws IOException {

@@ -1,6 +1,7 @@
 package dev.drover.format.report;
 
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.format.ShellCommand;
+import dev.drover.model.fact.ClusterProblem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ public final class ProblemReport {
     StringBuilder text = new StringBuilder();
     text.append(problems.size() == 1 ? "One problem:\n" : problems.size() + " problems:\n");
     for (ClusterProblem problem : problems) {
-      text.append(paragraph(problem.sentence(), problem.command()));
+      text.append(paragraph(problem.sentence(), ShellCommand.of(problem.remedy())));
     }
     return text.toString();
   }

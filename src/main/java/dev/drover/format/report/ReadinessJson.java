@@ -1,10 +1,11 @@
 package dev.drover.format.report;
 
+import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ReadinessReport.Risk;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterReadiness.Limitation;
 import dev.drover.model.status.FaultPrediction;
-import dev.drover.model.status.FaultPrediction.Obstacle;
 import dev.drover.model.status.ServiceReadiness;
 import java.io.IOException;
 import java.time.Instant;
@@ -44,10 +45,12 @@ public final class ReadinessJson {
   }
 
   private void write(Risk risk) throws IOException {
+    String advice = risk.remedy().sentence();
+    json.writeText("id", risk.id());
     json.writeTextList("services", risk.services());
     json.writeText("sentence", risk.sentence());
-    json.writeText("remedy", risk.remedy().isEmpty() ? null : risk.remedy());
-    json.writeText("command", risk.command());
+    json.writeText("remedy", advice.isEmpty() ? null : advice);
+    json.writeText("command", ShellCommand.of(risk.remedy()));
   }
 
   private void write(ServiceReadiness service) throws IOException {
@@ -60,7 +63,7 @@ public final class ReadinessJson {
   }
 
   private void write(FaultPrediction prediction) throws IOException {
-    Obstacle obstacle = prediction.obstacle();
+    ClusterProblem obstacle = prediction.obstacle();
     json.writeText("fault", labelOf(prediction.trigger()));
     json.writeText("node", prediction.node());
     json.writeText("result", ReadinessReport.describeResult(prediction));
@@ -68,6 +71,8 @@ public final class ReadinessJson {
       json.writeTextList("runsOn", prediction.nodes());
       json.writeNumber("seconds", ReadinessReport.secondsOf(prediction));
     } else {
+      json.writeText("id", obstacle.id());
+      json.writeText("subject", obstacle.subject());
       json.writeText("cause", obstacle.cause());
     }
   }

@@ -1,11 +1,13 @@
 package dev.drover.format.report;
 
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.format.ShellCommand;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterReadiness.Limitation;
 import dev.drover.model.status.ClusterReadiness.Verdict;
 import dev.drover.model.status.FaultPrediction;
-import dev.drover.model.status.FaultPrediction.Obstacle;
 import dev.drover.model.status.FaultPrediction.Trigger;
 import dev.drover.model.status.ServiceReadiness;
 import java.util.ArrayList;
@@ -21,16 +23,10 @@ public final class ReadinessReport {
   private static final int MAX_RISKS = 5;
   private static final int MAX_NAMES = 5;
 
-  /**
-   * One obstacle, with all services that it concerns.
-   *
-   * @param remedy a sentence; may be empty
-   * @param command null if the problems of the status name it
-   */
-  public record Risk(
-      List<String> services, String sentence, String remedy, @Nullable String command) {}
+  /** One obstacle, with all services that it concerns. */
+  public record Risk(String id, List<String> services, String sentence, Remedy remedy) {}
 
-  private record Cause(String node, Set<Trigger> triggers, Obstacle obstacle) {}
+  private record Cause(String node, Set<Trigger> triggers, String id, String text, Remedy remedy) {}
 
   private ReadinessReport() {}
 
@@ -56,7 +52,8 @@ public final class ReadinessReport {
             risk ->
                 text.append(
                     ProblemReport.paragraph(
-                        (risk.sentence + " " + risk.remedy).strip(), risk.command)));
+                        (risk.sentence + " " + risk.remedy.sentence()).strip(),
+                        ShellCommand.of(risk.remedy))));
     if (risks.size() > MAX_RISKS) {
       text.append(
           ProblemReport.paragraph(
@@ -128,7 +125,10 @@ public final class ReadinessReport {
     if (!down.isEmpty()) {
       risks.add(
           new Risk(
-              down, join(down) + (down.size() == 1 ? " is" : " are") + " down already.", "", null));
+              ProblemId.RESOURCE_STOPPED.text(),
+              down,
+              join(down) + (down.size() == 1 ? " is" : " are") + " down already.",
+              Remedy.NONE));
     }
     return risks;
   }
@@ -136,12 +136,18 @@ public final class ReadinessReport {
   private static List<Cause> causesOf(ServiceReadiness service) {
     Map<List<Object>, Cause> causes = new LinkedHashMap<>();
     for (FaultPrediction prediction : service.predictions()) {
-      Obstacle obstacle = prediction.obstacle();
+      ClusterProblem obstacle = prediction.obstacle();
       if (obstacle != null) {
         causes
             .computeIfAbsent(
                 List.of(prediction.node(), obstacle),
-                key -> new Cause(prediction.node(), EnumSet.noneOf(Trigger.class), obstacle))
+                key ->
+                    new Cause(
+                        prediction.node(),
+                        EnumSet.noneOf(Trigger.class),
+                        obstacle.id(),
+                        obstacle.cause(),
+                        obstacle.remedy()))
             .triggers
             .add(prediction.trigger());
       }
@@ -152,9 +158,8 @@ public final class ReadinessReport {
   private static Risk toRisk(Cause cause, List<String> services) {
     String sentence =
         "%s would stay down %s: %s."
-            .formatted(
-                join(services), describe(cause.triggers, cause.node), cause.obstacle.cause());
-    return new Risk(services, sentence, cause.obstacle.remedy(), cause.obstacle.command());
+            .formatted(join(services), describe(cause.triggers, cause.node), cause.text);
+    return new Risk(cause.id, services, sentence, cause.remedy);
   }
 
   private static String describe(Set<Trigger> triggers, String node) {
@@ -193,7 +198,7 @@ public final class ReadinessReport {
 
   /** Describes where a service would run and when, or why it would stay down. */
   static String describeResult(FaultPrediction prediction) {
-    Obstacle obstacle = prediction.obstacle();
+    ClusterProblem obstacle = prediction.obstacle();
     if (obstacle != null) {
       return "stays down (%s)".formatted(obstacle.cause());
     }

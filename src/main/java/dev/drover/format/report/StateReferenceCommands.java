@@ -4,10 +4,10 @@ import dev.drover.format.ShellCommand;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
 import dev.drover.model.plan.StateReference;
-import dev.drover.model.plan.SubjectExplanation.Advice;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Returns the command that removes a part of the cluster state on which a decision is based.
@@ -27,47 +27,39 @@ public final class StateReferenceCommands {
 
   /** Returns a command, ready to be copied; empty if no command can do that. */
   public static Optional<String> of(StateReference reference) {
-    String owner = ShellCommand.quote(reference.owner());
-    String name = ShellCommand.quote(reference.name());
-    return Optional.ofNullable(
-            switch (reference.kind()) {
-              case CLUSTER_OPTION -> "property unset " + name;
-              case RESOURCE_OPTION -> {
-                if (reference.owner().isEmpty()) {
-                  yield "resource defaults %s=".formatted(name);
-                }
-                yield name.equals("target-role")
-                    ? "resource enable " + owner
-                    : "resource meta %s %s=".formatted(owner, name);
-              }
-              case NODE_ATTRIBUTE ->
-                  switch (name) {
-                    case "standby" -> "node unstandby " + owner;
-                    case "maintenance" -> "node maintenance %s --off".formatted(owner);
-                    case "shutdown" -> null; // only the node itself can end its shutdown
-                    default -> "attribute unset %s %s".formatted(owner, name);
-                  };
-              case CONSTRAINT ->
-                  LocationConstraint.isMadeByCommand(reference.name())
-                      ? "resource clear " + owner
-                      : null;
-              case TICKET -> "ticket grant " + name;
-              case FAILURES -> "resource cleanup " + owner;
-              case UTILIZATION -> null;
-              // Only the agent knows whether the data of a node is fit for promotion.
-              case NODE, QUORUM, PROMOTION_SCORE -> null;
-            })
-        .map(command -> "drover " + command);
+    return remedyFor(reference).map(ShellCommand::of);
   }
 
-  /** Returns the command for a piece of advice; empty if it has none. */
-  static Optional<String> of(Advice advice) {
-    return advice.arguments().isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            advice.arguments().stream()
-                .map(ShellCommand::quote)
-                .collect(Collectors.joining(" ", "drover ", "")));
+  /** Returns the step that removes a part of the state; empty if no command can do that. */
+  public static Optional<Remedy> remedyFor(StateReference reference) {
+    String owner = reference.owner();
+    String name = reference.name();
+    return Optional.ofNullable(
+        switch (reference.kind()) {
+          case CLUSTER_OPTION -> RemedyKind.UNSET_CLUSTER_OPTION.of(name);
+          case RESOURCE_OPTION -> {
+            if (owner.isEmpty()) {
+              yield RemedyKind.UNSET_RESOURCE_DEFAULT.of(name);
+            }
+            yield name.equals("target-role")
+                ? RemedyKind.ENABLE_RESOURCE.of(owner)
+                : RemedyKind.UNSET_RESOURCE_OPTION.of(owner, name);
+          }
+          case NODE_ATTRIBUTE ->
+              switch (name) {
+                case "standby" -> RemedyKind.END_STANDBY.of(owner);
+                case "maintenance" -> RemedyKind.END_NODE_MAINTENANCE.of(owner);
+                case "shutdown" -> null; // only the node itself can end its shutdown
+                default -> RemedyKind.UNSET_ATTRIBUTE.of(owner, name);
+              };
+          case CONSTRAINT ->
+              LocationConstraint.isMadeByCommand(name) ? RemedyKind.CLEAR_MOVES.of(owner) : null;
+          case TICKET -> RemedyKind.GRANT_TICKET.of(name);
+          case FAILURES -> RemedyKind.REPAIR_AND_CLEAN_UP.of(owner);
+          case UTILIZATION -> null;
+          // Only the agent knows whether the data of a node is fit for promotion.
+          case NODE, QUORUM, PROMOTION_SCORE -> null;
+        });
   }
 
   /** Describes why a move has no effect, with the first command that removes the obstacle. */

@@ -7,15 +7,17 @@ import dev.drover.model.Score;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
-import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.model.plan.SubjectExplanation.Cause;
 import dev.drover.model.plan.SubjectExplanation.CitedRule;
 import dev.drover.model.plan.SubjectExplanation.Effect;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.plan.SubjectExplanation.ScorePart;
+import dev.drover.model.problem.Remedy;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class SubjectExplanationReport {
   private final StatePositionFinder positions;
   private final StringBuilder text = new StringBuilder();
+  private final Set<String> offeredCommands = new HashSet<>();
 
   private SubjectExplanationReport(StatePositionFinder positions) {
     this.positions = positions;
@@ -111,13 +114,14 @@ public final class SubjectExplanationReport {
     writeList("Also", explanation.parts());
   }
 
-  private void writeAdvice(List<Advice> advice) {
+  private void writeAdvice(List<Remedy> advice) {
     if (!advice.isEmpty()) {
       text.append("\nWhat to do:\n");
     }
-    for (Advice step : advice) {
-      writeLine(1, step.text());
-      StateReferenceCommands.of(step)
+    for (Remedy step : advice) {
+      writeLine(1, step.advice());
+      Optional.ofNullable(ShellCommand.of(step))
+          .filter(offeredCommands::add)
           .ifPresent(command -> text.append("    $ ").append(command).append('\n'));
     }
   }
@@ -135,10 +139,16 @@ public final class SubjectExplanationReport {
           together.stream()
               .map(reference -> describe(reference) + position(reference))
               .collect(Collectors.joining(", and ")));
-      together.stream()
-          .flatMap(reference -> StateReferenceCommands.of(reference).stream())
-          .distinct()
-          .forEach(command -> text.append("    $ ").append(command).append('\n'));
+      List<String> commands =
+          together.stream()
+              .flatMap(reference -> StateReferenceCommands.of(reference).stream())
+              .distinct()
+              .toList();
+      // One cleanup covers the failures on all nodes. Commands that only work together stay
+      // complete.
+      if (commands.size() != 1 || offeredCommands.add(commands.get(0))) {
+        commands.forEach(command -> text.append("    $ ").append(command).append('\n'));
+      }
     }
   }
 
@@ -301,9 +311,9 @@ public final class SubjectExplanationReport {
       json.writeText("promotionObstacle", node.promotionObstacle());
     }
 
-    private void write(Advice advice) throws IOException {
-      json.writeText("text", advice.text());
-      String command = StateReferenceCommands.of(advice).orElse(null);
+    private void write(Remedy advice) throws IOException {
+      json.writeText("text", advice.advice());
+      String command = ShellCommand.of(advice);
       json.writeText("command", ShellCommand.forPrograms(command));
     }
 

@@ -9,5 +9,6 @@ public enum Stage {
   ACT,
   ORDER,
   EXECUTE,
-  VERIFY
+  VERIFY,
+  DIAGNOSE
 }

@@ -1,9 +1,12 @@
 package dev.drover.model.plan;
 
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes how the rules judge the cluster before any action.
@@ -72,10 +75,17 @@ public record ClusterAssessment(
    * @param text the problem and its consequence
    * @param command the command that fixes it, in which {@code NODE} stands for the name of a node;
    *     empty if there is none
+   * @param remedy null if a rule has named only a command
    */
-  public record NodeProblem(List<String> nodes, String text, String command) {
+  public record NodeProblem(
+      List<String> nodes, String text, String command, ProblemId id, @Nullable RemedyKind remedy) {
     /** The maximum number of nodes that are listed. */
     private static final int MAX_LISTED_NODES = 10;
+
+    /** Returns the same problem of other nodes. */
+    public NodeProblem on(List<String> others) {
+      return new NodeProblem(others, text, command, id, remedy);
+    }
 
     /** Returns the problem as one line. */
     public String line() {

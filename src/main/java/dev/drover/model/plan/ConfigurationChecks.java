@@ -1,7 +1,9 @@
 package dev.drover.model.plan;
 
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.Finding;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Runs the checks of {@code cluster verify} on the state that a decision was made for. */
@@ -16,6 +18,11 @@ public interface ConfigurationChecks {
    * @param reportedFacts what agents, nodes and site files tell, which the state does not contain
    */
   Result run(List<Object> reportedFacts);
+
+  /** Runs the stage {@code 9-diagnose} on some facts; empty if the rules lack that stage. */
+  default Optional<List<ClusterProblem>> diagnose(List<Object> observedFacts) {
+    return Optional.empty();
+  }
 
   /** Whether it is known that none of the rules of the decision names an option. */
   default boolean isIgnoredByRules(String option) {

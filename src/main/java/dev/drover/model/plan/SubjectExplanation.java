@@ -1,6 +1,7 @@
 package dev.drover.model.plan;
 
 import dev.drover.model.Score;
+import dev.drover.model.problem.Remedy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ public record SubjectExplanation(
     Effect goal,
     List<List<StateReference>> changes,
     List<Cause> proof,
-    List<Advice> advice,
+    List<Remedy> advice,
     List<NodeSuitability> nodes,
     List<Cause> causes,
     List<String> parts,
@@ -76,13 +77,6 @@ public record SubjectExplanation(
     BE_PROMOTED,
     RUN_RESOURCES
   }
-
-  /**
-   * A step that an operator can take.
-   *
-   * @param arguments those of the {@code drover} command for it; empty if there is none
-   */
-  public record Advice(String text, List<String> arguments) {}
 
   /**
    * States whether a resource may run on a node, and how its score there comes about.

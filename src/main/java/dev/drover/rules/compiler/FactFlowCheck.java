@@ -58,7 +58,7 @@ final class FactFlowCheck {
   }
 
   private static boolean isCheck(RuleOutline rule) {
-    return rule.stage().equals(StageNames.VERIFY);
+    return StageNames.onlyReports(rule.stage());
   }
 
   private static Stream<String> conclusions(List<RuleOutline> rules) {
@@ -82,7 +82,13 @@ final class FactFlowCheck {
       Set<String> seen = new HashSet<>();
       for (FactCondition condition : rule.conditions()) {
         int known = firstKnown(condition.fact());
-        if (known > moment(rule.stage()) && seen.add(condition.fact())) {
+        if (isHiddenFrom(rule, condition.fact()) && seen.add(condition.fact())) {
+          problems.add(
+              rule.problemAt(
+                  condition,
+                  "a fact that is known in `" + rule.stage() + "`",
+                  "this stage does not see the facts of a decision; use one such as `ObservedResource`"));
+        } else if (known > moment(rule.stage()) && seen.add(condition.fact())) {
           problems.add(
               rule.problemAt(
                   condition,
@@ -108,6 +114,12 @@ final class FactFlowCheck {
     return problems;
   }
 
+  private boolean isHiddenFrom(RuleOutline rule, String fact) {
+    return rule.stage().equals(StageNames.DIAGNOSE)
+        && (declaredFacts.contains(fact) || SchedulerFacts.isBuiltIn(fact))
+        && firstKnown(fact) < moment(StageNames.DIAGNOSE);
+  }
+
   /** Returns the first moment at which a fact can be known; the highest number if it never is. */
   private int firstKnown(String fact) {
     int start = moment(StageNames.ASSESS);
@@ -118,6 +130,9 @@ final class FactFlowCheck {
     Optional<String> insertedFor = SchedulerFacts.insertedFor(fact);
     if (SchedulerFacts.isOnlyForChecks(fact)) {
       return moment(StageNames.VERIFY);
+    }
+    if (SchedulerFacts.isOnlyForDiagnosis(fact)) {
+      return moment(StageNames.DIAGNOSE);
     }
     if (insertedFor.isPresent()) {
       return Math.min(moment(insertedFor.get()), concluded);

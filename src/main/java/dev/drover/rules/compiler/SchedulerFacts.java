@@ -24,6 +24,18 @@ final class SchedulerFacts {
     return contractOf(fact).filter(each -> each.knownFrom().equals(StageNames.VERIFY)).isPresent();
   }
 
+  /** Returns whether a fact exists only for the problems of {@code status}. */
+  static boolean isOnlyForDiagnosis(String fact) {
+    return contractOf(fact)
+        .filter(each -> each.knownFrom().equals(StageNames.DIAGNOSE))
+        .isPresent();
+  }
+
+  /** Returns whether Drover defines a fact. */
+  static boolean isBuiltIn(String fact) {
+    return CONTRACTS.containsKey(fact);
+  }
+
   private static Optional<FactContract> contractOf(String fact) {
     return Optional.ofNullable(CONTRACTS.get(fact));
   }
@@ -37,6 +49,9 @@ final class SchedulerFacts {
 
   /** Returns the last stage in which a conclusion has an effect; empty for other facts. */
   static Optional<String> lastReadAfter(String fact) {
+    if (isOnlyForDiagnosis(fact)) {
+      return Optional.of(StageNames.DIAGNOSE);
+    }
     if (isOnlyForChecks(fact)) {
       return Optional.of(StageNames.VERIFY);
     }

@@ -19,9 +19,17 @@ public final class StageNames {
   /** The checks of {@code cluster verify}, which are no part of a decision. */
   public static final String VERIFY = "8-verify";
 
-  /** The stages of a decision, followed by that of the checks. */
+  /** The rules that find the problems of {@code status}, which are no part of a decision either. */
+  public static final String DIAGNOSE = "9-diagnose";
+
+  /** The stages of a decision, followed by those that only report. */
   public static final List<String> WITH_CHECKS =
-      Stream.concat(ALL.stream(), Stream.of(VERIFY)).toList();
+      Stream.concat(ALL.stream(), Stream.of(VERIFY, DIAGNOSE)).toList();
 
   private StageNames() {}
+
+  /** Whether the rules of a stage have no effect on a decision. */
+  public static boolean onlyReports(String stage) {
+    return stage.equals(VERIFY) || stage.equals(DIAGNOSE);
+  }
 }

@@ -15,6 +15,7 @@ import dev.drover.model.plan.ClusterAssessment.NodeProblem;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.ResourceAssessment.FailureAssessment;
 import dev.drover.model.plan.ResourceAssessment.OperationAssessment;
+import dev.drover.model.problem.ProblemId;
 import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.DecisionInput;
@@ -29,6 +30,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -99,7 +101,14 @@ public final class AssessmentBuilder {
   public static List<NodeProblem> pacemakerConflicts(RuleSession session, NodeTable nodes) {
     return groupByText(
         session.facts(PacemakerConflict.class).stream()
-            .map(conflict -> new NodeWarning(conflict.node(), conflict.text(), conflict.command())),
+            .map(
+                conflict ->
+                    new NodeWarning(
+                        conflict.node(),
+                        conflict.text(),
+                        conflict.command(),
+                        ProblemId.PACEMAKER_CONFLICT,
+                        conflict.remedy())),
         nodes);
   }
 
@@ -116,7 +125,9 @@ public final class AssessmentBuilder {
     return new NodeProblem(
         sameText.stream().map(warning -> nodes.nameOf(warning.node())).sorted().toList(),
         sameText.get(0).text(),
-        sameText.get(0).command());
+        sameText.get(0).command(),
+        Objects.requireNonNullElse(sameText.get(0).id(), ProblemId.NODE_WARNING),
+        sameText.get(0).remedy());
   }
 
   private static ManagementMode managementMode(RuleSession session) {

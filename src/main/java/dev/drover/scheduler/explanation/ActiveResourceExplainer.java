@@ -15,6 +15,7 @@ import dev.drover.model.fact.TakesRole;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.problem.Remedy;
 import dev.drover.model.task.Task;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.reason.Answer;
@@ -35,7 +36,6 @@ import dev.drover.scheduler.explanation.reason.Reason.Pair;
 import dev.drover.scheduler.explanation.reason.Reason.Progress;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import dev.drover.scheduler.explanation.reason.Reason.Via;
-import dev.drover.scheduler.explanation.reason.Remedy;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -183,16 +183,16 @@ final class ActiveResourceExplainer {
                     context.findAction(primitive.id(), Task.DEMOTE).isPresent()
                         ? Condition.DEMOTED
                         : context.blocked.explainStop(primitive));
-    if (primitive.blocked()
-        && context.fencing.isDisabled()
-        && failure.filter(found -> Task.STOP.matches(found.task())).isPresent()) {
+    boolean hasStopFailed = failure.filter(found -> Task.STOP.matches(found.task())).isPresent();
+    if (primitive.blocked() && context.fencing.isDisabled() && hasStopFailed) {
       response =
           Condition.BLOCKED_WITHOUT_FENCING.citing(
               response.find(Cited.class).map(Cited::facts).orElse(List.of()));
     }
     Reason reason = failure.isPresent() ? new Pair(failure.get(), Joint.AND, response) : response;
     return primitive.blocked()
-        ? reason.advising(Remedy.Kind.CLEAN_UP, primitive.baseName(), "")
+        ? reason.advising(
+            Remedy.forBlocked(primitive.baseName(), primitive.activeOn(), hasStopFailed))
         : reason;
   }
 

@@ -6,6 +6,7 @@ import dev.drover.model.config.ConditionExpression.DateTest;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.fact.LocationPreference;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.ConditionEvaluator;
 import dev.drover.scheduler.explanation.reason.Reason;
@@ -15,7 +16,6 @@ import dev.drover.scheduler.explanation.reason.Reason.Effect;
 import dev.drover.scheduler.explanation.reason.Reason.LocationBan;
 import dev.drover.scheduler.explanation.reason.Reason.Noted;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
-import dev.drover.scheduler.explanation.reason.Remedy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,6 +98,6 @@ record AppliedLocation(String id, List<Reason> condition, LocationPreference pre
       return new Noted(ban, condition);
     }
     Reason noted = new Noted(ban, isMadeByDrbd() ? List.of(Condition.OUTDATED_DATA) : condition);
-    return condition.isEmpty() ? noted : noted.advising(Remedy.Kind.AWAIT_CONDITION, id, node);
+    return condition.isEmpty() ? noted : noted.advising(RemedyKind.AWAIT_CONDITION.of(id, node));
   }
 }

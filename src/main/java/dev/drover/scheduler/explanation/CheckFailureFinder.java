@@ -9,6 +9,7 @@ import dev.drover.model.fact.Resource;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.OperationRecord;
@@ -16,7 +17,6 @@ import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.CheckFailed;
 import dev.drover.scheduler.explanation.reason.Reason.RestartedByCheck;
-import dev.drover.scheduler.explanation.reason.Remedy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +90,7 @@ final class CheckFailureFinder {
             nodes);
     boolean isLoop = nodes.size() > 1 || countFailuresSincePass(primitive, last.node()) > 1;
     return new RestartedByCheck(failure, findError(primitive, last.node()), last.time(), isLoop)
-        .advising(Remedy.Kind.REPAIR_CHECKED_SERVICE, primitive.baseName(), "");
+        .advising(RemedyKind.REPAIR_CHECKED_SERVICE.of(primitive.baseName()));
   }
 
   /** Returns the failed check of a primitive, or of one that runs with it, before a move. */

@@ -2,10 +2,10 @@ package dev.drover.scheduler.explanation;
 
 import dev.drover.model.fact.Precedes;
 import dev.drover.model.plan.Action;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Deadlock;
-import dev.drover.scheduler.explanation.reason.Remedy;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -68,7 +68,7 @@ final class DeadlockFinder {
     return Optional.of(
         new Deadlock(cycle, order.map(Conclusion::rule).orElse(""))
             .citing(order.map(Conclusion::fact).stream().toList())
-            .advising(Remedy.Kind.BREAK_CYCLE, "", ""));
+            .advising(RemedyKind.BREAK_CYCLE.of()));
   }
 
   private boolean contains(List<Action> cycle, String resource, String task) {

@@ -18,6 +18,8 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Between;
@@ -28,7 +30,6 @@ import dev.drover.scheduler.explanation.reason.Reason.NeedsFencing;
 import dev.drover.scheduler.explanation.reason.Reason.NoUsableDevice;
 import dev.drover.scheduler.explanation.reason.Reason.Relation;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
-import dev.drover.scheduler.explanation.reason.Remedy;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,15 +68,15 @@ final class FencingExplainer {
         && devices.isEmpty()
         && policy().watchdogTimeout().isZero()) {
       obstacle = new NoUsableDevice(explainMissingDevice(node));
-      remedies.add(new Remedy(Remedy.Kind.CONFIGURE_DEVICE, "", node.name()));
+      remedies.add(RemedyKind.CONFIGURE_DEVICE.of(node.name()));
     } else if (node.kind() != NodeKind.GUEST && failures > 0) {
       obstacle = new FailedAttempts(devices, context.fencingErrors.getOrDefault(node.name(), ""));
       devices.stream()
           .limit(1)
-          .forEach(device -> remedies.add(new Remedy(Remedy.Kind.REPAIR_DEVICE, device, "")));
+          .forEach(device -> remedies.add(RemedyKind.REPAIR_DEVICE.of(device)));
     }
     if (obstacle != null) {
-      remedies.add(new Remedy(Remedy.Kind.CONFIRM_FENCING, "", node.name()));
+      remedies.add(RemedyKind.CONFIRM_FENCING.of(node.name()));
     }
     return new Cited(
         new NeedsFencing(

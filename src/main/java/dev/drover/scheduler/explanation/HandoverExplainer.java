@@ -8,9 +8,9 @@ import dev.drover.model.fact.StartNotAllowed;
 import dev.drover.model.fact.WaitsForRole;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
 import dev.drover.scheduler.explanation.reason.Reason;
-import dev.drover.scheduler.explanation.reason.Remedy;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -72,7 +72,8 @@ final class HandoverExplainer {
                     .factsAbout(wait.resource(), AwaitsHandover.class, AwaitsHandover::resource)
                     .toList());
     return wait.isOverdue(context.trace.now())
-        ? StopReason.stopped(reason.advising(Remedy.Kind.AWAIT_BLOCK, wait.resource(), wait.node()))
+        ? StopReason.stopped(
+            reason.advising(RemedyKind.AWAIT_BLOCK.of(wait.resource(), wait.node())))
         : StopReason.starting(reason);
   }
 }

@@ -6,10 +6,10 @@ import dev.drover.model.fact.OtherSignerDetected;
 import dev.drover.model.fact.RecordedFailCount;
 import dev.drover.model.fact.RetryAt;
 import dev.drover.model.plan.StateReference;
-import dev.drover.model.plan.SubjectExplanation.Advice;
+import dev.drover.model.problem.Remedy;
 import dev.drover.model.status.InstanceName;
 import dev.drover.scheduler.explanation.reason.Reason;
-import dev.drover.scheduler.explanation.reason.Remedy;
+import dev.drover.scheduler.explanation.reason.Remedies;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ final class NextAttemptFinder {
   }
 
   /** Returns the next attempt of each resource whose failures are behind a reason. */
-  Stream<Advice> findFor(Reason reason) {
+  Stream<Remedy> findFor(Reason reason) {
     return context.citations.referencesOf(reason).stream()
         .filter(reference -> reference.kind() == StateReference.Kind.FAILURES)
         .map(reference -> InstanceName.primitiveOf(reference.owner()))
@@ -38,7 +38,7 @@ final class NextAttemptFinder {
         && context.primitivesNamed(primitive).stream().allMatch(each -> each.activeOn().isEmpty());
   }
 
-  private Optional<Advice> find(String primitive) {
+  private Optional<Remedy> find(String primitive) {
     Stream<Long> retries =
         context.factsAbout(primitive, RetryAt.class, RetryAt::resource).map(RetryAt::time);
     Stream<Long> expiries =
@@ -49,7 +49,7 @@ final class NextAttemptFinder {
         .min(Comparator.naturalOrder())
         .map(
             time ->
-                Remedy.awaitAttempt(primitive, Math.min(time, FactExplainer.LATEST_TIME) * 1000));
+                Remedies.awaitAttempt(primitive, Math.min(time, FactExplainer.LATEST_TIME) * 1000));
   }
 
   private Stream<Long> findExpiry(FailureTimeout timeout) {

@@ -17,7 +17,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Link;
 import dev.drover.scheduler.explanation.reason.Reason.Pair;
 import dev.drover.scheduler.explanation.reason.Reason.Relation;
 import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
-import dev.drover.scheduler.explanation.reason.Remedy;
+import dev.drover.scheduler.explanation.reason.Remedies;
 import dev.drover.scheduler.explanation.reason.Sentences;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,7 +88,7 @@ final class NodeExplainer {
             ? List.of()
             : new RequiredChangeFinder(context, goal).find(),
         List.of(),
-        Remedy.adviceFor(answer.reason()).toList(),
+        Remedies.of(answer.reason()).toList(),
         List.of(),
         withTrials
             ? new CitationFilter(context).filter(context.citations.trace(answer.reason()))

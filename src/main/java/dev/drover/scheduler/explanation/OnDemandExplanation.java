@@ -3,15 +3,18 @@ package dev.drover.scheduler.explanation;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.fact.RestartsInPlace;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.ClusterState;
+import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
 import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.FormerWording;
 import dev.drover.scheduler.explanation.reason.Reason.Arrived;
@@ -33,6 +36,8 @@ public final class OnDemandExplanation implements DecisionExplanation {
   private volatile @Nullable ExplanationContext context;
 
   private volatile @Nullable List<StoppedResource> stoppedResources;
+
+  private volatile @Nullable OnDemandExplanation ofWholeCluster;
 
   private OnDemandExplanation(
       Decision decision,
@@ -59,11 +64,44 @@ public final class OnDemandExplanation implements DecisionExplanation {
     return known;
   }
 
+  /**
+   * Returns the explanation that says where services run. A member that restarts in place only
+   * pretends that its lost partner is in maintenance, so that is the explanation without the
+   * pretence.
+   */
+  private OnDemandExplanation ofWholeCluster() {
+    OnDemandExplanation known = ofWholeCluster;
+    if (known == null) {
+      known =
+          state.status().nodes().stream()
+              .filter(node -> node.attributes().containsKey(RestartsInPlace.ATTRIBUTE))
+              .map(
+                  node ->
+                      new StateReference(
+                          StateReference.Kind.NODE_ATTRIBUTE,
+                          node.name(),
+                          RestartsInPlace.ATTRIBUTE))
+              .findFirst()
+              .map(mark -> explainState(StateReferenceRemover.remove(state, mark)))
+              .orElse(this);
+      ofWholeCluster = known;
+    }
+    return known;
+  }
+
+  private OnDemandExplanation explainState(ClusterState other) {
+    DecisionTrace trace = tracer.trace(other);
+    OnDemandExplanation explanation =
+        new OnDemandExplanation(trace.decision(), other, tracer, fencingErrors);
+    explanation.context = new ExplanationContext(tracer, trace, fencingErrors);
+    return explanation;
+  }
+
   @Override
   public List<StoppedResource> stoppedResources() {
     List<StoppedResource> known = stoppedResources;
     if (known == null) {
-      known = findStoppedResources();
+      known = ofWholeCluster().findStoppedResources();
       stoppedResources = known;
     }
     return known;
@@ -84,7 +122,8 @@ public final class OnDemandExplanation implements DecisionExplanation {
 
   @Override
   public List<StoppedResource> stoppedPartsOf(String resource) {
-    return findInactive(resource).map(context().stopped::describe).toList();
+    OnDemandExplanation whole = ofWholeCluster();
+    return whole.findInactive(resource).map(whole.context().stopped::describe).toList();
   }
 
   private Stream<ResourceAssessment> findInactive(String name) {
@@ -94,6 +133,12 @@ public final class OnDemandExplanation implements DecisionExplanation {
 
   @Override
   public Stream<String> sentencesAbout(String name) {
+    return Stream.of(ofWholeCluster(), this)
+        .distinct()
+        .flatMap(each -> each.ownSentencesAbout(name));
+  }
+
+  private Stream<String> ownSentencesAbout(String name) {
     StoppedResourceExplainer stopped = context().stopped;
     Stream<Answer> ofParts =
         findInactive(name)
@@ -158,7 +203,7 @@ public final class OnDemandExplanation implements DecisionExplanation {
 
   @Override
   public Optional<SubjectExplanation> explain(String name) {
-    return explain(name, true);
+    return ofWholeCluster().explain(name, true);
   }
 
   @Override
@@ -168,12 +213,13 @@ public final class OnDemandExplanation implements DecisionExplanation {
             found ->
                 found.goal() == SubjectExplanation.Effect.RUN_RESOURCES
                     ? found
-                    : found.withProof(new ResourceExplainer(context(), name).findProof()));
+                    : found.withProof(
+                        new ResourceExplainer(ofWholeCluster().context(), name).findProof()));
   }
 
   @Override
   public Optional<SubjectExplanation> explainBriefly(String name) {
-    return explain(name, false);
+    return ofWholeCluster().explain(name, false);
   }
 
   @Override

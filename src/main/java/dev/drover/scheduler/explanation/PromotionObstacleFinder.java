@@ -11,13 +11,13 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Contest;
 import dev.drover.scheduler.explanation.reason.Reason.Effect;
 import dev.drover.scheduler.explanation.reason.Reason.MemberBanned;
 import dev.drover.scheduler.explanation.reason.Reason.NegativeAgentScore;
 import dev.drover.scheduler.explanation.reason.Reason.Relation;
-import dev.drover.scheduler.explanation.reason.Remedy;
 import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
 import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
@@ -136,6 +136,6 @@ final class PromotionObstacleFinder {
             : reason
                 .referringTo(
                     List.of(new StateReference(Kind.PROMOTION_SCORE, node.name(), attribute)))
-                .advising(Remedy.Kind.CHECK_AGENT, clone.id(), attribute));
+                .advising(RemedyKind.CHECK_AGENT.of(clone.id(), attribute)));
   }
 }

@@ -10,8 +10,9 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
-import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.reason.Answer;
@@ -25,7 +26,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Outscored;
 import dev.drover.scheduler.explanation.reason.Reason.Pair;
 import dev.drover.scheduler.explanation.reason.Reason.Tie;
 import dev.drover.scheduler.explanation.reason.Reason.Together;
-import dev.drover.scheduler.explanation.reason.Remedy;
+import dev.drover.scheduler.explanation.reason.Remedies;
 import dev.drover.scheduler.explanation.reason.Sentences;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -219,13 +220,24 @@ final class ResourceExplainer {
             .toList());
   }
 
-  private List<Advice> findAdvice(Answer answer, List<List<StateReference>> changes) {
-    List<Advice> advice = new ArrayList<>();
+  private List<Remedy> findAdvice(Answer answer, List<List<StateReference>> changes) {
+    List<Remedy> advice = new ArrayList<>();
     if (answer.needsChange()) {
       findWarnings(answer, changes).forEach(advice::add);
       new NextAttemptFinder(context).findFor(answer.reason()).forEach(advice::add);
     }
-    Remedy.adviceFor(answer.reason()).forEach(advice::add);
+    Remedies.of(answer.reason()).forEach(advice::add);
+    // A change may be a cleanup, which helps only after a repair.
+    changes.stream()
+        .flatMap(List::stream)
+        .filter(change -> change.kind() == StateReference.Kind.FAILURES)
+        .map(StateReference::owner)
+        .distinct()
+        .map(RemedyKind.REPAIR_AND_CLEAN_UP::of)
+        .filter(
+            cleanup -> advice.stream().noneMatch(given -> given.words().equals(cleanup.words())))
+        .toList()
+        .forEach(advice::add);
     return List.copyOf(advice);
   }
 
@@ -343,7 +355,7 @@ final class ResourceExplainer {
   }
 
   /** Warns of each change or obstacle that is a ban of the promoted role. */
-  private Stream<Advice> findWarnings(Answer answer, List<List<StateReference>> changes) {
+  private Stream<Remedy> findWarnings(Answer answer, List<List<StateReference>> changes) {
     Set<String> constraints =
         Stream.concat(
                 context.citations.referencesOf(answer.reason()).stream(),
@@ -357,11 +369,9 @@ final class ResourceExplainer {
         .filter(ban -> constraints.contains(ban.id()))
         .map(
             ban ->
-                new Remedy(
-                        ban.isMadeByDrbd() ? Remedy.Kind.AWAIT_DRBD : Remedy.Kind.CHECK_DATA,
-                        ban.id(),
-                        "")
-                    .toAdvice())
+                ban.isMadeByDrbd()
+                    ? RemedyKind.AWAIT_DRBD.of(ban.id())
+                    : RemedyKind.CHECK_DATA.of(ban.id()))
         .distinct();
   }
 

@@ -7,6 +7,8 @@ import dev.drover.model.fact.StickinessOnNode;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.InstanceName;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.reason.NodeScore;
@@ -19,7 +21,6 @@ import dev.drover.scheduler.explanation.reason.Reason.Condition;
 import dev.drover.scheduler.explanation.reason.Reason.Contest;
 import dev.drover.scheduler.explanation.reason.Reason.NegativeScore;
 import dev.drover.scheduler.explanation.reason.Reason.Outscored;
-import dev.drover.scheduler.explanation.reason.Remedy;
 import dev.drover.scheduler.explanation.reason.Sentences;
 import dev.drover.scheduler.placement.ScoreHistory;
 import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
@@ -301,8 +302,7 @@ final class ScoreReader {
       }
       AppliedLocation.behind(fact, context)
           .filter(AppliedLocation::isMadeByCommand)
-          .map(
-              location -> new Remedy(Remedy.Kind.CLEAR_MOVES, location.preference().resource(), ""))
+          .map(location -> RemedyKind.CLEAR_MOVES.of(location.preference().resource()))
           .ifPresent(remedies::add);
     }
     return new Cited(reason, facts, references, remedies);

@@ -22,6 +22,7 @@ import dev.drover.model.plan.ResourceAssessment.BundleAssessment.Replica;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.StoppedResource;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.reason.Answer;
@@ -35,7 +36,6 @@ import dev.drover.scheduler.explanation.reason.Reason.Relation;
 import dev.drover.scheduler.explanation.reason.Reason.Shortage;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import dev.drover.scheduler.explanation.reason.Reason.Via;
-import dev.drover.scheduler.explanation.reason.Remedy;
 import dev.drover.scheduler.explanation.reason.Sentences;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -184,12 +184,21 @@ final class StoppedResourceExplainer {
     return Stream.of(
             Stream.of(first),
             ofProvider,
+            findLeftRunning(primitive),
             findRule(primitive).stream(),
             explainNodes(primitive, false).filter(reason -> !isPlaced).stream(),
             context.findStart(primitive.id()).map(context.blocked::explainWaiting).stream(),
             Stream.of(context.blocked.explainDirectly(primitive, Role.STARTED))
                 .filter(reason -> isPlaced && !context.isRunningSoon(primitive)))
         .flatMap(reasons -> reasons);
+  }
+
+  /** Expectations may quote these words also for a lost member, as release 0.5.0 used them. */
+  private Stream<Reason> findLeftRunning(ResourceAssessment primitive) {
+    return primitive.activeOn().stream()
+        .flatMap(name -> context.nodeNamed(name).stream())
+        .filter(node -> node.leftRunningCondition() != RecoveryWaitCondition.NOTHING)
+        .map(node -> Topic.LEFT_RUNNING.of(node.name()));
   }
 
   /** Returns why a primitive does not run. */
@@ -254,8 +263,10 @@ final class StoppedResourceExplainer {
             context.factsAbout(
                 primitive.id(), HeldWithoutFencing.class, HeldWithoutFencing::resource),
             context.conclusions.facts(Quorum.class).stream().filter(quorum -> !quorum.held()));
+    boolean isLost =
+        context.reportOf(node).filter(context.trace.state()::awaitsLostMember).isPresent();
     Reason reason =
-        node.leftRunningCondition() != RecoveryWaitCondition.NOTHING
+        node.leftRunningCondition() != RecoveryWaitCondition.NOTHING && !isLost
             ? Topic.LEFT_RUNNING.of(node.name())
             : Link.MAY_STILL_RUN
                 .to(node.name(), context.fencing.findObstacle(node))
@@ -263,7 +274,7 @@ final class StoppedResourceExplainer {
     return StopReason.stopped(
         reason
             .referringTo(List.of(new StateReference(Kind.NODE, node.name(), "")))
-            .advising(Remedy.Kind.CONFIRM_FENCING, "", node.name()));
+            .advising(RemedyKind.CONFIRM_FENCING.of(node.name())));
   }
 
   /** Returns the reason if a rule keeps the resource stopped on all nodes. */
@@ -418,12 +429,12 @@ final class StoppedResourceExplainer {
             ? new Pair(Condition.SEARCH_INCOMPLETE, Joint.ASIDE, obstacles)
             : obstacles;
     return all.find(Shortage.class)
-        .map(shortage -> all.advising(findRemedy(primitive, all), primitive.baseName(), ""))
+        .map(shortage -> all.advising(findRemedy(primitive, all).of(primitive.baseName())))
         .or(() -> reasons.isEmpty() ? Optional.empty() : Optional.of(all));
   }
 
   /** A higher priority helps only against a resource whose priority is not lower yet. */
-  private Remedy.Kind findRemedy(ResourceAssessment primitive, Reason obstacles) {
+  private RemedyKind findRemedy(ResourceAssessment primitive, Reason obstacles) {
     int own = priorityOf(primitive);
     boolean hasRival =
         obstacles
@@ -431,7 +442,7 @@ final class StoppedResourceExplainer {
             .flatMap(each -> each instanceof Shortage lack ? lack.users().stream() : Stream.empty())
             .flatMap(user -> context.primitivesNamed(user).stream())
             .anyMatch(user -> priorityOf(user) >= own);
-    return hasRival ? Remedy.Kind.FREE_CAPACITY : Remedy.Kind.ADD_CAPACITY;
+    return hasRival ? RemedyKind.FREE_CAPACITY : RemedyKind.ADD_CAPACITY;
   }
 
   private int priorityOf(ResourceAssessment primitive) {

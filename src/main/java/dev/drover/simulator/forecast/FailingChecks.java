@@ -1,10 +1,11 @@
 package dev.drover.simulator.forecast;
 
-import dev.drover.format.ShellCommand;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.ValueParser;
-import dev.drover.model.status.FaultPrediction.Obstacle;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ResourceHistory;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.Optional;
 /** Finds the nodes on which a service would be sick. The simulator assumes that all checks pass. */
 record FailingChecks(ReportedClusterStatus status) {
   /** Returns why a service would not work on a node to which it moves. */
-  Optional<Obstacle> findObstacle(ResourceConfig service, String node) {
+  Optional<ClusterProblem> findObstacle(ResourceConfig service, String node) {
     return service
         .selfAndDescendants()
         .map(ResourceConfig::id)
@@ -20,11 +21,12 @@ record FailingChecks(ReportedClusterStatus status) {
         .findFirst()
         .map(
             part ->
-                new Obstacle(
+                ClusterProblem.warning(
+                    ProblemId.RESOURCE_UNHEALTHY,
+                    part,
                     "it would move to %s, where the checks of %s have failed and have not passed since"
                         .formatted(node, part),
-                    "Fix the cause of the failed check.",
-                    "drover why " + ShellCommand.quote(part)));
+                    RemedyKind.REPAIR_FAILED_CHECK.of(part)));
   }
 
   /** A later pass on any node shows that the cause may be gone. */

@@ -4,11 +4,11 @@ import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.Outage;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.FaultPrediction.Obstacle;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
@@ -136,7 +136,7 @@ public final class Forecast {
   }
 
   /** Returns why a service would not work on a node, although its simulated start succeeds. */
-  public Optional<Obstacle> findObstacleOn(String node, ResourceConfig service) {
+  public Optional<ClusterProblem> findObstacleOn(String node, ResourceConfig service) {
     return new FailingChecks(before.status()).findObstacle(service, node);
   }
 

@@ -11,6 +11,7 @@ import dev.drover.controller.transition.OperationEffects.FailureCounter;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.membership.UnopenedLog;
 import dev.drover.format.InputException;
+import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
@@ -194,7 +195,8 @@ class ClusterProblemFinderTest {
             conditions,
             autostartedServices,
             rulesProblem,
-            List.of());
+            List.of(),
+            facts -> decision.checks().diagnose(facts).orElseThrow());
     return ClusterProblemFinder.find(observation).stream()
         .map(
             problem ->
@@ -203,7 +205,7 @@ class ClusterProblemFinderTest {
                         problem.severity(),
                         problem.subject(),
                         problem.sentence(),
-                        problem.command()))
+                        ShellCommand.of(problem.remedy())))
         .toList();
   }
 
@@ -220,11 +222,11 @@ class ClusterProblemFinderTest {
   void nodesThatNoDeviceCanFence() throws InputException {
     start(CONFIGURATION.replace("\"a,b\"", "a"));
     assertProblems(
-        "WARNING b: b: no fencing device can fence this node: when it fails, its services start nowhere else. $ drover config apply FILE");
+        "WARNING b: b: no fencing device can fence this node: when it fails, its services start nowhere else. Configure a device that can fence b: it must be enabled, and list this name in `pcmk_host_list` or `pcmk_host_map`. $ drover stonith config");
     start(CONFIGURATION.replaceAll("(?s)  - primitive: power.*(?=constraints)", ""));
     assertProblems(
         "ERROR web: web does not run: fencing is enabled, but there is no fencing device. $ drover why web",
-        "WARNING cluster: a, b: no fencing device can fence this node: when it fails, its services start nowhere else. $ drover config apply FILE");
+        "WARNING cluster: a, b: no fencing device can fence this node: when it fails, its services start nowhere else. Configure a device that can fence a and b: it must be enabled, and list this name in `pcmk_host_list` or `pcmk_host_map`. $ drover stonith config");
   }
 
   @Test
@@ -244,7 +246,7 @@ class ClusterProblemFinderTest {
     votes = new Votes(2, 3, List.of(), List.of());
     others.put("w", node("w", false));
     assertProblems(
-        "ERROR w: w has been unreachable at 10.0.0.w:7800 and 10.1.0.w:7800 since 2026-02-28 22:00:00Z: power it on if it is off, or else start its daemon. $ ssh w systemctl start drover",
+        "ERROR w: w has been unreachable at 10.0.0.w:7800 and 10.1.0.w:7800 since 2026-02-28 22:00:00Z. Power it on if it is off, or else start its daemon. $ ssh w systemctl start drover",
         "WARNING cluster: Only 2 of 3 votes are present: if one more is lost, the cluster loses quorum. $ null");
   }
 
@@ -256,7 +258,7 @@ class ClusterProblemFinderTest {
         "WARNING b: b was shut down at 2026-02-28 22:00:00Z. $ ssh b systemctl start drover");
     fenced("b", FencingReportEntry.State.SUCCESSFUL, "");
     assertProblems(
-        "ERROR b: b was fenced, and has been unreachable since 2026-02-28 22:00:00Z: fix the cause, power it on if it is off, and start its daemon. $ drover why b");
+        "ERROR b: b was fenced, and has been unreachable since 2026-02-28 22:00:00Z. Fix the cause, power it on if it is off, and start its daemon. $ drover why b");
   }
 
   @Test
@@ -285,7 +287,7 @@ class ClusterProblemFinderTest {
     votes = new Votes(1, 2, List.of(), List.of());
     others.remove("w");
     assertEquals(
-        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back, or you have checked and confirmed that it is off. $ drover stonith confirm --it-is-off b",
+        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back. If you have checked that b is powered off, confirm it; otherwise its services could run twice. $ drover stonith confirm --it-is-off b",
         problems().get(0));
     editStatus(status -> status.node("b").markLost());
     assertEquals(
@@ -297,7 +299,7 @@ class ClusterProblemFinderTest {
   void missingLeader() {
     leader = null;
     assertProblems(
-        "ERROR cluster: The cluster has no leader: no service is started, moved or recovered. If this persists, check whether a firewall blocks the replication address 10.0.0.2:7801. $ nc -zv 10.0.0.2 7801");
+        "ERROR cluster: The cluster has no leader: no service is started, moved or recovered. If this persists, check whether a firewall blocks the replication port 7801 of 10.0.0.2. $ nc -zv 10.0.0.2 7801");
   }
 
   @Test
@@ -315,7 +317,7 @@ class ClusterProblemFinderTest {
             null,
             false);
     assertProblems(
-        "WARNING b: b is reachable, but does not receive the cluster state, so its vote is missing. Check whether a firewall blocks 10.0.0.2:7801. $ nc -zv 10.0.0.2 7801");
+        "WARNING b: b is reachable, but does not receive the cluster state, so its vote is missing. If this persists, check whether a firewall blocks the replication port 7801 of 10.0.0.2. $ nc -zv 10.0.0.2 7801");
   }
 
   @Test
@@ -393,7 +395,7 @@ class ClusterProblemFinderTest {
             null,
             false);
     assertEquals(
-        "ERROR cluster: There is no quorum (1 of 2 votes): services are at most restarted in place until b is back, or this node has a network: it does not fence b, because none of 10.0.0.254:53 answers. $ ping 10.0.0.254",
+        "ERROR cluster: There is no quorum (1 of 2 votes): services are at most restarted in place until b is back, or this node has a network: it does not fence b, because none of 10.0.0.254:53 answers. Repair the network; or, if you have checked that b is powered off, run `drover stonith confirm --it-is-off b`. $ ping 10.0.0.254",
         problems().get(0));
   }
 
@@ -401,7 +403,7 @@ class ClusterProblemFinderTest {
   void votesThatDifferFromSiteFile() {
     votes = new Votes(3, 3, List.of("c"), List.of("w"));
     assertProblems(
-        "WARNING c: c has a vote, but is missing from the site file: add it there, or remove its vote if it is permanently off. $ drover stonith confirm --it-is-off c",
+        "WARNING c: c has a vote, but is missing from the site file. Add it there, or remove its vote if it is permanently off. $ drover stonith confirm --it-is-off c",
         "WARNING w: w currently has no vote: it regains it when its daemon rejoins. $ ssh w journalctl -u drover");
   }
 
@@ -415,7 +417,7 @@ class ClusterProblemFinderTest {
         "ERROR cluster: 7 worker nodes are unreachable: x1, x2, x3, x4 and 3 more. $ drover status --full");
     others.keySet().removeIf(name -> name.startsWith("x") && !name.equals("x5"));
     assertProblems(
-        "ERROR x5: x5 has been unreachable since 2026-02-28 22:00:00Z: power it on if it is off, or else start its daemon. $ ssh x5 systemctl start drover");
+        "ERROR x5: x5 has been unreachable since 2026-02-28 22:00:00Z. Power it on if it is off, or else start its daemon. $ ssh x5 systemctl start drover");
   }
 
   @Test
@@ -450,13 +452,13 @@ class ClusterProblemFinderTest {
   void lostNodeThatIsNotFencedYet() {
     editStatus(status -> status.node("b").markLost());
     assertProblems(
-        "ERROR b: b is not fenced yet, because peer is no longer part of the cluster: its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover stonith confirm --it-is-off b");
+        "ERROR b: b is not fenced yet, because peer is no longer part of the cluster: its services cannot start elsewhere until it is fenced. If you have checked that b is powered off, confirm it; otherwise its services could run twice. $ drover stonith confirm --it-is-off b");
     fenced("b", FencingReportEntry.State.FAILED, "the switch does not answer");
     assertProblems(
-        "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover stonith confirm --it-is-off b");
+        "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced. If you have checked that b is powered off, confirm it; otherwise its services could run twice. $ drover stonith confirm --it-is-off b");
     fenced("b", FencingReportEntry.State.PENDING, "");
     assertProblems(
-        "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover stonith confirm --it-is-off b");
+        "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced. If you have checked that b is powered off, confirm it; otherwise its services could run twice. $ drover stonith confirm --it-is-off b");
     fencing.remove(0);
     assertProblems(
         "ERROR b: b is being fenced, because peer is no longer part of the cluster: its services start elsewhere afterwards. $ null");
@@ -481,7 +483,7 @@ class ClusterProblemFinderTest {
   void clusterInMaintenance() throws InputException {
     start(CONFIGURATION + "options: {maintenance-mode: true}\n");
     assertProblems(
-        "WARNING cluster: The whole cluster is in maintenance (`maintenance-mode` is `true`): if a service fails, nothing happens. $ drover config apply FILE");
+        "WARNING cluster: The whole cluster is in maintenance (`maintenance-mode` is `true`): if a service fails, nothing happens. $ drover property set maintenance-mode=false");
   }
 
   @Test
@@ -489,37 +491,37 @@ class ClusterProblemFinderTest {
     override(Kind.LOCATION, "web", "a", "INFINITY");
     override(Kind.LOCATION, "web", "b", "-INFINITY");
     assertProblems(
-        "WARNING web: web is pinned to a (since 2026-02-28 22:00:00Z): it moves back there whenever it can. $ drover resource clear web",
-        "WARNING web: web is banned from b (since 2026-02-28 22:00:00Z): it cannot run there if other nodes fail. $ drover resource clear web");
+        "WARNING web: web is pinned to a (since 2026-02-28 22:00:00Z): it moves back there whenever it can. Clear the moves and bans of web when they are no longer needed. $ drover resource clear web",
+        "WARNING web: web is banned from b (since 2026-02-28 22:00:00Z): it cannot run there if other nodes fail. Clear the moves and bans of web when they are no longer needed. $ drover resource clear web");
     overrides.replaceAll(override -> override.withEnd(NOW.plusSeconds(60)));
     assertProblems();
     overrides.clear();
     start(CONFIGURATION + "  - {id: cli-prefer-web, locate: web, on: a, score: INFINITY}\n");
     assertProblems(
-        "WARNING web: web is pinned to a by `cli-prefer-web`: it moves back there whenever it can. $ drover resource clear web");
+        "WARNING web: web is pinned to a by `cli-prefer-web`: it moves back there whenever it can. Clear the moves and bans of web when they are no longer needed. $ drover resource clear web");
   }
 
   @Test
   void failedStart() {
     fail("start", "a", 0, 1, "port 80 is in use");
     assertProblems(
-        "WARNING web: web did not start on a at 2026-02-28 22:00:00Z: port 80 is in use. $ drover resource cleanup web");
+        "WARNING web: web did not start on a at 2026-02-28 22:00:00Z: port 80 is in use. Fix the cause, and then clean up the failures of web. $ drover resource cleanup web");
     fail("start", "b", 0, 5, "");
     carryOutDecisions();
     assertProblems(
-        "ERROR web: web does not run: it did not start on a at 2026-02-28 22:00:00Z: port 80 is in use. $ drover resource cleanup web",
-        "ERROR web: web does not run: it did not start on b at 2026-02-28 22:00:00Z: not installed. $ drover resource cleanup web");
+        "ERROR web: web does not run: it did not start on a at 2026-02-28 22:00:00Z: port 80 is in use. Fix the cause, and then clean up the failures of web. $ drover resource cleanup web",
+        "ERROR web: web does not run: it did not start on b at 2026-02-28 22:00:00Z: not installed. Fix the cause, and then clean up the failures of web. $ drover resource cleanup web");
     fail("start", "b", 0, 1, "port 80 is in use");
     carryOutDecisions();
     assertProblems(
-        "ERROR web: web does not run: it did not start on a and b at 2026-02-28 22:00:00Z: port 80 is in use. $ drover resource cleanup web");
+        "ERROR web: web does not run: it did not start on a and b at 2026-02-28 22:00:00Z: port 80 is in use. Fix the cause, and then clean up the failures of web. $ drover resource cleanup web");
   }
 
   @Test
   void failedMonitor() {
     fail("monitor", "a", 10_000, 7, "");
     assertProblems(
-        "WARNING web: web failed on a at 2026-02-28 22:00:00Z: not running. $ drover resource cleanup web");
+        "WARNING web: web failed on a at 2026-02-28 22:00:00Z: not running. Fix the cause, and then clean up the failures of web. $ drover resource cleanup web");
   }
 
   @Test
@@ -529,7 +531,7 @@ class ClusterProblemFinderTest {
             "{monitor: 10s}", "{monitor: 10s, stop: {interval: 0, on-fail: block}}"));
     fail("stop", "a", 0, 1, "cannot unmount /srv");
     assertProblems(
-        "ERROR web: web is blocked until you clean it up: it could not be stopped on a at 2026-02-28 22:00:00Z: cannot unmount /srv. $ drover resource cleanup web");
+        "ERROR web: web is blocked: it could not be stopped on a at 2026-02-28 22:00:00Z: cannot unmount /srv. Make sure that web has stopped, fix the cause, and then clean up its failures. $ drover resource cleanup web");
   }
 
   @Test
@@ -544,7 +546,7 @@ class ClusterProblemFinderTest {
             state.status());
     carryOutDecisions();
     assertProblems(
-        "ERROR web: web was removed from the configuration, but may still run: it could not be stopped on a at 2026-02-28 22:00:00Z: cannot unmount /srv. Stop it there yourself, and then clean it up. $ drover resource cleanup web");
+        "ERROR web: web was removed from the configuration, but may still run: it could not be stopped on a at 2026-02-28 22:00:00Z: cannot unmount /srv. Make sure that web has stopped, fix the cause, and then clean up its failures. $ drover resource cleanup web");
   }
 
   @Test

@@ -2,7 +2,8 @@ package dev.drover.daemon.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.format.ShellCommand;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.rules.upgrade.FirstReleaseCopy;
@@ -25,7 +26,7 @@ class StoredRulesProblemsTest {
         .satisfies(
             problem -> {
               assertThat(problem.severity()).isEqualTo(ClusterProblem.Severity.WARNING);
-              assertThat(problem.command()).isEqualTo("drover policy upgrade");
+              assertThat(ShellCommand.of(problem.remedy())).isEqualTo("drover policy upgrade");
               assertThat(problem.sentence())
                   .containsSubsequence("Missing:", LEFT_RUNNING, "Corrected since:", CORRECTED)
                   .doesNotContain("A failed stop has the node fenced");

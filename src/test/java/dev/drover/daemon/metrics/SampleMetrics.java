@@ -23,6 +23,9 @@ import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FaultPrediction;
@@ -194,7 +197,9 @@ final class SampleMetrics implements AutoCloseable {
 
   /** Returns a readiness in which {@code web} restarts after a failure, but has no other node. */
   private static ClusterReadiness readiness() {
-    var obstacle = new FaultPrediction.Obstacle("b is in standby", "", "drover node unstandby b");
+    var obstacle =
+        ClusterProblem.warning(
+            ProblemId.NODE_STANDBY, "b", "b is in standby", RemedyKind.END_STANDBY.of("b"));
     List<FaultPrediction> predictions =
         List.of(
             new FaultPrediction(
@@ -243,7 +248,8 @@ final class SampleMetrics implements AutoCloseable {
                         Map.of(),
                         Map.of(),
                         null,
-                        List.of()))));
+                        List.of(),
+                        facts -> decision.checks().diagnose(facts).orElseThrow()))));
   }
 
   /** Starts a health check on this node, whose first run has a result at once. */

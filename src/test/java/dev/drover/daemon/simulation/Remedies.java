@@ -33,7 +33,8 @@ final class Remedies {
   private static final Pattern REPLICATION_TEST = Pattern.compile("nc -zv [0-9.]+ 7801");
   private static final Pattern CLEANUP = Pattern.compile("drover resource cleanup ([a-z][\\w-]*)");
   private static final Pattern END_OF_MAINTENANCE =
-      Pattern.compile("drover (?:node maintenance --off (\\w+)|config apply FILE)");
+      Pattern.compile(
+          "drover (?:node maintenance --off (\\w+)|config apply FILE|property set maintenance-mode=false)");
 
   /** The time in which the heartbeats of a machine that was turned off are missed. */
   private static final Duration POWER_OFF_TIME = Duration.ofSeconds(5);

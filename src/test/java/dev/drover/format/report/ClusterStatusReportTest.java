@@ -18,12 +18,14 @@ import dev.drover.format.report.ClusterStatusData.FailCountEntry;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionBuilder;
 import dev.drover.model.plan.NodeAssessment.RecoveryWaitCondition;
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FaultPrediction;
@@ -89,7 +91,10 @@ class ClusterStatusReportTest {
           List.of(),
           List.of(
               ClusterProblem.error(
-                  "VIP1", "VIP1 failed on pcmk1: not running.", "drover resource cleanup VIP1")),
+                  ProblemId.RESOURCE_FAILED,
+                  "VIP1",
+                  "VIP1 failed on pcmk1: not running",
+                  RemedyKind.RUN_COMMAND.of("drover resource cleanup VIP1"))),
           decision.explanation().stoppedResources());
     }
   }
@@ -258,7 +263,8 @@ class ClusterStatusReportTest {
   @Test
   void readinessFollowsTheSchemaAndSaysWhenItIsOutdated() throws IOException {
     var obstacle =
-        new FaultPrediction.Obstacle("b is in standby", "End that.", "drover node unstandby b");
+        ClusterProblem.warning(
+            ProblemId.NODE_STANDBY, "b", "b is in standby", RemedyKind.END_STANDBY.of("b"));
     List<FaultPrediction> predictions =
         List.of(
             new FaultPrediction(

@@ -2,7 +2,10 @@ package dev.drover.format.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +27,12 @@ class ProblemReportTest {
         ProblemReport.of(
             List.of(
                 ClusterProblem.warning(
+                    ProblemId.CERTIFICATE_EXPIRING,
                     "pcmk1",
-                    "The certificate of pcmk1 expires in 12 days: from then on, no other node accepts its connections.",
-                    command),
-                ClusterProblem.error("pcmk2", "pcmk2 is being fenced.", null))));
+                    "The certificate of pcmk1 expires in 12 days: from then on, no other node accepts its connections",
+                    RemedyKind.RUN_COMMAND.of(command)),
+                ClusterProblem.error(
+                    ProblemId.FENCING_PENDING, "pcmk2", "pcmk2 is being fenced", Remedy.NONE))));
   }
 
   @Test

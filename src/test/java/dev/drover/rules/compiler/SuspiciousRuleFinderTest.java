@@ -197,7 +197,7 @@ class SuspiciousRuleFinderTest {
     files.add(ownFile("3-scores", ""));
     assertEquals(
         List.of(
-            "rules/3-scores: found `3-scores`, expected a stage whose rules Drover runs: one of `1-assess`, `2-fence`, `3-score`, `4-place`, `5-act`, `6-order`, `7-execute`, `8-verify`\n"
+            "rules/3-scores: found `3-scores`, expected a stage whose rules Drover runs: one of `1-assess`, `2-fence`, `3-score`, `4-place`, `5-act`, `6-order`, `7-execute`, `8-verify`, `9-diagnose`\n"
                 + "hint: did you mean `3-score`?"),
         describe(new RuleFolder(Path.of("rules"), files)));
 

@@ -14,6 +14,7 @@ import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.plan.SubjectExplanation.ScorePart;
+import dev.drover.model.problem.Remedy;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -594,7 +595,7 @@ class DecisionExplanationTest {
             .web("utilization: {cpu: 4}, options: {priority: 10}");
 
     assertThat(story.explain("web").advice())
-        .extracting(SubjectExplanation.Advice::text)
+        .extracting(Remedy::advice)
         .containsExactly("raise the capacity of a node, or lower what web needs");
   }
 

@@ -6,6 +6,7 @@ import dev.drover.model.fact.Colocation;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.StateReference;
+import dev.drover.model.problem.Remedy;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
@@ -68,8 +69,8 @@ public sealed interface Reason {
   }
 
   /** Adds what an operator can do about it. */
-  default Reason advising(Remedy.Kind kind, String name, String node) {
-    return new Cited(this, List.of(), List.of(), List.of(new Remedy(kind, name, node)));
+  default Reason advising(Remedy remedy) {
+    return new Cited(this, List.of(), List.of(), List.of(remedy));
   }
 
   /** Adds the option that decided, with its value. */

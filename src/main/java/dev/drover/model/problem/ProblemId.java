@@ -1,0 +1,92 @@
+package dev.drover.model.problem;
+
+import java.util.Locale;
+
+/**
+ * Lists the built-in problems, which docs/reference/problems.md describes. Programs read the names,
+ * so they never change. The problems of resources are reported in this order.
+ */
+public enum ProblemId {
+  // Resources
+  OTHER_SIGNER,
+  DOUBLE_RUN,
+  RESOURCE_FAILED,
+  RESOURCE_BLOCKED,
+  RESOURCE_UNHEALTHY,
+  RESOURCE_STOPPED,
+  RESOURCE_NOT_PROMOTED,
+  RESOURCE_UNMANAGED,
+  RESOURCE_UNSTABLE,
+  RESOURCE_PINNED,
+  RESOURCE_BANNED,
+  REMOVED_RESOURCE_ACTIVE,
+  START_WAITING,
+  OPERATION_OVERDUE,
+  REQUEST_HELD,
+  GATE_REFUSAL,
+
+  FOREIGN_START,
+  FOREIGN_STARTER,
+  START_GUARD_FAILED,
+  STARTS_AT_BOOT,
+  PROTECTION_ABSENT,
+
+  // Signers
+
+  HANDOVER_WAITING,
+  HANDOVER_STALLED,
+  HANDOVER_UNSUPPORTED,
+  BLOCK_TIME_AHEAD,
+
+  // Nodes and fencing
+  NODE_UNREACHABLE,
+  NODE_SHUT_DOWN,
+  NODE_FENCED,
+  NODE_UNFENCED,
+  NODE_STANDBY,
+  NODE_STANDBY_AFTER_FAILURE,
+  NODE_MAINTENANCE,
+  NODE_UNHEALTHY,
+  NODE_SILENT,
+  NODE_CHANGING,
+  NODE_WARNING,
+  FENCING_PENDING,
+  FENCING_FAILED,
+  FENCING_DEVICE_MISSING,
+  FENCING_DEVICE_FAILED,
+  PAIR_WITHOUT_FENCING,
+  REACH_LOST,
+  DAEMON_RESTARTING,
+  LINK_DOWN,
+  NODE_TIMEOUT_TIGHT,
+  CERTIFICATE_EXPIRING,
+  CERTIFICATE_EXPIRED,
+  DISK_SPACE_LOW,
+  DISK_FAILED,
+
+  // The cluster
+  CLUSTER_MAINTENANCE,
+  CLUSTER_STOPPED,
+  MIGRATION_UNFINISHED,
+  PACEMAKER_CONFLICT,
+  NO_LEADER,
+  NO_QUORUM,
+  QUORUM_AT_RISK,
+  VOTE_MISSING,
+  VOTE_UNLISTED,
+  STATE_AWAITED,
+  STATE_LOST,
+  STATE_DIVERGED,
+  STATE_NOT_STORED,
+  REPLICATION_ADDRESS_UNAVAILABLE,
+  RULES_FAILED,
+  RULES_OUTDATED,
+
+  // Only in predictions
+  NO_PLACE;
+
+  /** Returns the id as reports show it, such as {@code resource-failed}. */
+  public String text() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,226 @@
+package dev.drover.model.problem;
+
+/**
+ * Words each remedy: its advice, and its command. Either may be empty. In both, {@code %1$s} stands
+ * for the subject of the {@link Remedy}, and {@code %2$s} for its detail.
+ */
+public enum RemedyKind {
+  NONE("", ""),
+
+  /** The subject is a whole command line, which a rule or a node has supplied. */
+  RUN_COMMAND("", "%1$s"),
+
+  // Looking closer
+  ASK_WHY("", "drover why %1$s"),
+  REMOVE_CAUSE("remove that cause, or wait until it has ended", "drover why %1$s"),
+  SHOW_FULL_STATUS("", "drover status --full"),
+  SHOW_QUORUM("", "drover quorum status"),
+  SHOW_ATTRIBUTES("", "drover attribute show %1$s"),
+  VERIFY("", "drover cluster verify"),
+  READ_LOG("", "ssh %1$s journalctl -u drover"),
+  READ_OWN_LOG("", "journalctl -u drover"),
+
+  // Failed resources. Each cleanup names the repair that must come first.
+  REPAIR_AND_CLEAN_UP(
+      "fix the cause, and then clean up the failures of %1$s", "drover resource cleanup %1$s"),
+  REPAIR_AND_CLEAN_UP_NODE(
+      "fix the cause, and then clean up that service", "drover resource cleanup RESOURCE"),
+  REPAIR_BLOCKED(
+      "repair %1$s on %2$s or stop it there yourself, and then clean it up; a cleanup alone does not restart a service that still runs",
+      "drover resource cleanup %1$s"),
+  STOP_AND_CLEAN_UP(
+      "make sure that %1$s has stopped, fix the cause, and then clean up its failures",
+      "drover resource cleanup %1$s"),
+  STOP_OTHER_SIGNER("find and stop the other signer first", "drover resource cleanup %1$s"),
+  FIND_FOREIGN_START(
+      "find out what started it and prevent that, and then clean it up",
+      "drover resource cleanup %1$s"),
+  RELEASE_CLAIM(
+      "if this lasts, end the maintenance there if there is one; or stop it there yourself, and then clean it up",
+      "drover resource cleanup %1$s"),
+  AWAIT_ATTEMPT("fix the cause; the next attempt to start %1$s is due at %2$s", ""),
+  RUN_CHECKS("repair the service, or correct its check", "drover resource check %1$s"),
+  REPAIR_FAILED_CHECK("fix the cause of the failed check", "drover why %1$s"),
+  REPAIR_CHECKED_SERVICE(
+      "repair %1$s, or correct its check; if it only needs longer to answer after a start, raise the check's `startup`",
+      ""),
+  REPAIR_NODE(
+      "repair what the failing health check of %1$s tests; the check resets its attribute when it passes again",
+      ""),
+  CHECK_AGENT(
+      "check the replication and the log of the agent of %1$s: it sets `%2$s` where an instance is fit for promotion",
+      ""),
+
+  // Settings
+  APPLY_CONFIGURATION("", "drover config apply FILE"),
+  SET_CLUSTER_OPTION("", "drover property set %1$s=%2$s"),
+  UNSET_CLUSTER_OPTION("", "drover property unset %1$s"),
+  ENABLE_RESOURCE_OPTION("", "drover resource meta %1$s %2$s=true"),
+  DISABLE_RESOURCE_OPTION("", "drover resource meta %1$s %2$s=false"),
+  UNSET_RESOURCE_OPTION("", "drover resource meta %1$s %2$s="),
+  UNSET_RESOURCE_DEFAULT("", "drover resource defaults %1$s="),
+  DISABLE_ATTRIBUTE("", "drover attribute set %1$s %2$s false"),
+  UNSET_ATTRIBUTE("", "drover attribute unset %1$s %2$s"),
+  ENABLE_RESOURCE("", "drover resource enable %1$s"),
+  END_STANDBY("", "drover node unstandby %1$s"),
+  END_NODE_MAINTENANCE("", "drover node maintenance --off %1$s"),
+  END_CLUSTER_MAINTENANCE("", "drover property set maintenance-mode=false"),
+  FINISH_MIGRATION("", "drover migrate finish"),
+  GRANT_TICKET("", "drover ticket grant %1$s"),
+  APPLY_POLICY("", "drover policy apply DIR"),
+  UPGRADE_POLICY("", "drover policy upgrade"),
+
+  // Placement
+  CLEAR_MOVES(
+      "clear the moves and bans of %1$s when they are no longer needed",
+      "drover resource clear %1$s"),
+  AWAIT_CONDITION(
+      "wait until the condition of `%1$s` no longer holds on %2$s, or fix its cause; the ban may protect data",
+      ""),
+  CHECK_DATA(
+      "before you remove `%1$s`, check that the data on the banned node is current: promoting outdated data loses writes",
+      ""),
+  AWAIT_DRBD(
+      "do not remove `%1$s` unless you have checked that the data on the banned node is current: DRBD's handler lifts the ban after the resynchronization, and promoting outdated data loses writes",
+      ""),
+  FREE_CAPACITY(
+      "raise the capacity of a node, lower what %1$s needs, or give it a higher `priority` than the resources that use the capacity",
+      ""),
+  ADD_CAPACITY("raise the capacity of a node, or lower what %1$s needs", ""),
+  BREAK_CYCLE(
+      "remove or reverse one of the orders between the actions that wait for each other", ""),
+
+  // Signers
+  AWAIT_BLOCK(
+      "check that the chain advances, and that %2$s follows it; without a new block, %1$s can safely resume only on the node that signed last",
+      ""),
+  AWAIT_CHAIN("leave the signer on its node until the chain resumes", "drover status --full"),
+  REPAIR_FOLLOWER(
+      "let %1$s catch up, or repair its follower or the check of its block time",
+      "drover status --full"),
+  CORRECT_CLOCKS("correct the clocks, or the check's `block-time`", "drover resource check %1$s"),
+
+  // Fencing
+  CONFIRM_FENCING(
+      "if you have checked that %1$s is powered off, confirm it; otherwise its services could run twice",
+      "drover stonith confirm --it-is-off %1$s"),
+  RETURN_OR_CONFIRM(
+      "bring %1$s back, or turn it off and confirm that",
+      "drover stonith confirm --it-is-off %1$s"),
+  RECONNECT_OR_CONFIRM(
+      "repair the network, or turn %1$s off and confirm that",
+      "drover stonith confirm --it-is-off %1$s"),
+  LIST_OR_REMOVE_VOTER(
+      "add it there, or remove its vote if it is permanently off",
+      "drover stonith confirm --it-is-off %1$s"),
+  CONFIRM_DATA_LOSS(
+      "if %1$s is off and will never return, you can continue without the changes that only it has",
+      "drover stonith confirm --it-is-off --accept-data-loss %1$s"),
+  CONFIRM_LOST_STATE(
+      "if the copy of %1$s is lost for good, you can continue without the changes that %2$s lacks: power %1$s off, and confirm that on %2$s",
+      "drover stonith confirm --it-is-off --accept-data-loss %1$s"),
+  START_OR_POWER_OFF(
+      "start Drover there, or power it off and check the status again",
+      "ssh %1$s systemctl start drover"),
+  EXAMINE_OR_POWER_OFF(
+      "find out why its daemon is silent, or power it off and check the status again",
+      "ssh %1$s journalctl -u drover"),
+  CONFIGURE_DEVICE(
+      "configure a device that can fence %1$s: it must be enabled, and list this name in `pcmk_host_list` or `pcmk_host_map`",
+      "drover stonith config"),
+  ENABLE_DEVICE("enable a device, and allow it on another node", "drover stonith config"),
+  ADD_POWER_FENCING(
+      "enable fencing with a device that cuts the power of %1$s, or add a witness",
+      "drover stonith config"),
+  REPAIR_DEVICE(
+      "repair the fencing device or the network path to it; the cluster keeps trying",
+      "drover stonith test %1$s"),
+  REPAIR_FAILED_DEVICE(
+      "repair the device, test it, and clean up its failures",
+      "drover stonith test %1$s && drover resource cleanup %1$s"),
+  PERMIT_UNFENCED_TAKEOVER(
+      "every service must be safe to run twice; both members need `reach` and this release, and there must be no other node",
+      "drover cluster verify"),
+
+  // Members and their machines
+  START_DAEMON("", "ssh %1$s systemctl start drover"),
+  POWER_ON("power it on if it is off, or else start its daemon", "ssh %1$s systemctl start drover"),
+  RECOVER_FENCED_NODE(
+      "fix the cause, power it on if it is off, and start its daemon", "drover why %1$s"),
+  INSTALL_NODE(
+      "copy its directory to /etc/drover on that machine, and start Drover there",
+      "ssh %1$s systemctl enable --now drover"),
+  DISABLE_REMOVED_NODE(
+      "run `drover cluster node list` on another member; if %1$s is not listed there, turn Drover off here",
+      "systemctl disable --now drover"),
+  CANCEL_NODE_CHANGE("to cancel the change, run `drover cluster node cancel`", ""),
+  UPGRADE_NODE("upgrade it", "ssh %1$s drover --version"),
+  ADD_VOTER("add a member or a witness", "drover cluster node list"),
+  RESTORE_VOTES(
+      "bring back each member that is away or has a fault; it regains its vote by itself",
+      "drover cluster wait --ready"),
+  RECOVER_FROM_DISASTER("if they are lost, see docs/disaster-recovery.md", ""),
+  DISCARD_STATE(
+      "on the node with the wrong one, stop Drover, move the directory aside, and start Drover",
+      "mv %1$s %1$s.wrong"),
+  CHECK_FIREWALL(
+      "if this persists, check whether a firewall blocks the replication port %2$s of %1$s",
+      "nc -zv %1$s %2$s"),
+  TEST_LINK("", "ping %1$s"),
+  REPAIR_REACH(
+      "repair the network; or, if you have checked that %2$s is powered off, run `drover stonith confirm --it-is-off %2$s`",
+      "ping %1$s"),
+  SHOW_PORTS("", "ssh %1$s ss -ltnp"),
+  SHOW_FREE_SPACE("", "ssh %1$s df -h %2$s"),
+  SHOW_MOUNT("", "ssh %1$s findmnt -o +AVAIL -T %2$s"),
+  READ_KERNEL_LOG("", "ssh %1$s dmesg"),
+  RENEW_CERTIFICATE("", "drover cluster renew --node %1$s --directory DIR"),
+  RENEW_CERTIFICATES("", "drover cluster renew --directory DIR");
+
+  private final String advice;
+  private final String command;
+
+  RemedyKind(String advice, String command) {
+    this.advice = advice;
+    this.command = command;
+  }
+
+  public Remedy of() {
+    return of("");
+  }
+
+  public Remedy of(String subject) {
+    return of(subject, "");
+  }
+
+  public Remedy of(String subject, String detail) {
+    return new Remedy(this, subject, detail, null);
+  }
+
+  /** Whether the command tells the cluster that the subject has no power. */
+  public boolean confirmsPowerOff() {
+    return switch (this) {
+      case CONFIRM_FENCING,
+          RETURN_OR_CONFIRM,
+          RECONNECT_OR_CONFIRM,
+          LIST_OR_REMOVE_VOTER,
+          CONFIRM_DATA_LOSS,
+          CONFIRM_LOST_STATE ->
+          true;
+      default -> false;
+    };
+  }
+
+  /** Returns the command with the word {@code NODE} as its subject. */
+  public String commandForNode() {
+    return command.formatted("NODE", "");
+  }
+
+  String advice() {
+    return advice;
+  }
+
+  String command() {
+    return command;
+  }
+}
