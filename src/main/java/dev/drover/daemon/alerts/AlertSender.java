@@ -10,6 +10,7 @@ import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
+import dev.drover.format.DaemonThreads;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.AlertConfig;
 import dev.drover.model.config.AlertConfig.EventKind;
@@ -40,6 +41,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -62,6 +69,10 @@ public final class AlertSender implements AutoCloseable {
 
   private final Supplier<Configuration> configuration;
   private final ProgramRunner programs;
+
+  /** Reads and writes the files that a call needs, because a disk may hang. */
+  private final Executor preparation;
+
   private final Runnable stopPrograms;
   private final InstantSource clock;
   private final DaemonLogger logger;
@@ -94,10 +105,20 @@ public final class AlertSender implements AutoCloseable {
       DaemonLogger logger) {
     LocalProgramRunner programs = new LocalProgramRunner(LIMITS);
     AlertTools tools = new AlertTools(toolFolder, user, queries, logger);
+    ExecutorService preparation =
+        new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new ArrayBlockingQueue<>(LIMITS.maxWaiting()),
+            DaemonThreads.named("alerts"));
     return new AlertSender(
         configuration,
         (program, whenEnded) -> programs.start(user.adapt(tools.addTo(program)), whenEnded),
+        preparation,
         () -> {
+          preparation.shutdownNow();
           programs.cancelAll();
           tools.close();
         },
@@ -109,12 +130,14 @@ public final class AlertSender implements AutoCloseable {
   AlertSender(
       Supplier<Configuration> configuration,
       ProgramRunner programs,
+      Executor preparation,
       Runnable stopPrograms,
       InstantSource clock,
       StartTimeCheck startTimeCheck,
       DaemonLogger logger) {
     this.configuration = configuration;
     this.programs = programs;
+    this.preparation = preparation;
     this.stopPrograms = stopPrograms;
     this.clock = clock;
     this.logger = logger;
@@ -220,20 +243,33 @@ public final class AlertSender implements AutoCloseable {
             "timestamp_epoch", String.valueOf(now.getEpochSecond()),
             "timestamp_usec", "%06d".formatted(now.getNano() / 1000))
         .forEach((name, value) -> environment.put(AlertEvent.PREFIX + name, value));
-    SecretFiles secrets =
-        SecretFiles.read(resolve(recipient.parameters(), alert.parameters(), now));
-    if (secrets.problem() != null) {
-      // The agent may still reach somebody without that parameter.
-      logger.warn("alert %s: %s".formatted(alert.id(), secrets.problem()));
-    }
-    environment.putAll(secrets.parameters());
+    Map<String, String> parameters = resolve(recipient.parameters(), alert.parameters(), now);
     Duration timeout =
         DurationParser.parse(options.getOrDefault("timeout", ""))
             .filter(configured -> !configured.isZero() && !configured.isNegative())
             .orElse(DEFAULT_TIMEOUT);
-    programs.start(
-        new Program(List.of(alert.path()), environment, "", timeout),
-        result -> logFailure(alert, event, result));
+    try {
+      preparation.execute(
+          () -> {
+            environment.putAll(withSecrets(alert, parameters));
+            programs.start(
+                new Program(List.of(alert.path()), environment, "", timeout),
+                result -> logFailure(alert, event, result));
+          });
+    } catch (RejectedExecutionException full) {
+      logger.warn(
+          "alert %s is not called: too many calls wait, or the daemon is stopping"
+              .formatted(alert.id()));
+    }
+  }
+
+  private Map<String, String> withSecrets(AlertConfig alert, Map<String, String> parameters) {
+    SecretFiles secrets = SecretFiles.read(parameters);
+    if (secrets.problem() != null) {
+      // The agent may still reach somebody without that parameter.
+      logger.warn("alert %s: %s".formatted(alert.id(), secrets.problem()));
+    }
+    return secrets.parameters();
   }
 
   /** Returns the settings that apply now; those of the first sets take precedence. */

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ class AlertSenderTest {
 
   private final List<Program> started = new ArrayList<>();
   private final StringWriter log = new StringWriter();
+  private Executor preparation = Runnable::run;
   private ProgramResult result = new ProgramResult(EndKind.EXITED, 0, "", "", Duration.ZERO);
   private ClusterState state;
 
@@ -56,6 +58,7 @@ class AlertSenderTest {
           whenEnded.accept(result);
           return () -> {};
         },
+        preparation,
         () -> {},
         InstantSource.fixed(NOW),
         new StartTimeCheck(InstantSource.fixed(NOW), InstantSource.fixed(NOW)),
@@ -138,6 +141,22 @@ class AlertSenderTest {
 
     Files.writeString(file, "hunter22\n");
     sender.nodeChanged("b", true);
+    assertThat(calls()).contains("password=hunter22");
+  }
+
+  @Test
+  void readsNoSecretFileOnTheEventLoop(@TempDir Path folder) throws InputException, IOException {
+    Path file = folder.resolve("mail");
+    List<Runnable> postponed = new ArrayList<>();
+    preparation = postponed::add;
+    sender(
+            "  - {alert: mail, path: /bin/mail, parameters: {password: 'secret-file:%s'}}"
+                .formatted(file))
+        .nodeChanged("b", false);
+
+    Files.writeString(file, "hunter22\n");
+    postponed.forEach(Runnable::run);
+
     assertThat(calls()).contains("password=hunter22");
   }
 
