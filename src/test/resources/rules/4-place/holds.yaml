@@ -67,7 +67,7 @@
       - Stays: [web, a backup]
     concludes:
       - HoldLifted: web
-      - ConfinedToNode: [web, n1, a backup]
+      - RestartsOnlyOn: [web, n1, a backup]
   silent:
     - changed: {Stays: {resource: db}}
 
@@ -80,7 +80,7 @@
       - GroupMember: [site, web, ip, 1]
       - LeadingMember: [site, ip]
     concludes:
-      - ConfinedToNode: [ip, n1, a backup]
+      - RestartsOnlyOn: [ip, n1, a backup]
   silent:
     - with: [{Active: [ip, n2, STARTED]}, {Online: n2}]
 

@@ -24,7 +24,7 @@ class RuleStyleTest {
   private static final int MAX_KINDS = 2;
   private static final Pattern RULE =
       Pattern.compile(
-          "^rule \"([^\"]+)\"(?: // safety(?:, corrected after \\S+)?)?\\nwhen\\n(.*?)^then\\n(.*?)^end$",
+          "^rule \"([^\"]+)\"(?: // safety(?:, (?:corrected|needed) after \\S+)?)?\\nwhen\\n(.*?)^then\\n(.*?)^end$",
           Pattern.MULTILINE | Pattern.DOTALL);
   private static final Pattern CONCLUSION = Pattern.compile("insertLogical\\((?:new )?(\\$?\\w+)");
 

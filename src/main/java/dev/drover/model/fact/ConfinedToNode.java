@@ -12,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record ConfinedToNode(String resource, String node, String reason) implements HasReason {}
+public record ConfinedToNode(String resource, String node, String reason) implements Confinement {}

@@ -14,11 +14,13 @@ import java.util.stream.Collectors;
 /**
  * Knows the built-in rules that keep a service from running twice, or where it must not. A comment
  * behind the name marks each: {@code // safety}, or {@code // safety, corrected after 0.1.0} if its
- * text in that release was unsafe.
+ * text in that release was unsafe, or {@code // safety, needed after 0.5.0} if other rules of that
+ * release did its work.
  */
 public final class SafetyRules {
   private static final Pattern MARKER =
-      Pattern.compile("rule \"[^\"\\n]*\" // safety(?:, corrected after (\\S+))?\\n");
+      Pattern.compile(
+          "rule \"[^\"\\n]*\" // safety(?:, corrected after (?<corrected>\\S+)|, needed after (?<needed>\\S+))?\\n");
 
   private final RuleFolder folder;
   private final List<RuleDescription> builtIn;
@@ -61,8 +63,12 @@ public final class SafetyRules {
 
   /** Returns the last release in which a safety rule was unsafe; empty if it never was. */
   static Optional<String> correctedAfter(RuleDescription rule) {
+    return findRelease(rule, "corrected");
+  }
+
+  private static Optional<String> findRelease(RuleDescription rule, String kind) {
     Matcher marker = MARKER.matcher(rule.text());
-    return marker.lookingAt() ? Optional.ofNullable(marker.group(1)) : Optional.empty();
+    return marker.lookingAt() ? Optional.ofNullable(marker.group(kind)) : Optional.empty();
   }
 
   /** Finds the safety rules that a whole copy lacks; empty if it has all. */
@@ -81,12 +87,20 @@ public final class SafetyRules {
       RuleDescription copied = byName.get(rule.name());
       Optional<List<Release>> corrected = correctedAfter(rule).map(history::after);
       if (copied == null) {
-        missing.add(rule.name());
+        if (isNeededIn(origin, rule, history)) {
+          missing.add(rule.name());
+        }
       } else if (corrected.isPresent() && isUncorrected(copied, corrected.get(), history, origin)) {
         outdated.add(rule.name());
       }
     }
     return Optional.of(new Gaps(missing, outdated)).filter(gaps -> gaps.count() > 0);
+  }
+
+  private static boolean isNeededIn(Release origin, RuleDescription rule, ReleaseHistory history) {
+    return findRelease(rule, "needed")
+        .map(last -> history.after(last).contains(origin))
+        .orElse(true);
   }
 
   /** An edited rule counts as being from the same release as the rest of its copy. */

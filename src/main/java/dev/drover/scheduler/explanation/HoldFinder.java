@@ -1,9 +1,9 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.fact.ConfinedToNode;
 import dev.drover.model.fact.HoldLifted;
 import dev.drover.model.fact.KeepsNode;
 import dev.drover.model.fact.OccupiesNode;
+import dev.drover.model.fact.RestartsOnlyOn;
 import dev.drover.model.fact.RoleReleased;
 import dev.drover.model.fact.Stays;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ final class HoldFinder {
   /** Returns the holds that confine a stopped primitive to a node on which it cannot start. */
   Stream<Stays> ofUnplaced(String primitive) {
     return context
-        .factsAbout(primitive, ConfinedToNode.class, ConfinedToNode::resource)
+        .factsAbout(primitive, RestartsOnlyOn.class, RestartsOnlyOn::resource)
         .filter(confinement -> context.placedNode(primitive).isEmpty())
         .flatMap(confinement -> context.conclusions.sources(confinement, Stays.class));
   }

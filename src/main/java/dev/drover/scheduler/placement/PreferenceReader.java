@@ -6,11 +6,13 @@ import dev.drover.model.fact.AvoidsNode;
 import dev.drover.model.fact.AwaitsSuccessor;
 import dev.drover.model.fact.Ban;
 import dev.drover.model.fact.ConfinedToNode;
+import dev.drover.model.fact.Confinement;
 import dev.drover.model.fact.DefaultNodeScore;
 import dev.drover.model.fact.LimitedReadiness;
 import dev.drover.model.fact.NodeScoreForAllResources;
 import dev.drover.model.fact.PrefersNode;
 import dev.drover.model.fact.PromotionScoreOnNode;
+import dev.drover.model.fact.RestartsOnlyOn;
 import dev.drover.model.fact.ScoreOnAllNodes;
 import dev.drover.model.fact.ScoreOnNode;
 import dev.drover.model.fact.SeparatedFromNode;
@@ -95,7 +97,8 @@ final class PreferenceReader {
     }
     readReadiness();
     readSeparations(domains);
-    readConfinements();
+    readConfinements(ConfinedToNode.class);
+    readConfinements(RestartsOnlyOn.class);
     omitUnnamedNodes();
     for (StickinessOnNode fact : session.facts(StickinessOnNode.class)) {
       apply(fact.resource(), fact.node(), (each, node) -> stick(each, node, fact));
@@ -231,10 +234,9 @@ final class PreferenceReader {
     }
   }
 
-  private void readConfinements() {
-    Map<String, List<ConfinedToNode>> byResource =
-        session.facts(ConfinedToNode.class).stream()
-            .collect(Collectors.groupingBy(ConfinedToNode::resource));
+  private void readConfinements(Class<? extends Confinement> kind) {
+    Map<String, List<Confinement>> byResource =
+        session.facts(kind).stream().collect(Collectors.groupingBy(Confinement::resource));
     byResource.forEach(
         (id, facts) -> {
           for (TargetNode target : input.nodes()) {

@@ -193,6 +193,20 @@ class PolicyTest {
         .isSubsetOf(versions);
   }
 
+  @Test
+  void copyOfTodaysRulesNeedsTheEffectsOfHolds() {
+    String effect = "A limit lifts a policy's hold";
+    RuleFolder copy =
+        new RuleFolder(
+            BUILT_IN.path(),
+            BUILT_IN.files().stream()
+                .map(file -> RuleCatalogue.withoutRules(file, effect::equals))
+                .toList());
+
+    assertThat(new SafetyRules(BUILT_IN).findGaps(copy).orElseThrow().missing())
+        .containsExactly(effect);
+  }
+
   private void assertRejected(String... parts) {
     assertThatThrownBy(() -> RuleFolder.read(folder))
         .isInstanceOf(InvalidRulesException.class)
