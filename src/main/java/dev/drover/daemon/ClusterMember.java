@@ -35,6 +35,7 @@ import dev.drover.raft.LeadershipListener;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.recording.Decider;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.state.LogEntry;
 import dev.drover.transport.Connection;
 import dev.drover.transport.peer.PeerIdentity;
@@ -143,6 +144,11 @@ public final class ClusterMember
             () ->
                 parts.alerts.operationEnded(
                     assignment.operation(), result.operationResult(), result.duration()));
+  }
+
+  void fencingFailedWithoutLeader(FencingRecord attempt) {
+    context.statistics().fencingEnded(attempt);
+    parts.alerts.fencingEnded(attempt);
   }
 
   boolean isClosed() {

@@ -186,6 +186,7 @@ final class MemberParts {
             messaging.protocolVersions(),
             member,
             peer -> member.reachabilityChanged(peer, false),
+            member::fencingFailedWithoutLeader,
             member::isClosed);
     leaderLossHandler =
         new LeaderLossHandler(

@@ -27,6 +27,7 @@ import dev.drover.model.task.Task;
 import dev.drover.protocol.OperationReport;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.state.LogEntry;
 import dev.drover.state.PlannedOperation;
 import dev.drover.state.StatusPatch.NodePatch;
@@ -180,12 +181,16 @@ public final class AlertSender implements AutoCloseable {
         || !startTimeCheck.isSinceStart(change.time())) {
       return;
     }
-    change.fencingRecords().forEach(record -> send(AlertEvent.fencing(record)));
+    change.fencingRecords().forEach(this::fencingEnded);
     if (isLeader) {
       change.patch().nodes().stream()
           .map(NodePatch::node)
           .forEach(node -> sendAttributes(node, attributesOf(node.name(), before)));
     }
+  }
+
+  public void fencingEnded(FencingRecord record) {
+    send(AlertEvent.fencing(record));
   }
 
   /** Returns the transient attributes of a node. */

@@ -68,7 +68,9 @@ final class CommandHandlers {
     StoredConfiguration stored =
         new StoredConfiguration(context, replicatedState, appender, versions);
     status = new StatusReporter(dependencies, observer, queryThread);
-    explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
+    explanations =
+        new ExplanationHandler(
+            context, replicatedState, rules, dependencies.failover(), queryThread);
     QueryThread outageThread = new QueryThread("outages", context);
     readiness = new ReadinessHandler(context, dependencies.readiness(), stored, outageThread);
     SwitchoverFinisher finisher = new SwitchoverFinisher(context, stored, rules, leadership);

@@ -16,6 +16,7 @@ import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
 import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
+import dev.drover.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.protocol.OperatorRequest.ShowStatus;
 import dev.drover.protocol.ResponseData;
 import dev.drover.state.OperatorRevocation;
@@ -311,6 +312,10 @@ public final class CommandRouter {
       forward(leader, command, respond);
     } else if (command.command().equals(ShowStatus.VERB)) {
       showLastKnownStatus(command, respond);
+    } else if (command.command().equals(ExplainSubject.VERB)
+        && handlers.explanations.canExplainWithoutLeader()) {
+      handlers.explanations.explainWithoutLeader(
+          ExplainSubject.read(new CommandArguments(command.arguments())), respond);
     } else if (finishedLeaderPolls < MAX_LEADER_POLLS
         && !command.command().equals(AgentToolHandler.VERB)) {
       // Agents' requests are repeated by their sender, which knows whether they are still current.

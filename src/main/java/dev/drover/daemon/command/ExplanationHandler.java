@@ -5,14 +5,19 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /** Explains to operators why a resource or node is as it is. */
 final class ExplanationHandler {
@@ -20,33 +25,64 @@ final class ExplanationHandler {
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
+  private final TwoMemberFailover failover;
   private final QueryThread queryThread;
 
   ExplanationHandler(
       NodeContext context,
       ReplicatedState replicatedState,
       ClusterRules rules,
+      TwoMemberFailover failover,
       QueryThread queryThread) {
     this.context = context;
     this.replicatedState = replicatedState;
     this.rules = rules;
+    this.failover = failover;
     this.queryThread = queryThread;
   }
 
   void explain(ExplainSubject command, LeaderCommandContext request) {
-    ClusterState state = request.state();
+    answer(
+        command,
+        request.state(),
+        replicatedState.current().snapshot().findFencingErrors(),
+        request.respond());
+  }
+
+  /** Whether this member of a pair decides for itself until it has fenced the other one. */
+  boolean canExplainWithoutLeader() {
+    return failover.survivorState().isPresent() && !failover.isWithoutNetwork();
+  }
+
+  void explainWithoutLeader(ExplainSubject command, Consumer<CommandResponse> respond) {
+    StatusDraft known = new StatusDraft(failover.survivorState().orElseThrow());
+    Map<String, String> errors = failover.fencingErrors();
+    // A pair never gives up fencing, so the number of failures does not matter.
+    errors.keySet().forEach(node -> known.node(node).set(NodeFlag.FENCING_FAILURES, 1));
+    answer(command, known.toState(), errors, respond);
+  }
+
+  private void answer(
+      ExplainSubject command,
+      ClusterState state,
+      Map<String, String> fencingErrors,
+      Consumer<CommandResponse> respond) {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
     TransitionPlanner planner = rules.plannerForReports();
     Instant now = context.clock().instant();
     queryThread.answer(
-        () -> explain(command, planner.plan(state, now).decision(), snapshot), request.respond());
+        () -> explain(command, planner.plan(state, now).decision(), snapshot, fencingErrors),
+        respond);
   }
 
   private static CommandResponse explain(
-      ExplainSubject command, Decision decision, ClusterStateSnapshot snapshot) {
+      ExplainSubject command,
+      Decision decision,
+      ClusterStateSnapshot snapshot,
+      Map<String, String> fencingErrors) {
     return decision
         .explanation()
-        .withFencingErrors(snapshot.findFencingErrors())
+        .withFencingErrors(fencingErrors)
         .explainWithProof(command.subject())
         .map(
             explanation ->

@@ -3,6 +3,7 @@ package dev.drover.daemon.core;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.executor.check.RunningChecks;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.state.LogEntry;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,9 +54,12 @@ public final class DaemonStatistics {
     if (entry instanceof LogEntry.StatusChange change) {
       change.fencingRecords().stream()
           .filter(record -> startTimeCheck.isSinceStart(record.finishedAt()))
-          .map(record -> record.succeeded() ? successfulFencingCount : failedFencingCount)
-          .forEach(LongAdder::increment);
+          .forEach(this::fencingEnded);
     }
+  }
+
+  public void fencingEnded(FencingRecord record) {
+    (record.succeeded() ? successfulFencingCount : failedFencingCount).increment();
   }
 
   /** Returns a planner that measures its decisions. */

@@ -7,8 +7,10 @@ import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.model.status.ClusterState;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.recording.Decider;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +71,11 @@ final class InPlaceRecovery {
         && !replicatedState.current().hasChangedSince(known)
         && replica != null
         && replica.continueAloneProblem().isEmpty();
+  }
+
+  /** Returns the known state, with the results of what was done here; empty unless this runs. */
+  Optional<ClusterState> state() {
+    return Optional.ofNullable(controller).map(SurvivorController::state);
   }
 
   /** Leaves all further starts to the next leader, and returns what tells it of the past ones. */

@@ -22,6 +22,7 @@ import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.NodeReport;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.protocol.OperationReport;
+import dev.drover.state.StatusDraft;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -135,6 +136,13 @@ final class SurvivorController implements ActionDispatcher, TransitionListener {
           controller.replan(now);
           scheduleRecheck();
         });
+  }
+
+  /** Returns the state for reports, in which the lost member does not seem to be in maintenance. */
+  ClusterState state() {
+    StatusDraft draft = new StatusDraft(controller.state());
+    draft.node(context.node()).attributes().remove(RestartsInPlace.ATTRIBUTE);
+    return draft.toState();
   }
 
   private Instant now() {

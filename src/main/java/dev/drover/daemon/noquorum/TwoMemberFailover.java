@@ -20,6 +20,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.recording.Decider;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -72,6 +74,7 @@ public final class TwoMemberFailover {
   private final FencingService fencingService;
   private final PausableLeadership leadership;
   private final Consumer<PeerIdentity> onAbsentMember;
+  private final Consumer<FencingRecord> onFailedFencing;
   private final BooleanSupplier isClosed;
   private final NetworkCheck networkCheck;
   private final ReachableNodes heartbeats;
@@ -129,6 +132,7 @@ public final class TwoMemberFailover {
       NodeProtocolVersions versions,
       PausableLeadership leadership,
       Consumer<PeerIdentity> onAbsentMember,
+      Consumer<FencingRecord> onFailedFencing,
       BooleanSupplier isClosed) {
     this.context = context;
     this.networkCheck = networkCheck;
@@ -143,6 +147,7 @@ public final class TwoMemberFailover {
     this.fencingService = fencingService;
     this.leadership = leadership;
     this.onAbsentMember = onAbsentMember;
+    this.onFailedFencing = onFailedFencing;
     this.isClosed = isClosed;
     this.recovery =
         new InPlaceRecovery(
@@ -672,7 +677,8 @@ public final class TwoMemberFailover {
                     loss.cause() == PairState.Cause.UNREACHABLE,
                     ended),
             this::runWhenNetworkIsReachable,
-            (action, reason) -> continueAlone(peer, action, reason, false, false));
+            (action, reason) -> continueAlone(peer, action, reason, false, false),
+            onFailedFencing);
     // A fencing that a leader has assigned would be joined, and then cancelled with its term.
     fencingService.cancelFencing(peer, "this member fences it without a leader");
     fencing.start();
@@ -760,6 +766,18 @@ public final class TwoMemberFailover {
         new PairState.SwitchingLog(
             new PairState.Loss(peer, PairState.Cause.UNREACHABLE),
             new LostMember(peer, "off", reason, true, epoch, next -> {}));
+  }
+
+  /**
+   * Returns the state in which this member restarts its services in place; empty if it does not.
+   */
+  public Optional<ClusterState> survivorState() {
+    return recovery.state();
+  }
+
+  /** Returns the last error of the fencing that is under way, by the name of its target. */
+  public Map<String, String> fencingErrors() {
+    return state instanceof PairState.Fencing fencing ? fencing.fencing().errors() : Map.of();
   }
 
   /** Returns whether this node fences no other one because none of its network answers. */

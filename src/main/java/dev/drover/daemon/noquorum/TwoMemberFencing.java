@@ -18,8 +18,10 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -49,6 +51,7 @@ final class TwoMemberFencing {
   private final FencingStarter fencingStarter;
   private final Consumer<Runnable> retryWhenReachable;
   private final BiConsumer<String, String> onPoweredOff;
+  private final Consumer<FencingRecord> onFailure;
   private @Nullable ClusterState basis;
   private @Nullable ClusterState lostState;
   private Duration retryInterval = FIRST_RETRY_INTERVAL;
@@ -56,6 +59,7 @@ final class TwoMemberFencing {
   /** Why the rules have the member fenced; empty if they do not. */
   private String fencingReason = "";
 
+  private @Nullable String lastError;
   private boolean isAttemptRunning;
   private @Nullable Runnable onCancelled;
   private boolean isEnded;
@@ -69,6 +73,7 @@ final class TwoMemberFencing {
    * @param retryWhenReachable runs the next attempt once this node reaches its network
    * @param onPoweredOff receives what the device has done, and how it is known that the member is
    *     off
+   * @param onFailure receives each failed attempt, which no leader records
    */
   TwoMemberFencing(
       NodeContext context,
@@ -78,7 +83,8 @@ final class TwoMemberFencing {
       Supplier<Configuration> committedConfiguration,
       FencingStarter fencingStarter,
       Consumer<Runnable> retryWhenReachable,
-      BiConsumer<String, String> onPoweredOff) {
+      BiConsumer<String, String> onPoweredOff,
+      Consumer<FencingRecord> onFailure) {
     this.context = context;
     this.peer = peer;
     this.planner = planner;
@@ -87,6 +93,7 @@ final class TwoMemberFencing {
     this.fencingStarter = fencingStarter;
     this.retryWhenReachable = retryWhenReachable;
     this.onPoweredOff = onPoweredOff;
+    this.onFailure = onFailure;
   }
 
   /** The delay of the fencing depends on where services run. */
@@ -231,6 +238,10 @@ final class TwoMemberFencing {
       onPoweredOff.accept(
           action, "fencing %s done: %s; because %s".formatted(peer, reason, fencingReason));
     } else {
+      lastError = reason;
+      onFailure.accept(
+          new FencingRecord(
+              peer, action, false, context.node(), reason, context.currentTimeMillis()));
       context.loop().schedule(retryInterval, () -> retryWhenReachable.accept(this::start));
       Duration doubled = retryInterval.multipliedBy(2);
       retryInterval = doubled.compareTo(MAX_RETRY_INTERVAL) > 0 ? MAX_RETRY_INTERVAL : doubled;
@@ -249,6 +260,11 @@ final class TwoMemberFencing {
       isEnded = true;
       whenCancelled.run();
     }
+  }
+
+  /** Returns why the latest attempt has failed, by the member's name; empty before a failure. */
+  Map<String, String> errors() {
+    return lastError == null ? Map.of() : Map.of(peer, lastError);
   }
 
   boolean isCancelled() {

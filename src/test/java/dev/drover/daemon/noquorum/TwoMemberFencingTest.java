@@ -47,7 +47,8 @@ class TwoMemberFencingTest {
             state::configuration,
             (assignment, lost, ended) -> requests.add(assignment),
             Runnable::run,
-            (action, reason) -> {})
+            (action, reason) -> {},
+            failure -> {})
         .start();
     assertEquals(1, requests.size());
     assertEquals(List.of(List.of("left", "right"), List.of("ipmi")), requests.get(0).levels());
