@@ -13,6 +13,7 @@ import dev.drover.protocol.LocationRequest;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.ShowSwitchover;
 import dev.drover.protocol.SwitchoverProgress;
+import dev.drover.protocol.SwitchoverProgress.Phase;
 import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.protocol.SwitchoverReport;
 import java.io.IOException;
@@ -79,14 +80,18 @@ public final class Switchover {
   /**
    * Waits for the end, also across changes of the leader.
    *
-   * @param onProgress receives a line if the switchover begins to wait for promotion scores
+   * @param onProgress receives a line whenever the switchover begins a wait, its watch or its
+   *     return
    */
   public SwitchoverProgress awaitEnd(Consumer<String> onProgress) throws IOException {
     InterruptionNotice.set(
         "the cluster completes the switchover by itself, and leaves no constraint%nhint: see `drover status`, or cancel it with `drover resource clear %s`"
             .formatted(ShellCommand.quote(report.id().resource())));
-    if (!Polling.await(
-        store.timer(), request.timeout().plus(GRACE_PERIOD), () -> hasEnded(onProgress))) {
+    poll(request.timeout(), onProgress);
+    if (progress.phase() == Phase.RETURNING) {
+      poll(BeginSwitchover.timeoutOfReturn(request.timeout()), onProgress);
+    }
+    if (!progress.hasEnded()) {
       progress =
           new SwitchoverProgress(
               Stage.TIMED_OUT,
@@ -96,12 +101,18 @@ public final class Switchover {
     return progress;
   }
 
+  private void poll(Duration timeout, Consumer<String> onProgress) throws IOException {
+    Polling.await(store.timer(), timeout.plus(GRACE_PERIOD), () -> hasEnded(onProgress));
+  }
+
   private boolean hasEnded(Consumer<String> onProgress) {
     SwitchoverProgress latest = ask().orElse(progress);
-    if (latest.stage() == Stage.AWAITING_SCORES && progress.stage() != Stage.AWAITING_SCORES) {
+    if (latest.hasEnded()) {
+      // A leader that has not ended the return itself does not know why it began.
+      boolean lacksCause = progress.phase() == Phase.RETURNING && latest.phase() == null;
+      progress = lacksCause ? new SwitchoverProgress(Stage.FAILED, progress.text()) : latest;
+    } else if (!latest.isAsFarAs(progress) && !latest.isAsFarAs(report.progress())) {
       onProgress.accept(latest.text());
-    }
-    if (latest.stage() != Stage.MOVING) {
       progress = latest;
     }
     return progress.hasEnded();

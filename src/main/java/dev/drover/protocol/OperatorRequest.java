@@ -467,25 +467,47 @@ public sealed interface OperatorRequest {
    * Begins a switchover, which the leader also ends. The response is a {@link SwitchoverReport}.
    *
    * @param node null for the node that the cluster would choose
-   * @param timeout the time after which the switchover ends in any case
+   * @param timeout the time for the move and the watch
    * @param isSafe whether to reject it if another service would be down afterwards
+   * @param watch how long the service must stay up; null to derive that from its monitors
    */
   record BeginSwitchover(
       String resource,
       @Nullable String node,
       Duration timeout,
       boolean isSafe,
-      boolean isSimulation)
+      boolean isSimulation,
+      @Nullable Duration watch)
       implements OperatorRequest {
     public static final String VERB = "switchover";
 
     public static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
     public static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
+    private static final Duration MIN_RETURN_TIMEOUT = Duration.ofMinutes(10);
+
     public BeginSwitchover {
       if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
         throw new IllegalArgumentException("expected a timeout from one second to one day");
       }
+      if (watch != null && (watch.isNegative() || watch.compareTo(timeout) >= 0)) {
+        throw new IllegalArgumentException("expected a timeout that is longer than the watch");
+      }
+    }
+
+    /** Creates a request with the default watch. */
+    public BeginSwitchover(
+        String resource,
+        @Nullable String node,
+        Duration timeout,
+        boolean isSafe,
+        boolean isSimulation) {
+      this(resource, node, timeout, isSafe, isSimulation, null);
+    }
+
+    /** Returns the further time that a failed switchover gets to return its service. */
+    public static Duration timeoutOfReturn(Duration timeout) {
+      return timeout.compareTo(MIN_RETURN_TIMEOUT) > 0 ? timeout : MIN_RETURN_TIMEOUT;
     }
 
     @Override
@@ -495,6 +517,7 @@ public sealed interface OperatorRequest {
           NONE.with("resource", resource)
               .with("node", node)
               .with("timeout", timeout.toMillis())
+              .with("watch", watch == null ? null : Long.toString(watch.toMillis()))
               .withFlag("safe", isSafe)
               .withFlag("simulate", isSimulation));
     }
@@ -505,7 +528,8 @@ public sealed interface OperatorRequest {
           arguments.get("node"),
           Duration.ofMillis(arguments.requireNumber("timeout")),
           arguments.has("safe"),
-          arguments.has("simulate"));
+          arguments.has("simulate"),
+          arguments.has("watch") ? Duration.ofMillis(arguments.requireNumber("watch")) : null);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.drover.protocol;
 
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.SwitchoverRecord;
 import java.util.List;
 import java.util.Objects;
 
@@ -9,12 +10,15 @@ import java.util.Objects;
  *
  * @param resource the outermost resource
  * @param node the node to which it moves
- * @param endsAt the latest end, in milliseconds since 1970
+ * @param endsAt the timeout, in milliseconds since 1970
  */
 public record SwitchoverId(String resource, String node, long endsAt) {
-  /** Returns the switchover that stores this move. */
+  /** Returns the switchover that stores this move, which may be its return. */
   public static SwitchoverId of(ConfigurationOverride move) {
-    return new SwitchoverId(move.target(), move.name(), Objects.requireNonNull(move.endsAt()));
+    SwitchoverRecord record = move.switchoverRecord();
+    return record == null
+        ? new SwitchoverId(move.target(), move.name(), Objects.requireNonNull(move.endsAt()))
+        : new SwitchoverId(move.target(), record.target(), record.endsAt());
   }
 
   /** Returns the switchovers in progress. */
@@ -38,7 +42,11 @@ public record SwitchoverId(String resource, String node, long endsAt) {
   /** Returns the overrides of this switchover, also if an older member has dropped their mark. */
   public List<ConfigurationOverride> selectOverrides(List<ConfigurationOverride> overrides) {
     return overrides.stream()
-        .filter(each -> each.target().equals(resource) && Objects.equals(each.endsAt(), endsAt))
+        .filter(
+            each ->
+                each.target().equals(resource)
+                    && each.endsAt() != null
+                    && of(each).endsAt == endsAt)
         .toList();
   }
 }

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param switchover true if the leader removes the override as soon as a switchover is over;
  *     otherwise null. Members before protocol version 5 ignore it, so the leader stores none while
  *     there is such a member.
+ * @param switchoverRecord the state of that switchover. Members before protocol version 6 ignore
+ *     it, and end the switchover when the service has arrived.
  */
 public record ConfigurationOverride(
     Kind kind,
@@ -44,7 +46,8 @@ public record ConfigurationOverride(
     @Nullable Long changedAt,
     @Nullable Long endsAt,
     @Nullable Role role,
-    @Nullable Boolean switchover) {
+    @Nullable Boolean switchover,
+    @Nullable SwitchoverRecord switchoverRecord) {
   /**
    * Begins the name of a node attribute or resource option that sets a capacity. Members of older
    * releases take it for an ordinary one, which no rule reads.
@@ -56,6 +59,19 @@ public record ConfigurationOverride(
   /** Creates an override without an end. */
   public ConfigurationOverride(Kind kind, String target, String name, @Nullable String value) {
     this(kind, target, name, value, null, null, null, null);
+  }
+
+  /** Creates an override without the record of a switchover. */
+  public ConfigurationOverride(
+      Kind kind,
+      String target,
+      String name,
+      @Nullable String value,
+      @Nullable Long changedAt,
+      @Nullable Long endsAt,
+      @Nullable Role role,
+      @Nullable Boolean switchover) {
+    this(kind, target, name, value, changedAt, endsAt, role, switchover, null);
   }
 
   /** The kind of setting that is overridden. */
@@ -78,29 +94,49 @@ public record ConfigurationOverride(
 
   /** Returns the override with the time at which it was made. */
   ConfigurationOverride withChangeTime(long time) {
-    return new ConfigurationOverride(kind, target, name, value, time, endsAt, role, switchover);
+    return new ConfigurationOverride(
+        kind, target, name, value, time, endsAt, role, switchover, switchoverRecord);
   }
 
   public ConfigurationOverride withTarget(String other) {
-    return new ConfigurationOverride(kind, other, name, value, changedAt, endsAt, role, switchover);
+    return new ConfigurationOverride(
+        kind, other, name, value, changedAt, endsAt, role, switchover, switchoverRecord);
   }
 
   /** Returns the override with an end. */
   public ConfigurationOverride withEnd(Instant end) {
     return new ConfigurationOverride(
-        kind, target, name, value, changedAt, end.toEpochMilli(), role, switchover);
+        kind,
+        target,
+        name,
+        value,
+        changedAt,
+        end.toEpochMilli(),
+        role,
+        switchover,
+        switchoverRecord);
   }
 
   /** Returns the override for one role only; for all roles if the role is null. */
   public ConfigurationOverride withRole(@Nullable Role onlyRole) {
     return new ConfigurationOverride(
-        kind, target, name, value, changedAt, endsAt, onlyRole, switchover);
+        kind, target, name, value, changedAt, endsAt, onlyRole, switchover, switchoverRecord);
   }
 
   /** Returns the override as a part of a switchover, which lasts until a time at the latest. */
   public ConfigurationOverride forSwitchover(Instant end) {
     return new ConfigurationOverride(
         kind, target, name, value, changedAt, end.toEpochMilli(), role, true);
+  }
+
+  public ConfigurationOverride withRecord(SwitchoverRecord record) {
+    return new ConfigurationOverride(
+        kind, target, name, value, changedAt, endsAt, role, switchover, record);
+  }
+
+  /** Whether the override has no effect, so that a failure is handled as at any other time. */
+  private boolean onlyMarksWatch() {
+    return switchoverRecord != null && switchoverRecord.arrived();
   }
 
   public boolean belongsToSwitchover() {
@@ -121,7 +157,16 @@ public record ConfigurationOverride(
         kind == Kind.LOCATION
             || (kind == Kind.NODE_ATTRIBUTE && List.of("standby", "maintenance").contains(name));
     return isPublic
-        ? new ConfigurationOverride(kind, target, name, value, null, endsAt, role, switchover)
+        ? new ConfigurationOverride(
+            kind,
+            target,
+            name,
+            value,
+            null,
+            endsAt,
+            role,
+            switchover,
+            switchoverRecord == null ? null : switchoverRecord.withoutSecret())
         : removal();
   }
 
@@ -153,7 +198,8 @@ public record ConfigurationOverride(
         value == null || kind == Kind.LOCATION || isUtilization()
             ? value
             : Secrets.maskValue(name, value);
-    return new ConfigurationOverride(kind, target, name, shown, changedAt, endsAt, role, switchover)
+    return new ConfigurationOverride(
+            kind, target, name, shown, changedAt, endsAt, role, switchover, switchoverRecord)
         .describeWithSecrets();
   }
 
@@ -173,6 +219,9 @@ public record ConfigurationOverride(
     if (value == null) {
       return "%s is no longer moved to or banned from %s%s"
           .formatted(subject, property, describeCauseOfRemoval());
+    }
+    if (onlyMarksWatch()) {
+      return "%s is watched on %s after its switchover".formatted(subject, property);
     }
     return describeLocation(
             role == null ? subject : subject + " (" + role + ")",
@@ -195,7 +244,7 @@ public record ConfigurationOverride(
 
   private String describeCauseOfRemoval() {
     if (belongsToSwitchover()) {
-      return ", because the switchover has ended";
+      return ", because the switchover no longer needs that";
     }
     return endsAt == null ? "" : ", because that has expired";
   }
@@ -226,6 +275,9 @@ public record ConfigurationOverride(
   /** Applies configuration overrides on top of the configuration file. */
   public static final class Overrides {
     private static final String ID = LocationConstraint.COMMAND_ID;
+
+    /** Outweighs ordinary preferences, but neither a move nor those of a handover. */
+    private static final Score WAY_BACK = Score.of(10_000);
 
     private final List<ConfigurationOverride> overrides;
 
@@ -269,8 +321,12 @@ public record ConfigurationOverride(
       List<LocationConstraint> locations = new ArrayList<>(configuration.locations());
       overrides.stream()
           .filter(override -> override.kind() == ConfigurationOverride.Kind.LOCATION)
-          .map(override -> location(override, file))
-          .forEach(locations::add);
+          .filter(override -> !override.onlyMarksWatch())
+          .forEach(
+              override -> {
+                locations.add(location(override, file));
+                findWayBack(override).ifPresent(locations::add);
+              });
       return ConfigurationSettings.replaceSets(configuration, this::withOverrides)
           .withLocations(locations);
     }
@@ -316,6 +372,29 @@ public record ConfigurationOverride(
               ? SettingSet.without(configuration, values::containsKey)
               : configuration);
       return sets;
+    }
+
+    /** Sends a service whose start fails in a switchover straight back, and not to a third node. */
+    private static Optional<LocationConstraint> findWayBack(ConfigurationOverride move) {
+      SwitchoverRecord record = move.switchoverRecord();
+      if (record == null
+          || record.failure() != null
+          || move.role() != null
+          || !move.movesResource()) {
+        return Optional.empty();
+      }
+      String id = "%s-%s-back-to-%s".formatted(ID, move.target(), record.source());
+      return Optional.of(
+          new LocationConstraint(
+              id,
+              move.target(),
+              null,
+              List.of(),
+              null,
+              record.source(),
+              WAY_BACK,
+              List.of(),
+              null));
     }
 
     private static LocationConstraint location(ConfigurationOverride override, Configuration file) {

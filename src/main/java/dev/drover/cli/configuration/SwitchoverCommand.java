@@ -30,8 +30,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "switchover",
     description = {
-      "Move a service or its promoted role to another node, wait, and leave no constraint.",
-      "Nothing is changed if the node is not ready, or if the scores would move the service back. Without NODE, the cluster chooses one. It completes the switchover even if this command is interrupted."
+      "Move a service or its promoted role to another node, and return it if it fails there.",
+      "Nothing is changed if the node is not ready, or if the scores would move the service back. Without NODE, the cluster chooses one. The switchover succeeds once the service has stayed up and its checks have passed. It leaves no constraint, and continues if this command is interrupted."
     },
     footer = "  drover resource switchover site --safe")
 public final class SwitchoverCommand implements Callable<Integer> {
@@ -64,6 +64,12 @@ public final class SwitchoverCommand implements Callable<Integer> {
           "End the switchover after this time, with the exit code 75 (default: ${DEFAULT-VALUE}).")
   private String timeout = "";
 
+  @Option(
+      names = "--watch-for",
+      paramLabel = "TIME",
+      description = "How long the service must stay up (default: 10s, or until its next monitor).")
+  private @Nullable String watch;
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -82,6 +88,12 @@ public final class SwitchoverCommand implements Callable<Integer> {
       printProgress(switchover.report().progress().text());
       SwitchoverProgress end = switchover.awaitEnd(this::printProgress);
       if (end.stage() == Stage.COMPLETED) {
+        if (end.phase() == null) {
+          Diagnostics.warning(
+              err,
+              "the service may not have been watched: the leader runs an older release or has changed, or another command has ended the switchover");
+          err.flush();
+        }
         return printer.waitAndPrint(
             new ClusterWait(store),
             switchover.toResult(ExitCode.OK.number(), end.text()),
@@ -102,7 +114,12 @@ public final class SwitchoverCommand implements Callable<Integer> {
   private BeginSwitchover createRequest() {
     try {
       return new BeginSwitchover(
-          resource.get(), node, WaitOption.parse(timeout), isSafe, isSimulation);
+          resource.get(),
+          node,
+          WaitOption.parse(timeout),
+          isSafe,
+          isSimulation,
+          watch == null ? null : WaitOption.parse(watch));
     } catch (IllegalArgumentException outOfRange) {
       throw new UsageException("found `%s`, %s".formatted(timeout, outOfRange.getMessage()));
     }

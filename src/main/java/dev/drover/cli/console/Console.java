@@ -88,6 +88,7 @@ public final class Console implements AutoCloseable {
   private final ClusterConnection connection;
   private final StatusWatcher watcher;
   private final LiveSimulation simulation;
+  private final ConsoleSwitchovers switchovers;
   private final OperationCommands commands;
   private final OperationPreviews previews;
   private final DecisionHistory history;
@@ -118,7 +119,8 @@ public final class Console implements AutoCloseable {
             () -> Instant.EPOCH.plusNanos(System.nanoTime()),
             task -> DaemonThreads.start("console-status", task));
     simulation = new LiveSimulation(site, err);
-    commands = new OperationCommands(client, siteArguments, connection, simulation);
+    switchovers = new ConsoleSwitchovers(client, connection);
+    commands = new OperationCommands(client, siteArguments, connection, simulation, switchovers);
     previews = new OperationPreviews(commands);
     history = new DecisionHistory(client.site(), watcher);
     Router router = new Router(routes(), token, role);
@@ -173,6 +175,7 @@ public final class Console implements AutoCloseable {
                 new Route("GET", "api/history/why", READ, 1, history::explain),
                 new Route("GET", "api/verify", OPERATE, 1, this::verify),
                 new Route("GET", "api/explore", OPERATE, 1, this::explore),
+                new Route("GET", "api/switchover", OPERATE, 1, switchovers::showProgress),
                 new Route("POST", "api/preview", OPERATE, 1, this::preview),
                 new Route("POST", "api/confirm", OPERATE, 1, this::confirm)));
     OWN_FILES.forEach(name -> routes.add(file(name, Console.class, name)));

@@ -37,6 +37,7 @@ record Operation(Kind kind, String subject, @Nullable String target) {
     UNSTANDBY("node unstandby"),
     MAINTENANCE("node maintenance"),
     UNMAINTENANCE("node unmaintenance"),
+    SWITCHOVER("resource switchover"),
     MOVE("resource move"),
     PROMOTE("resource move --promoted"),
     CLEAR("resource clear"),
@@ -63,7 +64,7 @@ record Operation(Kind kind, String subject, @Nullable String target) {
                         400,
                         "found the operation `%s`, expected one of %s"
                             .formatted(name, List.of(Kind.values()))));
-    boolean hasTarget = kind == Kind.MOVE || kind == Kind.PROMOTE;
+    boolean hasTarget = kind == Kind.SWITCHOVER || kind == Kind.MOVE || kind == Kind.PROMOTE;
     return new Operation(
         kind, readName(parameters, "subject"), hasTarget ? readName(parameters, "target") : null);
   }
@@ -100,7 +101,8 @@ record Operation(Kind kind, String subject, @Nullable String target) {
               .send(store, mode);
       case ENABLE -> file.run(document -> new ResourceModeChanges(document).enable(names));
       case DISABLE -> file.run(document -> new ResourceModeChanges(document).disable(names));
-      case CLEANUP -> throw new IllegalStateException("a cleanup changes no configuration");
+      case CLEANUP, SWITCHOVER ->
+          throw new IllegalStateException(kind + " is no change of the configuration");
     };
   }
 

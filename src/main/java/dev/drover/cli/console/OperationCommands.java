@@ -28,16 +28,19 @@ final class OperationCommands implements OperationPreviews.Cluster {
 
   private final ClusterConnection connection;
   private final LiveSimulation simulation;
+  private final ConsoleSwitchovers switchovers;
 
   OperationCommands(
       CommandClient client,
       List<String> siteArguments,
       ClusterConnection connection,
-      LiveSimulation simulation) {
+      LiveSimulation simulation,
+      ConsoleSwitchovers switchovers) {
     this.client = client;
     this.siteArguments = siteArguments;
     this.connection = connection;
     this.simulation = simulation;
+    this.switchovers = switchovers;
   }
 
   /** Returns the command for a shell. */
@@ -50,6 +53,9 @@ final class OperationCommands implements OperationPreviews.Cluster {
   @Override
   public Effect simulate(Operation operation) throws IOException, InputException {
     String index = connection.query(new ShowConfigurationIndex());
+    if (operation.kind() == Operation.Kind.SWITCHOVER) {
+      return switchovers.simulate(operation, index);
+    }
     if (operation.kind() == Operation.Kind.CLEANUP) {
       // A cleanup is no change of the configuration, and its effect depends on what probes find.
       String effect = ChangeReport.withWarnings(simulation.decideAfterCleanup(operation.subject()));
@@ -62,6 +68,9 @@ final class OperationCommands implements OperationPreviews.Cluster {
 
   @Override
   public String run(Operation operation) throws IOException, InputException {
+    if (operation.kind() == Operation.Kind.SWITCHOVER) {
+      return switchovers.begin(operation);
+    }
     if (operation.kind() != Operation.Kind.CLEANUP) {
       return change(operation, Mode.PLAIN).message();
     }

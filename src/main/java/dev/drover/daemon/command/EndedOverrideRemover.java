@@ -4,6 +4,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.protocol.SwitchoverId;
 import dev.drover.state.ConfigurationOverride;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -15,6 +16,11 @@ import java.util.stream.Stream;
  */
 final class EndedOverrideRemover {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  /**
+   * Lets the finisher judge a switchover at its timeout, because the service may have to return.
+   */
+  private static final Duration SWITCHOVER_GRACE = Duration.ofSeconds(30);
 
   /** The author of the removals. */
   static final String AUTHOR = "drover";
@@ -46,10 +52,14 @@ final class EndedOverrideRemover {
       return;
     }
     switchovers.check();
+    Instant now = context.clock().instant();
     List<ConfigurationOverride> overrides = stored.snapshot().overrides();
     Stream<ConfigurationOverride> expired =
         overrides.stream()
-            .map(override -> override.removalIfEnded(context.clock().instant()))
+            .map(
+                override ->
+                    override.removalIfEnded(
+                        override.belongsToSwitchover() ? now.minus(SWITCHOVER_GRACE) : now))
             .flatMap(Optional::stream);
     Stream<ConfigurationOverride> abandoned =
         SwitchoverId.findAbandonedBans(overrides).stream().map(ConfigurationOverride::exactRemoval);

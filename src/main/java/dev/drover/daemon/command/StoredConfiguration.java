@@ -27,6 +27,9 @@ final class StoredConfiguration {
   private final LogEntryAppender appender;
   private final NodeProtocolVersions versions;
 
+  /** The number of entries with moves or bans that are appended, and not answered yet. */
+  private int pendingLocationChanges;
+
   StoredConfiguration(
       NodeContext context,
       ReplicatedState replicatedState,
@@ -111,7 +114,27 @@ final class StoredConfiguration {
 
   void changeOverrides(
       List<ConfigurationOverride> changes, String author, Consumer<CommandResponse> respond) {
+    int count = changes.stream().anyMatch(StoredConfiguration::isLocation) ? 1 : 0;
+    pendingLocationChanges += count;
     appender.append(
-        new LogEntry.OverrideChange(changes, author, context.currentTimeMillis()), respond);
+        new LogEntry.OverrideChange(changes, author, context.currentTimeMillis()),
+        response -> {
+          pendingLocationChanges -= count;
+          respond.accept(response);
+        });
+  }
+
+  /** Returns the present moves and bans. */
+  List<ConfigurationOverride> locationOverrides() {
+    return snapshot().overrides().stream().filter(StoredConfiguration::isLocation).toList();
+  }
+
+  /** Whether the moves and bans are still these, and no change of them is on its way. */
+  boolean hasExactly(List<ConfigurationOverride> locations) {
+    return pendingLocationChanges == 0 && locations.equals(locationOverrides());
+  }
+
+  private static boolean isLocation(ConfigurationOverride override) {
+    return override.kind() == ConfigurationOverride.Kind.LOCATION;
   }
 }

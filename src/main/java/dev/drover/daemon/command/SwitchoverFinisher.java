@@ -8,14 +8,16 @@ import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.switchover.SwitchoverJudge;
+import dev.drover.daemon.switchover.SwitchoverStep;
+import dev.drover.daemon.switchover.SwitchoverSupervisor;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.SwitchoverId;
 import dev.drover.protocol.SwitchoverProgress;
 import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.state.ConfigurationOverride;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,11 +25,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Removes the overrides of each switchover that has succeeded or failed, whichever leader began it.
- * On the event loop only.
+ * Stores the steps of each switchover until it has ended, whichever leader began it. On the event
+ * loop only.
  */
 final class SwitchoverFinisher {
   private static final int MAX_REMEMBERED = 100;
+
+  /** The progress of a switchover, and since when it has been that far. */
+  private record Verdict(SwitchoverProgress progress, Instant since) {}
 
   private final NodeContext context;
   private final StoredConfiguration stored;
@@ -36,12 +41,13 @@ final class SwitchoverFinisher {
   private final QueryThread thread;
 
   /** The latest verdicts of this member, oldest switchover first. */
-  private final Map<SwitchoverId, SwitchoverProgress> verdicts = new LinkedHashMap<>();
+  private final Map<SwitchoverId, Verdict> verdicts = new LinkedHashMap<>();
 
-  private final Map<SwitchoverId, Instant> scoresAwaitedSince = new HashMap<>();
-
-  /** The switchovers that are being judged or removed. */
+  /** The switchovers that are being judged or changed. */
   private final Set<SwitchoverId> pending = new HashSet<>();
+
+  /** The leadership to which the verdicts on switchovers in progress belong. */
+  private WeakReference<ActiveLeader> judgedBy = new WeakReference<>(null);
 
   SwitchoverFinisher(
       NodeContext context,
@@ -58,21 +64,26 @@ final class SwitchoverFinisher {
   /** Judges each switchover in progress, if this member leads and decides. */
   void check() {
     List<SwitchoverId> running = SwitchoverId.findAll(stored.snapshot().overrides());
-    scoresAwaitedSince.keySet().retainAll(running);
     ActiveLeader leader = leadership.activeLeader();
     if (running.isEmpty()
         || leader == null
         || leader.clusterController().executionPolicy().isEmpty()) {
       return;
     }
-    SwitchoverJudge judge = createJudge(leader);
+    if (judgedBy.get() != leader) {
+      // A new leader has not seen the service meanwhile, so its watch begins anew.
+      running.forEach(verdicts::remove);
+      judgedBy = new WeakReference<>(leader);
+    }
+    List<ConfigurationOverride> locations = stored.locationOverrides();
+    SwitchoverSupervisor supervisor = new SwitchoverSupervisor(createJudge(leader), locations);
     for (SwitchoverId id : running) {
       if (pending.add(id)) {
-        List<ConfigurationOverride> overrides = id.selectOverrides(stored.snapshot().overrides());
-        Duration awaited = Duration.between(scoresAwaitedSince.getOrDefault(id, now()), now());
+        Verdict last = lastVerdict(id);
+        Duration age = Duration.between(last.since(), now());
         thread.compute(
-            () -> judge.judge(id, overrides, awaited),
-            progress -> follow(leader, id, overrides, progress),
+            () -> supervisor.advance(id, last.progress(), age),
+            step -> follow(leader, id, locations, step),
             failure -> {
               pending.remove(id);
               context
@@ -85,14 +96,15 @@ final class SwitchoverFinisher {
 
   /** Answers how far a switchover has come. It has ended only once its overrides are gone. */
   void report(SwitchoverId id, LeaderCommandContext request) {
-    SwitchoverProgress known = verdicts.getOrDefault(id, SwitchoverJudge.moving(id));
+    SwitchoverProgress known = lastVerdict(id).progress();
     if (!id.selectOverrides(stored.snapshot().overrides()).isEmpty()) {
       request.respond(JsonResponse.of(known.hasEnded() ? SwitchoverJudge.moving(id) : known));
     } else if (known.hasEnded()) {
       request.respond(JsonResponse.of(known));
     } else {
-      SwitchoverJudge judge = createJudge(request.leader());
-      thread.answer(() -> JsonResponse.of(judge.judgeEnded(id)), request.respond());
+      var supervisor =
+          new SwitchoverSupervisor(createJudge(request.leader()), stored.locationOverrides());
+      thread.answer(() -> JsonResponse.of(supervisor.judgeEnded(id)), request.respond());
     }
   }
 
@@ -104,25 +116,28 @@ final class SwitchoverFinisher {
   private void follow(
       ActiveLeader leader,
       SwitchoverId id,
-      List<ConfigurationOverride> overrides,
-      SwitchoverProgress progress) {
-    if (!isLeading(leader)) {
+      List<ConfigurationOverride> locations,
+      SwitchoverStep step) {
+    // A further move would undo what an operator has moved, banned or cleared meanwhile.
+    if (!isLeading(leader) || (!step.replacements().isEmpty() && !stored.hasExactly(locations))) {
       pending.remove(id);
       return;
     }
+    SwitchoverProgress progress = step.progress();
+    List<ConfigurationOverride> changes = step.toChanges(id.selectOverrides(locations));
     remember(id, progress);
-    if (!progress.hasEnded()) {
+    if (changes.isEmpty()) {
       pending.remove(id);
       return;
     }
     stored.changeOverrides(
-        overrides.stream().map(ConfigurationOverride::exactRemoval).toList(),
+        changes,
         EndedOverrideRemover.AUTHOR,
         response -> {
           pending.remove(id);
           if (!response.succeeded()) {
             verdicts.remove(id);
-          } else if (isLeading(leader)) {
+          } else if (isLeading(leader) && progress.stage() != Stage.MOVING) {
             String line = progress.text().lines().findFirst().orElseThrow();
             leader.addEvent(
                 progress.stage() == Stage.COMPLETED
@@ -133,13 +148,16 @@ final class SwitchoverFinisher {
   }
 
   private void remember(SwitchoverId id, SwitchoverProgress progress) {
-    verdicts.put(id, progress);
+    Verdict last = lastVerdict(id);
+    verdicts.put(
+        id, new Verdict(progress, progress.isAsFarAs(last.progress()) ? last.since() : now()));
     if (verdicts.size() > MAX_REMEMBERED) {
       verdicts.remove(verdicts.keySet().iterator().next());
     }
-    if (progress.stage() == Stage.AWAITING_SCORES) {
-      scoresAwaitedSince.putIfAbsent(id, now());
-    }
+  }
+
+  private Verdict lastVerdict(SwitchoverId id) {
+    return verdicts.getOrDefault(id, new Verdict(SwitchoverJudge.moving(id), now()));
   }
 
   /** Returns a judge of the present state. */

@@ -60,7 +60,7 @@ final class SwitchoverHandler {
       return;
     }
     SwitchoverPlanner planner = createPlanner(request);
-    List<ConfigurationOverride> before = locationOverrides();
+    List<ConfigurationOverride> before = stored.locationOverrides();
     thread.compute(
         () -> plan(planner, command),
         verdict -> {
@@ -165,7 +165,7 @@ final class SwitchoverHandler {
     if (!finisher.isLeading(request.leader())) {
       return Optional.of("the leader has changed meanwhile\nhint: run the command again");
     }
-    if (!before.equals(locationOverrides())) {
+    if (!before.equals(stored.locationOverrides())) {
       // The move would replace a ban that an operator has just made.
       return Optional.of(
           "another command has moved or banned a resource meanwhile\nhint: run the command again");
@@ -173,11 +173,5 @@ final class SwitchoverHandler {
     return finisher
         .createJudge(request.leader())
         .findObstacleToBegin(accepted.report().id(), accepted.overrides());
-  }
-
-  private List<ConfigurationOverride> locationOverrides() {
-    return stored.snapshot().overrides().stream()
-        .filter(each -> each.kind() == ConfigurationOverride.Kind.LOCATION)
-        .toList();
   }
 }

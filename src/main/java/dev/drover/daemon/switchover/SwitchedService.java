@@ -12,11 +12,14 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
+import dev.drover.model.status.ClusterMemory.Location;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.state.ConfigurationOverride;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -90,6 +93,22 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
   boolean isAtRest() {
     return presentInstances().equals(nextInstances())
         && resource.primitives().noneMatch(each -> each.failed() || isChanging(each));
+  }
+
+  /** Whether it is active on a node, where none of its instances has failed or is changing. */
+  boolean runsProperlyOn(String node) {
+    List<ResourceAssessment> there =
+        resource.primitives().filter(each -> each.activeOn().contains(node)).toList();
+    return !there.isEmpty() && there.stream().noneMatch(each -> each.failed() || isChanging(each));
+  }
+
+  /** Returns where its first primitive last started or was promoted successfully. */
+  Optional<Location> findLastLocation(ClusterState state) {
+    Map<String, Location> locations = state.status().memory().locations();
+    return resource
+        .primitives()
+        .flatMap(each -> Stream.ofNullable(locations.get(each.baseName())))
+        .findFirst();
   }
 
   /** Whether another decision gives its instances the same nodes and roles. */
@@ -202,7 +221,7 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
     return "move it back to " + String.join(", ", nodes);
   }
 
-  private static boolean isChanging(ResourceAssessment primitive) {
+  static boolean isChanging(ResourceAssessment primitive) {
     return primitive.pending() != null && primitive.pending().task() != Task.MONITOR;
   }
 

@@ -3,8 +3,8 @@ package dev.drover.daemon.switchover;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.HandoverWait;
-import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.InstanceName;
@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Tells from the state of the cluster how far a switchover has come. */
+/** Tells from the state of the cluster how far the move of a switchover has come. */
 public final class SwitchoverJudge {
 
   private final TransitionPlanner planner;
@@ -53,76 +53,70 @@ public final class SwitchoverJudge {
   }
 
   /**
-   * Judges a switchover in progress.
+   * Judges the move of a switchover to a node: the target, or the source in a return.
    *
-   * @param overrides its overrides
-   * @param scoresAwaited how long it has been in the stage {@link Stage#AWAITING_SCORES}
+   * @param scoresAwaited how long the service has been waiting there for its promotion score
    */
-  public SwitchoverProgress judge(
-      SwitchoverId id, List<ConfigurationOverride> overrides, Duration scoresAwaited) {
-    List<ConfigurationOverride> removals =
-        overrides.stream().map(ConfigurationOverride::exactRemoval).toList();
-    ClusterState released = stateWith(removals);
-    SwitchedService free = SwitchedService.find(decide(released), id.resource()).orElse(null);
-    if (free == null) {
-      return failed(id, "it is no longer configured");
-    }
-    List<String> failures = findFailures(id.node(), overrides.get(0));
+  MoveStatus judgeMove(RunningSwitchover running, String node, Duration scoresAwaited) {
+    List<ConfigurationOverride> removals = running.replacedBy(List.of());
+    SwitchedService free = running.service();
+    List<String> failures = findFailures(node, running.overrides().get(0));
     Optional<String> own = failures.stream().filter(free.primitiveNames()::contains).findFirst();
     if (own.isPresent()) {
-      return failed(id, describeFailure(own.get(), id));
+      return MoveStatus.failed(describeFailure(own.get(), node));
     }
-    if (free.decision().assessment().findNode(id.node()).filter(NodeAssessment::online).isEmpty()) {
-      return failed(id, id.node() + " is no longer online");
+    if (!running.isOnline(node)) {
+      return MoveStatus.failed(node + " is no longer online");
     }
-    List<String> target = List.of(id.node());
-    if (free.presentNodes().equals(target) && free.isAtRest() && !free.isHeldBackFrom(id.node())) {
-      return completed(id);
+    List<String> target = List.of(node);
+    if (free.presentNodes().equals(target) && free.isAtRest() && !free.isHeldBackFrom(node)) {
+      return MoveStatus.ARRIVED;
     }
     SwitchedService held = free.in(decide(stateWith(List.of())));
-    if (held.isHeldBackFrom(id.node())) {
-      return moving(id);
+    if (held.isHeldBackFrom(node)) {
+      return MoveStatus.MOVING;
     }
     List<String> displaced =
-        failures.stream().filter(name -> !placedNodes(held, name).contains(id.node())).toList();
+        failures.stream().filter(name -> !placedNodes(held, name).contains(node)).toList();
     // A dependent that cannot run on the target, such as an address, must not wait for scores.
     Optional<String> stranded =
         displaced.stream()
             .filter(name -> placedNodes(held, name).isEmpty() && !placedNodes(free, name).isEmpty())
             .findFirst();
     if (stranded.isPresent()) {
-      return failed(id, describeFailure(stranded.get(), id));
+      return MoveStatus.failed(describeFailure(stranded.get(), node));
     }
     Optional<String> failure =
-        displaced.stream().findFirst().map(name -> describeFailure(name, id));
-    Optional<String> obstacle = findObstacle(id.node(), free, held, removals);
+        displaced.stream().findFirst().map(name -> describeFailure(name, node));
+    Optional<String> obstacle = findObstacle(node, free, held, removals);
     if (obstacle.isPresent()) {
-      return failed(id, failure.orElse(obstacle.get()));
+      return MoveStatus.failed(failure.orElse(obstacle.get()));
     }
     Optional<HandoverWait> handover =
-        held.findHandover(id.node()).filter(wait -> wait.endedAt() != null);
+        held.findHandover(node).filter(wait -> wait.endedAt() != null);
     if (handover.isPresent()) {
       return handover.get().isOverdue(now)
-          ? failed(id, describeOverdue(handover.get()))
-          : moving(id);
+          ? MoveStatus.failed(describeOverdue(handover.get()))
+          : MoveStatus.MOVING;
     }
     if (isUnderWay(free, held)) {
-      return moving(id);
+      return MoveStatus.MOVING;
     }
     if (!held.presentNodes().equals(target)) {
-      return failed(
-          id, failure.or(() -> held.explainObstacle(id.node())).orElse(held.describePresence()));
+      return MoveStatus.failed(
+          failure.or(() -> held.explainObstacle(node)).orElse(held.describePresence()));
     }
     if (free.nextNodes().equals(target)) {
-      return completed(id);
+      return MoveStatus.ARRIVED;
     }
-    Duration settlingTime = new PromotionScores(released, free.primitiveNames()).settlingTime();
+    Duration settlingTime =
+        new PromotionScores(running.state(), free.primitiveNames()).settlingTime();
     if (free.isPromotable() && scoresAwaited.compareTo(settlingTime) < 0) {
-      return new SwitchoverProgress(
+      return new MoveStatus(
           Stage.AWAITING_SCORES,
           held.describePresence() + ", and waits for the promotion score that keeps it there");
     }
-    return failed(id, "it has arrived, but the scores " + free.describeDeparture());
+    return MoveStatus.failed("it has arrived, but the scores " + free.describeDeparture());
   }
 
   /**
@@ -147,7 +141,7 @@ public final class SwitchoverJudge {
    * @param held the service with them
    * @param removals the changes that remove them
    */
-  private Optional<String> findObstacle(
+  Optional<String> findObstacle(
       String node,
       SwitchedService free,
       SwitchedService held,
@@ -174,24 +168,6 @@ public final class SwitchoverJudge {
             .filter(
                 each -> each.name().equals(held.name()) || !each.isPlacedAlikeIn(free.decision()))
             .anyMatch(each -> !each.isAtRest());
-  }
-
-  /** Judges a switchover whose overrides have expired, or that somebody else has ended. */
-  public SwitchoverProgress judgeEnded(SwitchoverId id) {
-    boolean hasArrived =
-        SwitchedService.find(decide(stateWith(List.of())), id.resource())
-            .filter(service -> service.presentNodes().equals(List.of(id.node())))
-            .filter(SwitchedService::isAtRest)
-            .isPresent();
-    if (hasArrived) {
-      return completed(id);
-    }
-    return now.toEpochMilli() < id.endsAt()
-        ? failed(id, "another command or an earlier leader has ended it\nhint: see `drover events`")
-        : new SwitchoverProgress(
-            Stage.TIMED_OUT,
-            describe(id)
-                + " has timed out, and the cluster places the service by its scores again\nhint: see `drover status`");
   }
 
   /** Returns the primitives that have failed on a node since an override was made. */
@@ -221,11 +197,7 @@ public final class SwitchoverJudge {
     return new SwitchoverProgress(Stage.MOVING, describe(id) + " is in progress");
   }
 
-  private static SwitchoverProgress completed(SwitchoverId id) {
-    return new SwitchoverProgress(Stage.COMPLETED, describe(id) + " is complete");
-  }
-
-  private static SwitchoverProgress failed(SwitchoverId id, String cause) {
+  static SwitchoverProgress failed(SwitchoverId id, String cause) {
     return new SwitchoverProgress(Stage.FAILED, describe(id) + " has failed: " + cause);
   }
 
@@ -240,19 +212,32 @@ public final class SwitchoverJudge {
                 : ", so %s may return to %s".formatted(wait.resource(), lastSigner));
   }
 
-  private static String describeFailure(String primitive, SwitchoverId id) {
-    return "%s has failed on %s".formatted(primitive, id.node());
+  private static String describeFailure(String primitive, String node) {
+    return "%s has failed on %s".formatted(primitive, node);
   }
 
-  private static String describe(SwitchoverId id) {
+  static String describe(SwitchoverId id) {
     return "the switchover of %s to %s".formatted(id.resource(), id.node());
   }
 
-  private ClusterState stateWith(List<ConfigurationOverride> changes) {
+  Instant now() {
+    return now;
+  }
+
+  /** Returns a service in the decision that follows changes of the overrides. */
+  SwitchedService place(SwitchedService service, List<ConfigurationOverride> changes) {
+    return service.in(decide(stateWith(changes)));
+  }
+
+  ExecutableDecision plan(ClusterState state) {
+    return planner.plan(state, now);
+  }
+
+  ClusterState stateWith(List<ConfigurationOverride> changes) {
     return new ClusterState(effective.apply(changes), status);
   }
 
   private Decision decide(ClusterState state) {
-    return planner.plan(state, now).decision();
+    return plan(state).decision();
   }
 }

@@ -24,6 +24,7 @@ import dev.drover.simulator.chain.HandoverForecast;
 import dev.drover.simulator.forecast.Forecast;
 import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.SwitchoverRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -205,6 +206,14 @@ public final class SwitchoverPlanner {
                   ShellCommand.quote(service.name()),
                   ShellCommand.quote(replaced.get().name())));
     }
+    SwitchoverRecord record =
+        SwitchoverRecords.create(
+            SwitchoverId.of(overrides.get(0)),
+            request.watch(),
+            cluster.planner().plan(cluster.state(), now),
+            cluster.state(),
+            now);
+    overrides.replaceAll(each -> each.withRecord(record));
     List<HandoverWait> handovers = findNewHandovers(service.decision(), first.decision());
     Optional<String> tooLong =
         handovers.stream()

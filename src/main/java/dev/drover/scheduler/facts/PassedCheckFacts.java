@@ -9,13 +9,18 @@ import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the services whose health checks have passed since they started. */
-final class PassedCheckFacts {
+public final class PassedCheckFacts {
   private PassedCheckFacts() {}
 
   static List<PassedChecks> of(NodeTable.NodeEntry node) {
-    NodeState report = node.report();
+    return of(node.id(), node.report());
+  }
+
+  /** Returns the passes that the report of a node shows. */
+  public static List<PassedChecks> of(String nodeId, @Nullable NodeState report) {
     if (report == null || report.wasLost() || report.wentOffline()) {
       return List.of();
     }
@@ -32,8 +37,7 @@ final class PassedCheckFacts {
             !latest.hasFailed()
                 && time(report, CheckConfig.FAILED_AT + resource) <= passedAt
                 && time(report, CheckConfig.FAILING_AT + resource) <= passedAt;
-        facts.add(
-            new PassedChecks(resource, node.id(), MemoryFacts.seconds(passedAt), stillPasses));
+        facts.add(new PassedChecks(resource, nodeId, MemoryFacts.seconds(passedAt), stillPasses));
       }
     }
     return facts;

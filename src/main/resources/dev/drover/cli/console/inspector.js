@@ -46,11 +46,13 @@ function resourceOperations(resource, root) {
   const places = withMembers(root).flatMap((each) => Object.entries(each.activeOn ?? {}));
   const present = places.filter(([, role]) => !isPromotable || role === 'promoted').map(([node]) => node);
   const move = isPromotable
-    ? {operation: 'PROMOTE', label: `Switch over${outer}`, title: `Move the promoted role of ${root.name}`, instances: places.map(([node]) => node)}
+    ? {operation: 'PROMOTE', label: `Move role${outer && ` of${outer}`}`, title: `Move the promoted role of ${root.name}`, instances: places.map(([node]) => node)}
     : {operation: 'MOVE', label: `Move${outer}`, title: `Move ${root.name}`};
   const isDisabled = (each) => each.targetRole === 'stopped';
   const disabled = isDisabled(root) ? root.name : subject;
   return [
+    present.length > 0 && root.kind !== 'bundle' && (isPromotable || root.kind !== 'clone')
+      && {...move, operation: 'SWITCHOVER', label: `Switch over${outer}`, title: `Switch ${root.name} over`, subject: root.name, present},
     (isPromotable || root.kind !== 'clone') && {...move, subject: root.name, present},
     {operation: 'CLEAR', label: 'Clear moves', title: `Clear the moves and bans of ${root.name}`, subject: root.name},
     {operation: 'CLEANUP', label: 'Clean up', title: `Clean up the failures of ${subject}`, subject},

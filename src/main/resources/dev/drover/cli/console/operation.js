@@ -1,8 +1,9 @@
 // The dialog that previews an operation, and confirms exactly that preview.
 
-import {box, button, byId, cluster, command, errorNotice, fill, latestOnly, notice, prose, request, waiting} from './common.js';
+import {box, button, byId, cluster, command, errorNotice, fill, latestOnly, notice, prose, request, sleep, waiting} from './common.js';
 
 const POST = {method: 'POST'};
+const SWITCHOVER_RESULTS = {COMPLETED: ['ok', 'Done'], FAILED: ['error', 'Failed'], TIMED_OUT: ['error', 'Timed out']};
 const requestPreview = latestOnly();
 const dialog = byId('dialog');
 let operation;
@@ -68,6 +69,28 @@ export function updatePreview() {
       : preview.isReplacement && warn('Nothing was changed, because the cluster has changed since the preview. Check this new one.')));
 }
 
+function showOutcome(severity, label, output) {
+  fill(byId('outcome'), notice(severity, box('p', '', box('strong', 'severity', label), operation.title),
+    box('p', 'output muted', prose(output.trim())), button('', 'dismiss', () => fill(byId('outcome')), 'Dismiss')));
+}
+
+/** Updates the notice until the switchover ends, the notice is dismissed, or another operation is opened. */
+async function followSwitchover(followed) {
+  let shown;
+  while (!shown?.hasEnded) {
+    await sleep(1000);
+    // No leader answers during an election.
+    const progress = await request('switchover', {subject: followed.subject}).catch(() => shown);
+    if (operation !== followed || !byId('outcome').hasChildNodes()) {
+      return;
+    }
+    if (progress?.text !== shown?.text) {
+      showOutcome(...(SWITCHOVER_RESULTS[progress.stage] ?? ['warning', 'In progress']), progress.text);
+    }
+    shown = progress;
+  }
+}
+
 async function confirm() {
   const confirmed = preview;
   isConfirming = true;
@@ -79,8 +102,10 @@ async function confirm() {
       show(result, cluster.revision, true);
     } else {
       dialog.close();
-      fill(byId('outcome'), notice('ok', box('p', '', box('strong', 'severity', 'Sent'), operation.title),
-        box('p', 'output muted', prose(result.output.trim())), button('', 'dismiss', () => fill(byId('outcome')), 'Dismiss')));
+      showOutcome('ok', 'Sent', result.output);
+      if (operation.operation === 'SWITCHOVER') {
+        followSwitchover(operation);
+      }
     }
   } catch (error) {
     preview = undefined;

@@ -1,0 +1,131 @@
+package dev.drover.daemon.switchover;
+
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.fact.Colocation;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.status.ClusterMemory.Location;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.protocol.SwitchoverId;
+import dev.drover.state.SwitchoverRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the record of a switchover, and chooses the primitives that it watches. */
+final class SwitchoverRecords {
+  private SwitchoverRecords() {}
+
+  /**
+   * Returns the record of a switchover that begins now.
+   *
+   * @param plan the decision without the switchover
+   */
+  static SwitchoverRecord create(
+      SwitchoverId id,
+      @Nullable Duration watch,
+      ExecutableDecision plan,
+      ClusterState state,
+      Instant now) {
+    SwitchedService service = SwitchedService.find(plan.decision(), id.resource()).orElseThrow();
+    List<String> parts = findParts(service, plan.configuredColocations());
+    return new SwitchoverRecord(
+        service.presentNodes().get(0),
+        id.node(),
+        now.toEpochMilli(),
+        id.endsAt(),
+        parts,
+        readTimes(state, id.node(), parts, List.of(CheckConfig.FAILED_AT, CheckConfig.PASSED_AT)),
+        watch == null ? null : watch.toMillis(),
+        false,
+        null);
+  }
+
+  /**
+   * Infers a missing record from the last move, as for a switchover that release 0.5.0 has begun.
+   *
+   * @param begunAt null to take the time of that move
+   */
+  static SwitchoverRecord infer(
+      SwitchoverId id, @Nullable Long begunAt, ExecutableDecision plan, ClusterState state) {
+    SwitchedService service = SwitchedService.find(plan.decision(), id.resource()).orElseThrow();
+    List<String> parts = findParts(service, plan.configuredColocations());
+    Optional<Location> last = service.findLastLocation(state);
+    return new SwitchoverRecord(
+        last.map(location -> nodeBefore(id.node(), location)).orElse(id.node()),
+        id.node(),
+        Objects.requireNonNullElse(begunAt, last.map(Location::since).orElse(0L)),
+        id.endsAt(),
+        parts,
+        readTimes(state, id.node(), parts, List.of(CheckConfig.FAILED_AT)),
+        null,
+        false,
+        null);
+  }
+
+  private static String nodeBefore(String target, Location last) {
+    return last.node().equals(target) && !last.moves().isEmpty()
+        ? last.moves().get(last.moves().size() - 1).source()
+        : last.node();
+  }
+
+  /** Returns the primitives of a service, of those that follow it, and of all that these need. */
+  private static List<String> findParts(SwitchedService service, List<Colocation> colocations) {
+    Map<String, String> owners = new HashMap<>();
+    for (SwitchedService each : service.all().toList()) {
+      each.resource().selfAndDescendants().forEach(part -> owners.put(part.id(), each.name()));
+    }
+    Map<String, List<String>> dependents = new HashMap<>();
+    Map<String, List<String>> primaries = new HashMap<>();
+    for (Colocation colocation : colocations) {
+      String dependent = owners.get(colocation.dependent());
+      String primary = owners.get(colocation.primary());
+      if (dependent != null && primary != null && colocation.score().isInfinity()) {
+        dependents.computeIfAbsent(primary, name -> new ArrayList<>()).add(dependent);
+        primaries.computeIfAbsent(dependent, name -> new ArrayList<>()).add(primary);
+      }
+    }
+    Set<String> related =
+        findReachable(findReachable(Set.of(service.name()), dependents), primaries);
+    return service
+        .all()
+        .filter(each -> related.contains(each.name()))
+        .flatMap(each -> each.nextPrimitives().stream())
+        .sorted()
+        .toList();
+  }
+
+  private static Set<String> findReachable(Set<String> start, Map<String, List<String>> edges) {
+    Set<String> reached = new HashSet<>();
+    Deque<String> open = new ArrayDeque<>(start);
+    while (!open.isEmpty()) {
+      String name = open.remove();
+      if (reached.add(name)) {
+        open.addAll(edges.getOrDefault(name, List.of()));
+      }
+    }
+    return reached;
+  }
+
+  private static SortedMap<String, String> readTimes(
+      ClusterState state, String node, List<String> parts, List<String> prefixes) {
+    SortedMap<String, String> times =
+        new TreeMap<>(state.status().findNode(node).map(NodeState::attributes).orElse(Map.of()));
+    Set<String> names = new HashSet<>();
+    prefixes.forEach(prefix -> parts.forEach(part -> names.add(prefix + part)));
+    times.keySet().retainAll(names);
+    return times;
+  }
+}

@@ -1,0 +1,214 @@
+package dev.drover.daemon.switchover;
+
+import dev.drover.format.ShellCommand;
+import dev.drover.model.Score;
+import dev.drover.model.config.SignerConfig;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.SignerConflict;
+import dev.drover.protocol.OperatorRequest.BeginSwitchover;
+import dev.drover.protocol.SwitchoverProgress;
+import dev.drover.protocol.SwitchoverProgress.Phase;
+import dev.drover.protocol.SwitchoverProgress.Stage;
+import dev.drover.simulator.chain.HandoverForecast;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.SwitchoverRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Brings a service back after a failure on the target. The return is an ordinary move, so the
+ * rules, the safety gate and the handover apply to it.
+ */
+final class SwitchoverReturn {
+  private final SwitchoverJudge judge;
+
+  /** All present overrides. */
+  private final List<ConfigurationOverride> stored;
+
+  private final RunningSwitchover running;
+  private final SwitchoverRecord record;
+  private final SwitchedService service;
+  private final String source;
+
+  /** What has gone wrong on the target. */
+  private final String cause;
+
+  SwitchoverReturn(
+      SwitchoverJudge judge,
+      List<ConfigurationOverride> stored,
+      RunningSwitchover running,
+      String cause) {
+    this.judge = judge;
+    this.stored = stored;
+    this.running = running;
+    this.cause = cause;
+    record = running.record();
+    service = running.service();
+    source = record.source();
+  }
+
+  /** Begins the return, waits for it to become safe, or ends the switchover without it. */
+  SwitchoverStep begin() {
+    Optional<String> veto = findVeto().or(this::findHaltedChain);
+    if (veto.isPresent()) {
+      return refuse(veto.get());
+    }
+    for (SwitchedDatabase database : SwitchedDatabase.findAll(judge, running)) {
+      Optional<String> risk = database.findRiskOfReturn();
+      if (risk.isPresent()) {
+        return database.awaitsScores() ? awaitScores(database) : refuse(risk.get());
+      }
+    }
+    List<ConfigurationOverride> overrides =
+        new ArrayList<>(List.of(toOverride(source, Score.INFINITY)));
+    SwitchedService moved = judge.place(service, running.replacedBy(overrides));
+    if (!moved.nextNodes().equals(List.of(source))) {
+      // A move does not outweigh a stickiness of INFINITY.
+      moved.nextNodes().stream()
+          .filter(node -> !node.equals(source))
+          .forEach(node -> overrides.add(toOverride(node, Score.MINUS_INFINITY)));
+      moved = judge.place(service, running.replacedBy(overrides));
+    }
+    Optional<String> obstacle = findReplacedCommand(overrides);
+    if (obstacle.isEmpty() && !moved.isHeldBackFrom(source)) {
+      obstacle = judge.findObstacle(source, service, moved, running.replacedBy(List.of()));
+    }
+    return obstacle.map(this::refuse).orElseGet(() -> new SwitchoverStep(returning(), overrides));
+  }
+
+  /** Judges a return that has begun. */
+  SwitchoverStep follow() {
+    Optional<String> veto = findVeto().or(this::findCrashedDatabase);
+    if (veto.isPresent()) {
+      return refuse(veto.get());
+    }
+    MoveStatus status =
+        running.awaitsDaemonOf(source)
+            ? MoveStatus.MOVING
+            : judge.judgeMove(running, source, timeSinceArrival());
+    if (status.stage() == Stage.COMPLETED) {
+      return end(
+          "%s has returned to %s%nhint: repair %s, then run `drover resource cleanup %s`"
+              .formatted(
+                  service.name(),
+                  source,
+                  record.target(),
+                  ShellCommand.quote(
+                      running.health().findPartWithFailCount().orElse(service.name()))));
+    }
+    if (status.stage() == Stage.FAILED) {
+      return end("the return to %s has failed too: %s".formatted(source, status.detail()));
+    }
+    return running.isOverdue(judge.now())
+        ? end("the return to %s has timed out%nhint: see `drover status`".formatted(source))
+        : SwitchoverStep.of(returning());
+  }
+
+  private Duration timeSinceArrival() {
+    return service
+        .findLastLocation(running.state())
+        .map(
+            last ->
+                Duration.between(
+                    Instant.ofEpochMilli(Math.max(last.since(), record.begunAt())), judge.now()))
+        .orElse(running.age());
+  }
+
+  /** Returns why the switchover must not start the service anywhere. */
+  private Optional<String> findVeto() {
+    return findOtherSigner().or(this::findUnconfirmedStop).or(running::findIntervention);
+  }
+
+  private Optional<String> findOtherSigner() {
+    return SignerConflict.underPresentNames(running.state()).stream()
+        .filter(conflict -> record.parts().contains(conflict.resource()))
+        .findFirst()
+        .map(
+            conflict ->
+                conflict.resource() + " has detected another signer\nhint: see `drover status`");
+  }
+
+  private Optional<String> findUnconfirmedStop() {
+    boolean isUnclean =
+        service
+            .decision()
+            .assessment()
+            .findNode(record.target())
+            .map(NodeAssessment::uncleanReason)
+            .isPresent();
+    return running
+        .parts()
+        .filter(part -> part.activeOn().contains(record.target()))
+        .filter(part -> isUnclean || (part.blocked() && part.failed()))
+        .findFirst()
+        .map(
+            part ->
+                "the stop of %s on %s is not confirmed%nhint: see `drover status`"
+                    .formatted(part.baseName(), record.target()));
+  }
+
+  /** A signer that may stay on the target is not stopped for a handover that cannot end. */
+  private Optional<String> findHaltedChain() {
+    if (!service.nextNodes().contains(record.target())) {
+      return Optional.empty();
+    }
+    return SignerConfig.in(running.state().configuration()).stream()
+        .map(SignerConfig::resource)
+        .filter(record.parts()::contains)
+        .map(signer -> HandoverForecast.of(signer, running.state(), judge.now()))
+        .filter(HandoverForecast::isHalted)
+        .findFirst()
+        .flatMap(forecast -> forecast.findObstacle(source));
+  }
+
+  private Optional<String> findCrashedDatabase() {
+    return SwitchedDatabase.findAll(judge, running).stream()
+        .flatMap(database -> database.findCrash().stream())
+        .findFirst();
+  }
+
+  /** An operator may have banned the service from its former node meanwhile. */
+  private Optional<String> findReplacedCommand(List<ConfigurationOverride> overrides) {
+    return stored.stream()
+        .filter(other -> !other.belongsToSwitchover())
+        .filter(other -> overrides.stream().anyMatch(each -> each.replaces(other)))
+        .findFirst()
+        .map(ConfigurationOverride::describe);
+  }
+
+  private ConfigurationOverride toOverride(String node, Score score) {
+    Duration timeout =
+        BeginSwitchover.timeoutOfReturn(Duration.ofMillis(record.endsAt() - record.begunAt()));
+    return service
+        .toOverride(node, score)
+        .forSwitchover(judge.now().plus(timeout))
+        .withRecord(record.afterFailure(cause, judge.now().toEpochMilli()));
+  }
+
+  private SwitchoverStep awaitScores(SwitchedDatabase database) {
+    String text = "%s; waiting for new promotion scores of %s".formatted(cause, database.name());
+    return SwitchoverStep.of(new SwitchoverProgress(Stage.MOVING, text, Phase.AWAITING_DATA));
+  }
+
+  private SwitchoverProgress returning() {
+    String text = describe("%s returns to %s".formatted(service.name(), source)).text();
+    return new SwitchoverProgress(Stage.FAILED, text, Phase.RETURNING);
+  }
+
+  private SwitchoverStep refuse(String reason) {
+    return end(
+        "the switchover does not return %s to %s, because %s"
+            .formatted(service.name(), source, reason));
+  }
+
+  private SwitchoverStep end(String outcome) {
+    return SwitchoverStep.of(describe(outcome));
+  }
+
+  private SwitchoverProgress describe(String outcome) {
+    return SwitchoverJudge.failed(running.id(), cause + "; " + outcome);
+  }
+}

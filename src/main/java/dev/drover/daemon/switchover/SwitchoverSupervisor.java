@@ -1,0 +1,173 @@
+package dev.drover.daemon.switchover;
+
+import dev.drover.format.DurationFormat;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.SwitchoverId;
+import dev.drover.protocol.SwitchoverProgress;
+import dev.drover.protocol.SwitchoverProgress.Phase;
+import dev.drover.protocol.SwitchoverProgress.Stage;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.SwitchoverRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Leads a switchover from its move through the watch to its success, or to its return. */
+public final class SwitchoverSupervisor {
+  private final SwitchoverJudge judge;
+
+  /** All present overrides. */
+  private final List<ConfigurationOverride> stored;
+
+  public SwitchoverSupervisor(SwitchoverJudge judge, List<ConfigurationOverride> stored) {
+    this.judge = judge;
+    this.stored = stored;
+  }
+
+  /**
+   * Returns the next step of a switchover in progress.
+   *
+   * @param previous the progress that this leader has found last
+   * @param age how long the switchover has been that far
+   */
+  public SwitchoverStep advance(SwitchoverId id, SwitchoverProgress previous, Duration age) {
+    List<ConfigurationOverride> overrides = id.selectOverrides(stored);
+    ClusterState state =
+        judge.stateWith(overrides.stream().map(ConfigurationOverride::exactRemoval).toList());
+    ExecutableDecision plan = judge.plan(state);
+    SwitchedService service = SwitchedService.find(plan.decision(), id.resource()).orElse(null);
+    if (service == null) {
+      return fail(id, "it is no longer configured");
+    }
+    SwitchoverRecord record = overrides.get(0).switchoverRecord();
+    if (record == null) {
+      record = SwitchoverRecords.infer(id, overrides.get(0).changedAt(), plan, state);
+    }
+    var running = new RunningSwitchover(id, record, overrides, state, service, previous, age);
+    String failure = record.failure();
+    if (failure != null) {
+      return createReturn(running, failure).follow();
+    }
+    SwitchoverStep step = moveOrWatch(running);
+    boolean isWaiting = !step.progress().hasEnded() && step.replacements().isEmpty();
+    return isWaiting && running.isOverdue(judge.now()) ? SwitchoverStep.of(timedOut(id)) : step;
+  }
+
+  private SwitchoverStep moveOrWatch(RunningSwitchover running) {
+    SwitchoverId id = running.id();
+    if (running.awaitsDaemonOf(id.node())) {
+      return SwitchoverStep.of(SwitchoverJudge.moving(id));
+    }
+    Optional<String> failure = running.health().findFailure();
+    if (failure.isPresent()) {
+      return createReturn(running, failure.get()).begin();
+    }
+    Optional<String> intervention = running.findIntervention();
+    if (intervention.isPresent()) {
+      return fail(id, intervention.get());
+    }
+    return running.record().arrived() ? watch(running) : move(running);
+  }
+
+  private SwitchoverStep move(RunningSwitchover running) {
+    SwitchoverId id = running.id();
+    MoveStatus status = judge.judgeMove(running, id.node(), running.timeIn(Stage.AWAITING_SCORES));
+    return switch (status.stage()) {
+      case MOVING -> SwitchoverStep.of(SwitchoverJudge.moving(id));
+      case AWAITING_SCORES ->
+          SwitchoverStep.of(new SwitchoverProgress(status.stage(), status.detail()));
+      case FAILED, TIMED_OUT -> fail(id, status.detail());
+      case COMPLETED ->
+          new SwitchoverStep(
+              SwitchoverJudge.moving(id),
+              running.overrides().stream()
+                  .filter(ConfigurationOverride::movesResource)
+                  .map(move -> move.withRecord(running.record().afterArrival()))
+                  .toList());
+    };
+  }
+
+  private SwitchoverStep watch(RunningSwitchover running) {
+    SwitchoverId id = running.id();
+    SwitchedService service = running.service();
+    if (!running.isOnline(id.node())) {
+      return fail(id, id.node() + " is no longer online");
+    }
+    if (!service.nextNodes().equals(List.of(id.node()))) {
+      return fail(
+          id,
+          service
+              .explainObstacle(id.node())
+              .orElse("it has arrived, but the scores " + service.describeDeparture()));
+    }
+    TargetHealth health = running.health();
+    if (!health.isUp()) {
+      return SwitchoverStep.of(SwitchoverJudge.moving(id));
+    }
+    Optional<String> unchecked = health.findUnchecked();
+    boolean isOverdue = running.isOverdue(judge.now());
+    if (unchecked.isEmpty()
+        && (isOverdue || running.timeIn(Phase.WATCHING).compareTo(health.watchTime()) >= 0)) {
+      return SwitchoverStep.of(completed(id));
+    }
+    if (isOverdue) {
+      String cause =
+          "the checks of %s have not passed on %s before the timeout"
+              .formatted(unchecked.orElseThrow(), id.node());
+      return createReturn(running, cause).begin();
+    }
+    String text =
+        "%s, and is watched for %s%s"
+            .formatted(
+                service.describePresence(),
+                DurationFormat.format(health.watchTime()),
+                unchecked.map(" and until the checks of %s have passed"::formatted).orElse(""));
+    return SwitchoverStep.of(new SwitchoverProgress(Stage.MOVING, text, Phase.WATCHING));
+  }
+
+  /** Judges a switchover that a command or another leader has ended. */
+  public SwitchoverProgress judgeEnded(SwitchoverId id) {
+    ClusterState state = judge.stateWith(List.of());
+    ExecutableDecision plan = judge.plan(state);
+    boolean hasArrived =
+        SwitchedService.find(plan.decision(), id.resource())
+            .filter(service -> service.presentNodes().equals(List.of(id.node())))
+            .filter(SwitchedService::isAtRest)
+            .isPresent();
+    if (hasArrived) {
+      var health =
+          new TargetHealth(SwitchoverRecords.infer(id, null, plan, state), state, plan.decision());
+      Optional<String> failure = health.findFailure();
+      if (failure.isPresent()) {
+        return SwitchoverJudge.failed(id, failure.get());
+      }
+      if (health.findUnchecked().isEmpty()) {
+        return completed(id);
+      }
+    }
+    return judge.now().toEpochMilli() < id.endsAt()
+        ? SwitchoverJudge.failed(
+            id, "another command or an earlier leader has ended it\nhint: see `drover events`")
+        : timedOut(id);
+  }
+
+  private SwitchoverReturn createReturn(RunningSwitchover running, String cause) {
+    return new SwitchoverReturn(judge, stored, running, cause);
+  }
+
+  private static SwitchoverStep fail(SwitchoverId id, String cause) {
+    return SwitchoverStep.of(SwitchoverJudge.failed(id, cause));
+  }
+
+  private static SwitchoverProgress completed(SwitchoverId id) {
+    return new SwitchoverProgress(Stage.COMPLETED, SwitchoverJudge.describe(id) + " is complete");
+  }
+
+  private static SwitchoverProgress timedOut(SwitchoverId id) {
+    return new SwitchoverProgress(
+        Stage.TIMED_OUT,
+        SwitchoverJudge.describe(id)
+            + " has timed out, and the cluster places the service by its scores again\nhint: see `drover status`");
+  }
+}

@@ -1,0 +1,47 @@
+package dev.drover.state;
+
+import java.util.List;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds what any leader needs to watch a switchover, and to return its service.
+ *
+ * @param source the node that had the service at first
+ * @param target the node that the operator's request has chosen, also during a return
+ * @param begunAt when the move or the return began, in milliseconds since 1970
+ * @param endsAt the timeout of the request, likewise
+ * @param parts the primitives of the service, and those that must run beside it
+ * @param checkTimes the target's attributes with the times of check results, before the move
+ * @param watchMs how long the service must stay up; null to derive that from its monitors
+ * @param arrived whether the service is only watched, so that its move has no effect any more
+ * @param failure why the service returns; null unless it does
+ */
+public record SwitchoverRecord(
+    String source,
+    String target,
+    long begunAt,
+    long endsAt,
+    List<String> parts,
+    SortedMap<String, String> checkTimes,
+    @Nullable Long watchMs,
+    boolean arrived,
+    @Nullable String failure) {
+
+  /** Returns the record of the watch. */
+  public SwitchoverRecord afterArrival() {
+    return new SwitchoverRecord(
+        source, target, begunAt, endsAt, parts, checkTimes, watchMs, true, null);
+  }
+
+  /** Returns the record of a return that begins at a time. */
+  public SwitchoverRecord afterFailure(String cause, long time) {
+    return new SwitchoverRecord(
+        source, target, time, endsAt, parts, checkTimes, watchMs, false, cause);
+  }
+
+  /** Leaves out the words of an agent, which may quote a secret. */
+  SwitchoverRecord withoutSecret() {
+    return failure == null ? this : afterFailure("", begunAt);
+  }
+}
