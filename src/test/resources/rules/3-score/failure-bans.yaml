@@ -67,6 +67,7 @@
     concludes:
       - ScoreOnAllNodes: [web, -INFINITY, a failure that cannot be mended anywhere]
   silent:
+    - with: {LocalConfigurationError: [*h]}
     - changed: {ClassifiedResult: {outcome: HARD_FAILURE}}
     - changed: {FailureResponse: {onFail: IGNORE}}
     - changed: {HistoryWithFailureOrMigration: {historyId: web@n2}}

@@ -36,6 +36,7 @@ class ConsoleIT {
       waitForPeerOn("pcmk1", page);
       page.screenshot("overview");
       readRule(page);
+      switchOverAndReturn(page, demo);
       move(page, demo);
       whatIf(page);
       failOver(page, demo);
@@ -85,6 +86,23 @@ class ConsoleIT {
     page.click("#operations button", "Standby");
     assertThat(page.waitFor("#preview", "drover node standby pcmk1")).contains("Move peerservice");
     page.click("#cancel", "");
+  }
+
+  private static void switchOverAndReturn(ConsolePage page, DemoProcess demo) throws IOException {
+    page.click("#nodes button", "Peer");
+    page.click("#operations button", "Switch over");
+    assertThat(page.waitFor("#preview", "drover resource switchover Peer pcmk2"))
+        .contains("Move peerservice ( pcmk1 -> pcmk2 )");
+    page.screenshot("switchover-preview");
+    page.click("#confirm:enabled", "");
+    page.waitFor("#outcome", "is watched");
+    demo.type("stop-service peerservice");
+    assertThat(page.waitFor("#outcome .error", "has returned to pcmk1"))
+        .contains("peerservice has failed on pcmk2");
+    page.screenshot("switchover-returned");
+    page.waitFor("[data-key='pcmk2 ctzservice']", "started");
+    page.click("#outcome button", "Dismiss");
+    page.browser().press("Escape");
   }
 
   private static void move(ConsolePage page, DemoProcess demo) throws IOException {

@@ -247,6 +247,7 @@ public final class FaultInjector {
               node, argument.isEmpty() ? SimulatedChain.LAG_BLOCKS : Long.parseLong(argument));
       case LOSE_DATABASE -> add(cluster.chain.emptyMachines, node);
       case REBOOT -> once(machine::reboot);
+      case SWITCHOVER -> once(() -> operator.switchOver(argument, node));
       case MOVE_AND_CLEAR -> operator.moveForNow(argument, node);
       case KILL_INSTANCE -> once(() -> machine.services.kill(argument));
       case START_SLOWLY -> {

@@ -9,6 +9,7 @@ import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.LocationRequest;
 import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.protocol.OperatorRequest.Encoded;
 import dev.drover.scheduler.conditions.ConditionContext;
@@ -210,6 +211,14 @@ public final class Operator {
     Encoded clear = new ChangeLocation(LocationRequest.toClear(resource), false).encode();
     change(node, move.verb(), move.arguments().values(), () -> {});
     return () -> insist(clear.verb(), clear.arguments().values());
+  }
+
+  void switchOver(String resource, String node) {
+    Encoded request =
+        new BeginSwitchover(resource, node, Duration.ofMinutes(2), false, false).encode();
+    if (cluster.machine(node).isRunning()) {
+      send(node, request.verb(), request.arguments().values(), response -> {});
+    }
   }
 
   public static Map<String, String> nodeAttribute(String node, String name, String value) {

@@ -17,6 +17,7 @@ final class SignerMix {
   private static final List<String> FILES =
       List.of("peer-and-citizen.yaml", "role-commands.yaml", "followers.yaml");
   private static final List<Long> BURST_STARTS = List.of(50_000L, 300_000L);
+  private static final long SWITCHOVER_START = 180_000;
 
   private static final List<Kind> DEPARTURES =
       List.of(
@@ -68,7 +69,23 @@ final class SignerMix {
         steps.add(furtherFault(start + dice.millis(0, 25)));
       }
     }
+    if (dice.chance(0.4)) {
+      steps.addAll(switchoverToBrokenBackup());
+    }
     return steps;
+  }
+
+  /** The signer cannot begin on the backup, or crashes there. A further fault hits its return. */
+  private List<Step> switchoverToBrokenBackup() {
+    long start = SWITCHOVER_START;
+    long arrival = start + file.handoverTime().toMillis();
+    String call = (signer.hasRoles() ? "promote:" : "start:") + signer.service();
+    return List.of(
+        dice.chance(0.5)
+            ? StepGenerator.exact(start, Kind.AGENT_FAILS, Step.BYSTANDER, call, 40_000)
+            : step(arrival + dice.millis(0, 10), Trigger.NOW, Kind.KILL_INSTANCE, Step.HOST),
+        StepGenerator.exact(start, Kind.SWITCHOVER, Step.BYSTANDER, outermostOfSigner(), 0),
+        furtherFault(arrival + dice.millis(0, 15)));
   }
 
   /** Each clock differs by less than the margin from the others, and from that of the chain. */

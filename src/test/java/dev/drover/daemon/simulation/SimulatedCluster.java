@@ -80,7 +80,7 @@ public final class SimulatedCluster implements AutoCloseable {
   public boolean monitorsReadiness;
 
   /** What the clocks of the machines show when the virtual time begins. */
-  Instant startTime = Instant.parse("2026-01-05T08:00:00Z");
+  public Instant startTime = Instant.parse("2026-01-05T08:00:00Z");
 
   /** Replace the simulated services and the power switch; null if nothing does. */
   @Nullable ScriptAgents scripts;

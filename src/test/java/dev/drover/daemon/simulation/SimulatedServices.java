@@ -53,6 +53,9 @@ public final class SimulatedServices {
   /** The tasks that fail at present, once for each fault: {@code start}, or {@code start:web}. */
   public final List<String> failingTasks = new ArrayList<>();
 
+  /** The exit code of a call that fails. */
+  public int failureCode = OcfExitCode.GENERIC_ERROR;
+
   public final List<String> hangingTasks = new ArrayList<>();
 
   /** The calls such as {@code start web} that fail the next time only. */
@@ -383,7 +386,7 @@ public final class SimulatedServices {
       if (during != null) {
         setState(service, State.BROKEN);
       }
-      return OcfExitCode.GENERIC_ERROR;
+      return failureCode;
     }
 
     private int succeed() {

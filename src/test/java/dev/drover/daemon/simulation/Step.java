@@ -125,6 +125,8 @@ public record Step(
     REBOOT,
     /** Moves the resource in the argument to the node, and clears the move when the step ends. */
     MOVE_AND_CLEAR,
+    /** Asks for a switchover of the resource in the argument to the node, and does not wait. */
+    SWITCHOVER,
     /** Does to the node what the argument says: see {@link ChangingNodes#change}. */
     CHANGE_NODES,
     /** Applies the cluster file with the edits in the argument: see {@link ClusterFile#edit}. */

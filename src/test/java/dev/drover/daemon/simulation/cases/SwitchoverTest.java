@@ -298,7 +298,7 @@ class SwitchoverTest {
       SwitchoverProgress end = awaitEnd(cluster, begin(cluster, "Peer", "pcmk2"));
 
       assertThat(end.stage()).isEqualTo(Stage.FAILED);
-      assertThat(end.text()).endsWith("peerservice has failed on pcmk2");
+      assertThat(end.text()).contains("peerservice has failed on pcmk2");
       cluster.awaitRunning("peerservice", "pcmk1");
       cluster.runFor(Duration.ofSeconds(20));
       assertThat(reject(cluster, "Peer", "pcmk2")).contains("drover resource cleanup");
@@ -558,7 +558,7 @@ class SwitchoverTest {
       cluster.begin(Kind.AGENT_FAILS, "n2", "promote:db");
 
       assertThat(awaitEnd(cluster, begin(cluster, "db-clone", "n2")).text())
-          .endsWith("db has failed on n2");
+          .contains("db has failed on n2");
       cluster.assertFenced();
       assertPromoted(cluster, "n1");
     }
@@ -570,7 +570,7 @@ class SwitchoverTest {
       cluster.begin(Kind.AGENT_FAILS, "n2", "start:address");
 
       assertThat(awaitEnd(cluster, begin(cluster, "db-clone", "n2")).text())
-          .endsWith("address has failed on n2");
+          .contains("address has failed on n2");
       cluster.awaitRunning("address", "n1");
     }
   }
@@ -655,7 +655,7 @@ class SwitchoverTest {
       cluster.begin(Kind.AGENT_FAILS, "n2", "start:address");
 
       assertThat(awaitEnd(cluster, begin(cluster, "db-clone", "n2")).text())
-          .endsWith("address has failed on n2");
+          .contains("address has failed on n2");
       cluster.awaitRunning("address", "n1");
     }
   }

@@ -42,6 +42,8 @@ enum OrdinaryEvent {
   MAINTENANCE_ACTIVE("0s maintenance host for 20s"),
   MAINTENANCE_BACKUP("0s maintenance bystander for 20s"),
   MOVE("0s move-and-clear bystander MOVED for 20s"),
+  SWITCHOVER_TO_BROKEN_BACKUP(
+      "0s agent-fails bystander ACTIVATION for 45s", "0s switchover bystander MOVED for 20s"),
   CLEANUP("0s cleanup host SERVICE"),
   UNRELATED_CHANGE("0s configure host extra-resource"),
   CRASH("0s kill-instance host SERVICE"),
@@ -79,6 +81,7 @@ enum OrdinaryEvent {
           FULL_DISK_ACTIVE,
           STANDBY_ACTIVE,
           MOVE,
+          SWITCHOVER_TO_BROKEN_BACKUP,
           UNRELATED_CHANGE,
           CRASH_AND_SLOW_START,
           BYSTANDER_CANNOT_START);
@@ -120,11 +123,21 @@ enum OrdinaryEvent {
     return !cluster.file().chainServices().isEmpty();
   }
 
+  /** Returns a call without which a backup cannot take the service over. */
+  private static String activationOf(ShippedCluster cluster) {
+    return cluster.service.parts().stream()
+        .filter(part -> !cluster.file().isCloned(part))
+        .findFirst()
+        .map(part -> "start:" + part)
+        .orElse("promote:" + cluster.service.main());
+  }
+
   /** Returns the steps of this event in a cluster, if it begins at a time. */
   List<Step> steps(ShippedCluster cluster, long atMillis) {
     ShippedCluster.Service service = cluster.service;
     return lines
         .replace("SERVICE", service.main())
+        .replace("ACTIVATION", activationOf(cluster))
         .replace("MOVED", service.movedResource())
         .replace("BYSTANDER", Objects.requireNonNullElse(service.bystander(), ""))
         .replace("BESIDE", cluster == ShippedCluster.RELIEVE_BUSY_NODE ? Step.HOST : Step.BYSTANDER)

@@ -160,6 +160,7 @@ final class TrueState {
   /** Whether an operator wants the service off a machine. */
   boolean isAskedToLeave(SimulatedMachine machine) {
     return steps.lasts(Kind.STANDBY, machine)
+        || steps.happened(Kind.SWITCHOVER, 0, entry -> entry.machine != machine)
         || steps.happened(Kind.MOVE_AND_CLEAR, 0, entry -> entry.machine != machine);
   }
 

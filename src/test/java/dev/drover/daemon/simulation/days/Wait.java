@@ -106,9 +106,14 @@ enum Wait {
         && state.service.parts().stream().noneMatch(state.file::isCloned);
   }
 
-  /** The only ordinary event in which an agent fails is the failed start of the bystander. */
+  /** In the files with a handover, the bystander is the follower. */
   private static boolean cannotStartFollower(TrueState state, SimulatedMachine machine) {
-    return state.steps.lasts(Kind.AGENT_FAILS, machine)
+    return state.steps.happened(
+            Kind.AGENT_FAILS,
+            0,
+            entry ->
+                entry.machine == machine
+                    && entry.step.argument().equals("start:" + state.service.bystander()))
         && state.file.chainServices().stream().noneMatch(machine.services::runs);
   }
 
