@@ -40,12 +40,10 @@
   fires:
     given:
       - WorkedOnNode: [&h {failCountName: web, node: n2, operation: start, rc: 6}, n1]
-      - ClassifiedResult: [{failCountName: web, node: n1, operation: start}, FAILURE]
-      - RecordedResult: {failCountName: web, node: n1, operation: stop, change: NONE}
     concludes: [{LocalConfigurationError: [*h]}]
   silent:
-    - changed: {ClassifiedResult: {outcome: FATAL_FAILURE}}
-    - changed: {RecordedResult: {change: RESTART}}
+    - with: {ClassifiedResult: [{failCountName: web, node: n1, operation: start, rc: 6}, FATAL_FAILURE]}
+    - with: {RecordedResult: {failCountName: web, node: n1, operation: stop, change: RESTART}}
 
 "A local configuration error bans the resource only from its node":
   fires:

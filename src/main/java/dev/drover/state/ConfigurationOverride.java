@@ -156,17 +156,10 @@ public record ConfigurationOverride(
     boolean isPublic =
         kind == Kind.LOCATION
             || (kind == Kind.NODE_ATTRIBUTE && List.of("standby", "maintenance").contains(name));
+    SwitchoverRecord record = switchoverRecord == null ? null : switchoverRecord.withoutSecret();
     return isPublic
         ? new ConfigurationOverride(
-            kind,
-            target,
-            name,
-            value,
-            null,
-            endsAt,
-            role,
-            switchover,
-            switchoverRecord == null ? null : switchoverRecord.withoutSecret())
+            kind, target, name, value, null, endsAt, role, switchover, record)
         : removal();
   }
 
