@@ -126,7 +126,9 @@ final class ReadinessTrial {
       cluster.time.runFor(DEVICE_MONITOR_INTERVAL);
       return;
     }
-    List<OrdinaryEvent> events = OrdinaryEvent.of(shipped);
+    List<OrdinaryEvent> events = new ArrayList<>(OrdinaryEvent.of(shipped));
+    // If the switchover is rejected, nothing shows that the backup is broken.
+    events.remove(OrdinaryEvent.SWITCHOVER_TO_BROKEN_BACKUP);
     boolean lasts = random.nextBoolean();
     List<Step> steps =
         events.get(random.nextInt(events.size())).steps(shipped, cluster.time.millis());

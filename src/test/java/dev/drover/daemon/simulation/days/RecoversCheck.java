@@ -67,6 +67,8 @@ final class RecoversCheck {
       case RESTART, KILL_DAEMON -> RETURN_MILLIS + timeToFence();
       case DEVICE_IS_SLOW -> isAnyMachineLost() ? SLOW_DEVICE_MILLIS : 0;
       case FILL_DISK, HANG_DISK -> DISK_MILLIS;
+      // The way to a broken backup comes before the recovery, which needs its own handover.
+      case SWITCHOVER -> STARTS_MILLIS + state.file.handoverTime().toMillis();
       case KILL_INSTANCE -> hitsService ? timeToNoticeExit(step.argument()) : 0;
       case HANG_SERVICE -> hitsService ? timeToFail(state.check().orElseThrow()) : 0;
       case LOSE_DATABASE ->
