@@ -126,13 +126,14 @@ class LiveSwitchoverTest {
       assertThat(run(0, "resource switchover db --dry-run")).contains("from a to b", "Demote");
       assertPromotedOn("a", "b");
 
-      assertThat(run(0, "resource switchover db")).contains("is complete", "on b (Promoted)");
+      assertThat(run(0, "resource switchover db --watch-for 2s"))
+          .contains("is watched for 2s", "is complete", "on b (Promoted)");
       assertPromotedOn("b", "a");
       assertThat(run(0, "config show")).doesNotContain("is moved");
 
       Files.createFile(folder.resolve("ocf/resource.d/test/db.a.broken"));
       assertThat(run(1, "resource switchover db-clone a"))
-          .contains("db has failed on a", "on b (Promoted)");
+          .contains("db has failed on a", "has returned to b", "on b (Promoted)");
       assertThat(run(0, "config show")).doesNotContain("is moved");
     }
   }
