@@ -101,6 +101,10 @@ final class TargetHealth {
   }
 
   private String describeFailure(String part) {
+    // A history keeps only its last failure, so the demotion that follows one can hide it.
+    if (hasFailed(part, Task.DEMOTE) && hasFailed(part, Task.PROMOTE)) {
+      return "promote, and then demote";
+    }
     String reason =
         operationsOf(part)
             .filter(each -> each.hasFailed() && each.lastChange() >= beginSeconds())
