@@ -66,6 +66,7 @@ class ConsoleTest {
       READ GET /api/history/why
       OPERATE GET /api/verify
       OPERATE GET /api/explore
+      OPERATE GET /api/switchover
       OPERATE POST /api/preview
       OPERATE POST /api/confirm
       """;
