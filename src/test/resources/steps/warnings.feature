@@ -211,9 +211,16 @@ Feature: Steps that pass without checking what they say
     When "ash" and "elm" lose contact
     Then "web" runs on "ash"
 
-  Scenario: A race whose winner does not matter
+  Scenario: A race whose other outcome may be unsafe
+    Given the cluster in "pair.yaml"
+    # warning: during "fence elm", node "elm" loses power
+    When "ash" and "elm" lose contact
+    Then the cluster did nothing unsafe
+
+  Scenario: A race with a stated outcome
     Given the cluster in "pair.yaml"
     When "ash" and "elm" lose contact
+    And during "fence elm", node "elm" loses power
     Then the cluster did nothing unsafe
 
   Scenario: A delay prevents the race
@@ -254,3 +261,56 @@ Feature: Steps that pass without checking what they say
       resources: [{primitive: far, agent: "ocf:pacemaker:remote"}]
       """
     Then "far" was started
+
+  Scenario: Nothing disturbs the service
+    Given the cluster in "pair.yaml"
+    When 1 minute passes
+    # warning: no fault or move
+    Then "web" never signed twice
+    # warning: no fault or move
+    And "web" was never active twice
+    # warning: has only 1 resource
+    And at most 1 resource ran on a node at a time
+    # warning: cannot migrate live
+    And "web" was not migrated
+    And "web" was not stopped
+
+  Scenario: Events that change nothing
+    Given the cluster in "pair.yaml"
+    # warning: no resource follows a chain
+    When the chain halts
+    # warning: [idle-event]
+    And the network heals
+    # warning: [idle-event]
+    And fencing device "pdu-ash" is repaired
+    # warning: [idle-event]
+    And node "elm" answers again
+    # warning: did you mean `standby`?
+    And node "ash" reports "stadnby" as "on"
+    # warning: did you mean `master-web`?
+    And node "ash" reports "master-wbe" as "5"
+    Then "web" runs on "ash"
+
+  Scenario: Actions that have become impossible
+    Given the cluster in "shop.yaml"
+    When node "ash" loses power
+    # warning: ended with the loss of ash
+    Then "web" was not stopped
+    And "web" was not stopped on "oak"
+    And "disk" was started on "oak"
+    And "disk" was not stopped
+    And at most 2 resources ran on a node at a time
+    When ticket "north" is revoked
+    # warning: happened in an earlier step
+    Then node "ash" was not fenced
+    When node "ash" comes up
+    Then node "ash" was not fenced
+    # warning: happened in an earlier step
+    And "mail" was not stopped
+
+  Scenario: A fencing is not repeated
+    Given the cluster in "pair.yaml"
+    When node "ash" loses power
+    Then node "ash" was fenced
+    When 10 seconds pass
+    Then node "ash" was not fenced

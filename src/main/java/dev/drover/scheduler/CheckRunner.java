@@ -10,12 +10,14 @@ import dev.drover.rules.source.StageNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,13 @@ final class CheckRunner implements ConfigurationChecks {
   private static final Pattern REPORTED_FACT =
       Pattern.compile(
           "\\b(?:AdvisedTimeout|InvalidParameter|MigratedAgent|MissingAgent|MissingSecretFile|ParameterMistake|ReportedUnit|StartedByOtherUnit|StartsAtBoot|WithoutReach)\\s*\\(");
+
+  /** Matches a custom option, or the names with which a pattern compares that of an attribute. */
+  private static final Pattern READ_NAMES =
+      Pattern.compile(
+          "(\"x-[\\w-]+\")|NodeAttribute\\s*\\([^()]*?\\bname\\s*(==\\s*\"[^\"]+\"|in\\s*\\([^)]+)");
+
+  private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
 
   /** Kept for each engine, because the search takes as long as the checks of a small cluster. */
   private static final Map<RuleEngine, Set<String>> CHECKS_OF_REPORTS =
@@ -82,6 +91,20 @@ final class CheckRunner implements ConfigurationChecks {
                 return List.copyOf(session.facts(ClusterProblem.class));
               }
             });
+  }
+
+  @Override
+  public Set<String> namesReadByRules() {
+    return rules.catalogue().rules().stream()
+        .filter(rule -> !rule.stage().equals(StageNames.VERIFY))
+        .flatMap(rule -> READ_NAMES.matcher(rule.text()).results())
+        .flatMap(
+            names ->
+                QUOTED
+                    .matcher(Objects.requireNonNullElse(names.group(1), names.group(2)))
+                    .results())
+        .map(name -> name.group(1))
+        .collect(Collectors.toSet());
   }
 
   /** Finds the ids of the checks that read facts which nodes report. */

@@ -1,15 +1,18 @@
 package dev.drover.cucumber;
 
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.simulation.ScenarioDecisions;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.Policy;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.reader.FeatureScenarioBuilder;
 import dev.drover.simulator.reader.FeatureScenarioBuilder.AttachedText;
 import dev.drover.simulator.reader.FeatureSentences.SentenceKind;
@@ -33,9 +36,12 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +61,11 @@ public final class CucumberSteps {
   public static final String STRICT = "drover.strict";
 
   private static final Map<Path, Scheduler> SCHEDULERS = new ConcurrentHashMap<>();
+
+  private static final Map<Path, List<String>> POLICY_WARNINGS = new ConcurrentHashMap<>();
+
+  /** The warnings about the text of the feature, its cluster and the policy. */
+  private final Set<String> inputWarnings = new LinkedHashSet<>();
 
   private Path file;
   private String name;
@@ -137,10 +148,28 @@ public final class CucumberSteps {
     if (hasUncheckedSteps) {
       simulate();
     }
-    for (String warning : check(ScenarioWarnings.find(simulated, reports)).describeWarnings()) {
+    List<String> warnings =
+        new ArrayList<>(check(ScenarioWarnings.find(simulated, reports)).describeWarnings());
+    checkInput();
+    warnings.addAll(inputWarnings);
+    for (String warning : warnings) {
       scenario.log("warning: " + warning);
       // Cucumber shows its log only if a plugin writes a report.
       Diagnostics.warning(new PrintWriter(System.err, true, Charset.defaultCharset()), warning);
+    }
+  }
+
+  private void checkInput() throws InputException {
+    // A feature in a jar has no file.
+    if (Files.isRegularFile(file)) {
+      FeatureReader.findOmissions(file).forEach(omission -> inputWarnings.add(omission.toString()));
+    }
+    String policy = System.getProperty(POLICY);
+    if (policy != null && Policy.isAt(Path.of(policy))) {
+      inputWarnings.addAll(POLICY_WARNINGS.computeIfAbsent(Path.of(policy), RuleWarnings::find));
+    }
+    if (Boolean.getBoolean(STRICT) && !inputWarnings.isEmpty()) {
+      throw new AssertionError(String.join("\n", inputWarnings));
     }
   }
 
@@ -155,7 +184,7 @@ public final class CucumberSteps {
 
   /** Simulates all steps so far. The current step fails if it is unknown or its result differs. */
   private void simulate() throws InputException {
-    simulated = builder.build(name, warning -> {});
+    simulated = builder.build(name, warning -> inputWarnings.add(warning.toString()));
     reports =
         ScenarioSimulator.run(
             ScenarioDecisions.forScenario(scheduler(), false, simulated), simulated);

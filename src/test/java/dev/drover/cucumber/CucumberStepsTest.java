@@ -105,6 +105,18 @@ class CucumberStepsTest {
     }
   }
 
+  @Test
+  void strictRunFailsForFreeTextThatLooksLikeAStep() throws IOException {
+    System.setProperty(CucumberSteps.STRICT, "true");
+    try {
+      assertFails(
+          run("Then 'shop' runs on 'ash'", "Rule: Failover", "when node 'ash' loses power"),
+          "test.feature:11");
+    } finally {
+      System.clearProperty(CucumberSteps.STRICT);
+    }
+  }
+
   private static void assertFails(TestExecutionSummary result, String... expectedTexts) {
     assertEquals(1, result.getTestsFailedCount());
     Throwable failure = result.getFailures().get(0).getException();

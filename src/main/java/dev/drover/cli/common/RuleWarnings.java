@@ -60,7 +60,8 @@ public final class RuleWarnings {
         SchedulerLoader.waitForRules(search).forEach(warning -> Diagnostics.warning(err, warning));
   }
 
-  private static List<String> find(Path folder) {
+  /** Returns the warnings that {@link #print} prints. */
+  public static List<String> find(Path folder) {
     RuleFolder builtIn = BuiltInRules.read();
     RuleFolder rules = RuleFolder.readAccepted(folder);
     List<String> warnings = new ArrayList<>();

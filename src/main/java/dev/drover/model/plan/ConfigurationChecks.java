@@ -29,6 +29,11 @@ public interface ConfigurationChecks {
     return false;
   }
 
+  /** Returns the node attributes and custom options that the rules of the decision name. */
+  default Set<String> namesReadByRules() {
+    return Set.of();
+  }
+
   /** Returns checks that know the same rules of the decision, but run other checks. */
   default ConfigurationChecks runningInstead(ConfigurationChecks others) {
     ConfigurationChecks original = this;
@@ -41,6 +46,11 @@ public interface ConfigurationChecks {
       @Override
       public boolean isIgnoredByRules(String option) {
         return original.isIgnoredByRules(option);
+      }
+
+      @Override
+      public Set<String> namesReadByRules() {
+        return original.namesReadByRules();
       }
     };
   }

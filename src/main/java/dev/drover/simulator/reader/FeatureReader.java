@@ -89,6 +89,26 @@ public final class FeatureReader {
     return scenarios;
   }
 
+  /** Finds the text of a feature that Gherkin skips, although it looks like a part of a test. */
+  public static List<InputProblem> findOmissions(Path file) throws InputException {
+    String text = YamlTreeReader.load(file);
+    List<InputProblem> omissions = new ArrayList<>();
+    new FeatureReader(file)
+        .parse(text, false).stream()
+            .flatMap(
+                each -> each.getGherkinDocument().flatMap(GherkinDocument::getFeature).stream())
+            .forEach(
+                feature ->
+                    new FeatureOmissionCheck(
+                            feature,
+                            file.toString(),
+                            text.lines().toList(),
+                            omissions::add,
+                            omissions::add)
+                        .run());
+    return omissions;
+  }
+
   /** Returns whether a file has the name of a feature. */
   public static boolean isFeature(Path file) {
     return file.toString().matches("(?is).*\\.feature");

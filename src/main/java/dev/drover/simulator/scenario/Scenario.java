@@ -67,6 +67,11 @@ public record Scenario(
         usesConnections);
   }
 
+  /** Returns whether the initial status has results of operations. */
+  public boolean beginsWithHistory() {
+    return cluster.status().nodes().stream().anyMatch(node -> !node.history().isEmpty());
+  }
+
   /** Returns the expectations of all steps, and the permanent ones. */
   public Stream<Expectation> allExpectations() {
     return Stream.concat(

@@ -21,6 +21,7 @@ public record ScenarioWarning(
     MISPLACED_STEP,
     UNKNOWN_NAME,
     UNNOTICED_FAULT,
+    IDLE_EVENT,
     PARTIAL_ACTION,
     AMBIGUOUS_ORDER,
     UNTESTED_PERIOD,

@@ -8,12 +8,14 @@ import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.simulator.scenario.ScenarioWarning.Kind;
@@ -35,7 +37,7 @@ final class EventNameWarnings {
   private final List<ScenarioWarning> warnings = new ArrayList<>();
   private final Set<String> tickets = new TreeSet<>();
 
-  /** The attributes that the initial nodes have, or that conditions compare. */
+  /** The attributes that the initial nodes have or conditions compare, and promotion scores. */
   private final Set<String> knownAttributes = new TreeSet<>();
 
   /** The transient attributes that nodes have had so far. */
@@ -73,6 +75,7 @@ final class EventNameWarnings {
   }
 
   private void addNames(Configuration source) {
+    source.allResources().forEach(resource -> knownAttributes.add("master-" + resource.id()));
     source.tickets().forEach(constraint -> tickets.add(constraint.ticket()));
     ConfigurationSettings.listAttributeTests(source)
         .forEach(test -> knownAttributes.add(test.attribute()));
@@ -102,6 +105,8 @@ final class EventNameWarnings {
               .toList();
       checkAttributes(Map.of(change.name(), change.value()), change.node(), present, line);
       reported.add(new Attribute(change.node(), change.name()));
+    } else if (event instanceof AgentEvent.AgentSetsAttribute change && !change.isPrivate()) {
+      checkSpelling(change.name(), knownAttributes, line);
     } else if (event instanceof ConfigurationChange.NodeAttributes change) {
       checkAttributes(
           change.values(), change.node(), findNames(Section.NODE_ATTRIBUTES, change.node()), line);
@@ -166,10 +171,15 @@ final class EventNameWarnings {
   }
 
   /** Any name is valid here, so only one that resembles a known name is suspect. */
-  private void checkSpelling(String name, Collection<String> known, int line) {
-    if (!known.contains(name)
-        && SpellingSuggestion.closest(name, known).isPresent()
-        && checks.isIgnoredByRules(name)) {
+  private void checkSpelling(String name, Collection<String> configured, int line) {
+    if (configured.contains(InstanceName.primitiveOf(name))
+        || configured.contains(name)
+        || !checks.isIgnoredByRules(name)) {
+      return;
+    }
+    Set<String> known = new TreeSet<>(configured);
+    known.addAll(checks.namesReadByRules());
+    if (SpellingSuggestion.closest(name, known).isPresent()) {
       warn(line, "neither the configuration nor a rule names `%s`".formatted(name), name, known);
     }
   }

@@ -5,10 +5,8 @@ import dev.drover.model.config.RemoteNodes;
 import dev.drover.simulator.FencingRace;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.AppliedEvent;
-import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.cluster.FaultLog;
 import dev.drover.simulator.cluster.FencingAttempt;
-import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
@@ -31,11 +29,8 @@ final class ModelWarnings {
         .findFirst()
         .map(ModelWarnings::warnOfPair)
         .ifPresent(warnings::add);
-    for (int index = 0; index < steps.size(); index++) {
-      StepReport step = steps.get(index);
-      if (!expectsOnlySafety(steps.subList(index, steps.size()))) {
-        findRace(step).ifPresent(warnings::add);
-      }
+    for (StepReport step : steps) {
+      findRace(step).ifPresent(warnings::add);
       step.appliedEvents()
           .forEach(event -> findLateDeviceFault(event, step).ifPresent(warnings::add));
     }
@@ -67,24 +62,6 @@ final class ModelWarnings {
         .withStep("the cluster has no witness");
   }
 
-  /** Returns whether steps have expectations, none of which asks who survives. */
-  private static boolean expectsOnlySafety(List<StepReport> steps) {
-    List<Expectation> expectations =
-        steps.stream()
-            .flatMap(step -> step.expectationResults().stream())
-            .map(ExpectationResult::expectation)
-            .toList();
-    return !expectations.isEmpty()
-        && expectations.stream()
-            .allMatch(
-                each ->
-                    each instanceof Expectation.Invariant
-                        || each instanceof Expectation.InThisStep
-                        || each instanceof Expectation.NeverPromotedTwice
-                        || each instanceof Expectation.NeverSignedTwice
-                        || each instanceof Expectation.FindingReported);
-  }
-
   private static Optional<ScenarioWarning> findRace(StepReport step) {
     return FencingRace.find(step)
         .filter(race -> race.loser().canSucceed() && !isDecidedByEvent(race, step))
@@ -100,8 +77,12 @@ final class ModelWarnings {
                       step.step().lines().first(),
                       Kind.FENCING_TIMING,
                       problem,
-                      "let a fixed fencing delay decide it, or see all outcomes with `drover explore` and expect only")
-                  .withStep("the cluster did nothing unsafe");
+                      "let a fixed fencing delay decide it, or see all outcomes with `drover explore`; to test this outcome alone, add")
+                  .withStep(
+                      "during %s, node %s loses power"
+                          .formatted(
+                              SuggestedSteps.quote("fence " + race.winner().target()),
+                              SuggestedSteps.quote(race.winner().target())));
             });
   }
 

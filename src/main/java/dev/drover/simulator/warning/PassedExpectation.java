@@ -1,6 +1,7 @@
 package dev.drover.simulator.warning;
 
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.ScenarioWarning;
@@ -25,6 +26,11 @@ record PassedExpectation(
 
   List<StepReport> stepsSoFar() {
     return steps.subList(0, index + 1);
+  }
+
+  /** Returns the names of the primitives in a resource. */
+  List<String> services(String resource) {
+    return ServiceNames.primitivesOf(scenario.cluster().configuration(), resource).toList();
   }
 
   boolean isPermanent() {

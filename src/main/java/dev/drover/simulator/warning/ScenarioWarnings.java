@@ -37,6 +37,7 @@ public final class ScenarioWarnings {
     }
     warnings.addAll(EventNameWarnings.find(scenario, steps));
     warnings.addAll(FaultWarnings.find(steps));
+    warnings.addAll(IdleEventWarnings.find(scenario, steps));
     warnings.addAll(ModelWarnings.find(scenario, steps));
     warnings.addAll(ClockWarnings.find(steps));
     warnings.addAll(DaemonWarnings.find(scenario, steps));

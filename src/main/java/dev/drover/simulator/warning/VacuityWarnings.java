@@ -1,17 +1,21 @@
 package dev.drover.simulator.warning;
 
+import dev.drover.format.Prose;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.Role;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.FailCount;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedMachines;
+import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.Expectation.ActionPattern.ActionType;
+import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioWarning;
 import dev.drover.simulator.scenario.ScenarioWarning.Kind;
 import java.util.Collections;
@@ -21,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds negative expectations that nothing in their scenario could have failed. */
@@ -29,10 +34,16 @@ final class VacuityWarnings {
 
   static Optional<ScenarioWarning> find(Expectation expectation, PassedExpectation passed) {
     if (expectation instanceof Expectation.NeverActiveTwice twice) {
-      return findNeverActive(twice.resource(), passed);
+      return findNeverActive(twice.resource(), passed)
+          .or(
+              () ->
+                  isSingle(twice.resource(), passed)
+                      ? findUndisturbed(twice.resource(), passed)
+                      : Optional.empty());
     } else if (expectation instanceof Expectation.NeverSignedTwice twice) {
       return findNeverActive(twice.resource(), passed)
-          .or(() -> findNeverPromoted(twice.resource(), passed));
+          .or(() -> findNeverPromoted(twice.resource(), passed))
+          .or(() -> findUndisturbed(twice.resource(), passed));
     } else if (expectation instanceof Expectation.NeverPromotedTwice twice) {
       return findUnpromotable(twice.resource(), "was never active twice", passed)
           .or(() -> findNeverPromoted(twice.resource(), passed));
@@ -45,7 +56,8 @@ final class VacuityWarnings {
     } else if (expectation instanceof Expectation.AtMostOnNode limit) {
       return findUnreachableLimit(limit, passed);
     } else if (expectation instanceof Expectation.ActionNotDone never) {
-      return findImpossible(never.action(), passed);
+      return findImpossible(never.action(), passed)
+          .or(() -> AbsentActionWarnings.find(never.action(), passed));
     } else if (expectation instanceof Expectation.ActionNotDoneWithin never) {
       return findImpossible(never.action(), passed);
     } else if (expectation instanceof Expectation.DoesNotRun absent
@@ -61,9 +73,46 @@ final class VacuityWarnings {
     return Optional.empty();
   }
 
+  private static boolean isSingle(String resource, PassedExpectation passed) {
+    return passed.services(resource).stream()
+        .allMatch(service -> ServiceNames.isSingleInstance(passed.step().configuration(), service));
+  }
+
+  /** Finds a resource that had no occasion to begin on a second node. */
+  private static Optional<ScenarioWarning> findUndisturbed(
+      String resource, PassedExpectation passed) {
+    List<StepReport> steps = passed.isPermanent() ? passed.steps() : passed.stepsSoFar();
+    // A background guards all scenarios of a feature, including those that test something else.
+    boolean isGuard =
+        passed.isPermanent()
+            && steps.stream().anyMatch(step -> !step.step().expectations().isEmpty());
+    if (isGuard
+        || passed.scenario().beginsWithHistory()
+        || !steps.stream().allMatch(VacuityWarnings::isQuiet)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        passed.warn(
+            Kind.CANNOT_FAIL,
+            "no fault or move has given %s an occasion to begin on a second node"
+                .formatted(resource),
+            "before this expectation, let its node lose power or go into standby"));
+  }
+
+  private static boolean isQuiet(StepReport step) {
+    return step.performedActions().stream().noneMatch(each -> each.action().task().isStopOrDemote())
+        && step.appliedEvents().stream()
+            .map(AppliedEvent::event)
+            .allMatch(
+                event ->
+                    event instanceof ScenarioEvent.TimePasses
+                        || event instanceof ScenarioEvent.ClusterRechecks
+                        || event instanceof ChainEvent.IntervalChanges);
+  }
+
   private static Optional<ScenarioWarning> findNeverActive(
       String resource, PassedExpectation passed) {
-    return services(resource, passed).stream()
+    return passed.services(resource).stream()
         .filter(
             service ->
                 !hasHadRole(service, Role::isActive, passed)
@@ -81,7 +130,7 @@ final class VacuityWarnings {
 
   private static Optional<ScenarioWarning> findNeverPromoted(
       String resource, PassedExpectation passed) {
-    return services(resource, passed).stream()
+    return passed.services(resource).stream()
         .filter(
             service ->
                 isPromotable(service, passed)
@@ -115,7 +164,7 @@ final class VacuityWarnings {
         .scenario()
         .allExpectations()
         .flatMap(each -> inactiveResource(each).stream())
-        .anyMatch(resource -> services(resource, passed).contains(service));
+        .anyMatch(resource -> passed.services(resource).contains(service));
   }
 
   private static Optional<String> inactiveResource(Expectation expectation) {
@@ -172,15 +221,34 @@ final class VacuityWarnings {
                   .formatted(limit.count()),
               "lower the limit, or name the members of a group"));
     }
+    if (named == 0 && limit.count() >= countServices(passed)) {
+      return Optional.of(
+          passed.warn(
+              Kind.CANNOT_FAIL,
+              "the limit of %d cannot be exceeded, because the cluster has only %s besides fencing devices"
+                  .formatted(limit.count(), Prose.count(countServices(passed), "resource")),
+              "lower the limit, or add resources"));
+    }
     return limit.resources().stream()
         .flatMap(resource -> findNeverActive(resource, passed).stream())
         .findFirst();
   }
 
+  /** A node runs at most one instance of an anonymous clone. */
+  private static int countServices(PassedExpectation passed) {
+    return views(passed)
+        .flatMap(view -> view.assessment().allResources())
+        .flatMap(ResourceAssessment::primitives)
+        .filter(each -> each.agent() == null || !each.agent().isFenceDevice())
+        .map(each -> each.unique() ? each.id() : each.baseName())
+        .collect(Collectors.toSet())
+        .size();
+  }
+
   /** A unique clone counts failures by instance, and an anonymous one by primitive. */
   private static Optional<ScenarioWarning> findUncountedFailures(
       Expectation.FailureCount expected, PassedExpectation passed) {
-    List<String> counted = services(expected.resource(), passed);
+    List<String> counted = passed.services(expected.resource());
     return passed.step().views().stream()
         .flatMap(view -> view.state().status().findNode(expected.node()).stream())
         .flatMap(node -> node.attributes().keySet().stream())
@@ -259,7 +327,7 @@ final class VacuityWarnings {
         .filter(
             other ->
                 other.isEmpty()
-                    || !Collections.disjoint(services(other, passed), services(subject, passed)))
+                    || !Collections.disjoint(passed.services(other), passed.services(subject)))
         .findFirst()
         .map(
             other ->
@@ -274,10 +342,5 @@ final class VacuityWarnings {
 
   private static Stream<PartitionView> views(PassedExpectation passed) {
     return passed.steps().stream().flatMap(step -> step.views().stream());
-  }
-
-  private static List<String> services(String resource, PassedExpectation passed) {
-    return ServiceNames.primitivesOf(passed.scenario().cluster().configuration(), resource)
-        .toList();
   }
 }
