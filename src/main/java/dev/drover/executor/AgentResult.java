@@ -56,6 +56,16 @@ public record AgentResult(
         result, output, errorOutput, duration, nonReloadableParameters, startRecord);
   }
 
+  /** Returns this result without some secrets in its reason and error output. */
+  AgentResult masking(Secrets secrets) {
+    return withOutput(output, secrets.maskKnown(errorOutput))
+        .withResult(
+            new OperationResult(
+                operationResult.status(),
+                operationResult.exitCode(),
+                secrets.maskKnown(operationResult.reason())));
+  }
+
   /** Returns this result with other output. */
   public AgentResult withOutput(String newOutput, String newErrorOutput) {
     return new AgentResult(

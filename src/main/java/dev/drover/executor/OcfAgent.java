@@ -6,6 +6,7 @@ import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.executor.tools.SystemProgramLinks;
 import dev.drover.model.AgentId;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.nio.file.Files;
@@ -134,7 +135,31 @@ public final class OcfAgent implements ResourceAgent {
         call,
         environmentFor(ocfRoot, toolFolder, call),
         programResult -> AgentResult.fromProgramResult(call, programResult),
-        whenEnded);
+        result -> maskPrivateParameters(file, call, result, whenEnded));
+  }
+
+  /** Waits for the metadata only if the agent has printed the value of any parameter. */
+  private void maskPrivateParameters(
+      Path file, AgentCall call, AgentResult result, Consumer<AgentResult> whenEnded) {
+    ReloadSupportCache metadata = reloadSupportCache;
+    String errors = result.errorOutput();
+    if (metadata == null
+        || errors.isEmpty()
+        || Secrets.ofValues(call.parameters().values()).maskKnown(errors).equals(errors)) {
+      whenEnded.accept(result);
+      return;
+    }
+    var unused =
+        metadata
+            .reloadSupport(
+                call.agent(), file, metadataEnvironment(ocfRoot, toolFolder, call.agent()))
+            .thenApply(
+                answered ->
+                    metadata.privateParameters(file).stream()
+                        .map(name -> call.parameters().getOrDefault(name, ""))
+                        .toList())
+            .thenApply(values -> result.masking(Secrets.ofValues(values)))
+            .thenAccept(whenEnded);
   }
 
   /**

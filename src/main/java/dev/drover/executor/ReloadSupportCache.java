@@ -19,11 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Asks each OCF agent once how it reloads, and again when its file changes.
+ * Asks each OCF agent once how it reloads and which parameters are private, and again when its file
+ * changes.
  *
  * <p>An agent that gives no valid metadata in time counts as one that cannot reload, and is logged
  * once. If it did not answer at all, the next operation asks it again but does not wait.
@@ -41,6 +43,12 @@ public final class ReloadSupportCache {
      *     position and reason
      */
     Optional<ReloadSupport> read(String agent, String text) throws InvalidMetadataException;
+
+    /** Returns the parameters that metadata mark as private. */
+    default List<String> readPrivateParameters(String agent, String text)
+        throws InvalidMetadataException {
+      return List.of();
+    }
   }
 
   /**
@@ -69,6 +77,7 @@ public final class ReloadSupportCache {
   private final ReloadSupportReader reader;
   private final Consumer<String> logger;
   private final Map<Path, CachedSupport> supportByFile = new LinkedHashMap<>();
+  private final Map<Path, List<String>> privateParameters = new ConcurrentHashMap<>();
 
   /**
    * The reload support of one version of an agent.
@@ -123,10 +132,19 @@ public final class ReloadSupportCache {
         : CompletableFuture.completedFuture(Optional.empty());
   }
 
+  /**
+   * Returns the private parameters of an agent, as far as {@link #reloadSupport} has found them.
+   */
+  List<String> privateParameters(Path file) {
+    return privateParameters.getOrDefault(file, List.of());
+  }
+
   private void store(Path file, CachedSupport current) {
     supportByFile.put(file, current);
     if (supportByFile.size() > MAX_AGENTS) {
-      supportByFile.remove(supportByFile.keySet().iterator().next());
+      Path oldest = supportByFile.keySet().iterator().next();
+      supportByFile.remove(oldest);
+      privateParameters.remove(oldest);
     }
   }
 
@@ -137,7 +155,10 @@ public final class ReloadSupportCache {
     return metadata.thenApply(
         programResult -> {
           try {
-            return parse(agent, programResult);
+            Optional<ReloadSupport> support = parse(agent, programResult);
+            privateParameters.put(
+                file, reader.readPrivateParameters(agent.toString(), programResult.output()));
+            return support;
           } catch (InvalidMetadataException e) {
             if (isFirstRequest && programResult.endKind() != EndKind.CANCELLED) {
               logger.accept(warning(String.valueOf(e.getMessage()), agent, file));

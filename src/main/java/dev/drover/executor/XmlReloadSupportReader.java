@@ -42,6 +42,12 @@ public final class XmlReloadSupportReader implements ReloadSupportReader {
     }
   }
 
+  @Override
+  public List<String> readPrivateParameters(String agent, String text)
+      throws InvalidMetadataException {
+    return AgentMetadataReader.read(agent, text).parameterNames(Flag.PRIVATE, true);
+  }
+
   private static String firstLine(Exception e) {
     return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
   }

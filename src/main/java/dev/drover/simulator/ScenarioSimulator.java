@@ -279,6 +279,7 @@ public final class ScenarioSimulator {
         world
             .pair()
             .findWait(partition)
+            .map(wait -> wait.toProblem(world.pair().partnerOf(partition.members().get(0))))
             .map(
                 wait ->
                     decision.withExplanation(

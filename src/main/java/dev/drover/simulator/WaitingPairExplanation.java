@@ -2,12 +2,12 @@ package dev.drover.simulator;
 
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
-import dev.drover.simulator.cluster.PairObstacle;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  */
 public final class WaitingPairExplanation implements DecisionExplanation {
   private final DecisionExplanation byRules;
-  private final PairObstacle obstacle;
+  private final ClusterProblem obstacle;
 
-  WaitingPairExplanation(DecisionExplanation byRules, PairObstacle obstacle) {
+  WaitingPairExplanation(DecisionExplanation byRules, ClusterProblem obstacle) {
     this.byRules = byRules;
     this.obstacle = obstacle;
   }
@@ -90,16 +90,14 @@ public final class WaitingPairExplanation implements DecisionExplanation {
   private StoppedResource withWait(StoppedResource stopped) {
     return stopped.isStarting()
         ? new StoppedResource(
-            stopped.resource(),
-            stopped.name(),
-            obstacle.sentence(),
-            false,
-            stopped.lacksPromotion())
+            stopped.resource(), stopped.name(), obstacle.cause(), false, stopped.lacksPromotion())
         : stopped;
   }
 
   private SubjectExplanation withWait(SubjectExplanation explanation) {
-    return findWait(explanation.subject()).map(explanation::withOnlySentence).orElse(explanation);
+    return findWait(explanation.subject())
+        .map(answer -> explanation.withOnlySentence(answer, obstacle.remedy()))
+        .orElse(explanation);
   }
 
   /** Returns the sentence for a resource that only the wait keeps from starting or promoting. */

@@ -353,4 +353,24 @@ class ReloadSupportCacheTest {
       assertEquals(PORT, TestPrograms.await(started).nonReloadableParameters());
     }
   }
+
+  @Test
+  void privateParameterIsMaskedEvenIfTheMetadataArriveLater() {
+    ReloadSupportCache cache =
+        new ReloadSupportCache(this::startProgram, new XmlReloadSupportReader(), warnings::add);
+    AgentCall call =
+        TestAgentCalls.create(TestAgentCalls.OCF, "stop")
+            .withParameters(Map.of("pin", "4711-0815", "user", "annette"));
+    new OcfAgent(ocfRoot, null, this::startProgram, cache).start(call, agentResults::add);
+    String errors = "ocf-exit-reason:annette cannot log in with 4711-0815";
+    runningPrograms
+        .remove(0)
+        .whenEnded()
+        .accept(new ProgramResult(ProgramResult.EndKind.EXITED, 1, "", errors, Duration.ZERO));
+    answerMetadata(
+        "<resource-agent name='thing'><parameters><parameter name='pin' private='1'/><parameter name='user'/></parameters></resource-agent>");
+
+    assertEquals("annette cannot log in with ***", agentResults.get(0).operationResult().reason());
+    assertEquals(errors.replace("4711-0815", "***"), agentResults.get(0).errorOutput());
+  }
 }

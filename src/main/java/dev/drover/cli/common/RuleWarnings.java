@@ -6,6 +6,7 @@ import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.GuardedResources;
 import dev.drover.rules.compiler.RuleLiterals;
@@ -15,6 +16,7 @@ import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
+import dev.drover.rules.source.ReplacedRules;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.SafetyRules;
 import dev.drover.rules.source.StageNames;
@@ -70,6 +72,14 @@ public final class RuleWarnings {
     Optional<Policy> policy = Policy.read(folder);
     if (policy.isPresent()) {
       warnings.addAll(new SafetyRules(builtIn).describeRisks(policy.get().manifest()));
+      for (ClusterProblem changed : ReplacedRules.findChanged(policy.get(), builtIn)) {
+        warnings.add(
+            "%s: %s%nhint: %s"
+                .formatted(
+                    policy.get().manifest().displayPath(),
+                    changed.cause(),
+                    changed.remedy().advice()));
+      }
       warnings.addAll(CompatibilityNotices.describe(policy.get().manifest()));
     } else if (rules.hasAllStages()) {
       new SafetyRules(builtIn)

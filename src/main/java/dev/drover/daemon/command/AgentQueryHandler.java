@@ -6,6 +6,7 @@ import dev.drover.daemon.command.AgentToolRequests.ListOperations;
 import dev.drover.daemon.command.AgentToolRequests.ListReachableNodes;
 import dev.drover.daemon.command.AgentToolRequests.LocateResource;
 import dev.drover.daemon.command.AgentToolRequests.QueryCib;
+import dev.drover.daemon.command.AgentToolRequests.QueryCibWithCommands;
 import dev.drover.daemon.command.AgentToolRequests.ShowClusterStatus;
 import dev.drover.daemon.command.AgentToolRequests.ShowNodeNumber;
 import dev.drover.daemon.command.AgentToolRequests.ShowPlannedActions;
@@ -182,6 +183,11 @@ final class AgentQueryHandler {
                 ? CibQuery.all(withMaskedDigests(state.withMemory(memory), now))
                 : CibQuery.find(state, xpath),
         request);
+  }
+
+  void queryCibWithCommands(QueryCibWithCommands command, AgentQuery request) {
+    ClusterState state = withLeader(request.state());
+    answer(() -> CibQuery.allWithCommands(state), request);
   }
 
   /** Adapts the digests, so that a simulation of the result restarts nothing for a masked value. */

@@ -11,6 +11,7 @@ import dev.drover.daemon.command.AgentToolRequests.ListOperations;
 import dev.drover.daemon.command.AgentToolRequests.ListReachableNodes;
 import dev.drover.daemon.command.AgentToolRequests.LocateResource;
 import dev.drover.daemon.command.AgentToolRequests.QueryCib;
+import dev.drover.daemon.command.AgentToolRequests.QueryCibWithCommands;
 import dev.drover.daemon.command.AgentToolRequests.ReadAttribute;
 import dev.drover.daemon.command.AgentToolRequests.ReadMetaOption;
 import dev.drover.daemon.command.AgentToolRequests.ShowClusterStatus;
@@ -75,6 +76,8 @@ public final class AgentToolHandler {
     registerQuery("locate", bound(LocateResource.class), queries::locate);
     registerQuery("operations", bound(ListOperations.class), queries::listOperations);
     registerQuery("cib", bound(QueryCib.class), queries::queryCib);
+    registerQuery(
+        "cib-with-commands", bound(QueryCibWithCommands.class), queries::queryCibWithCommands);
   }
 
   private static <R> Function<CommandArguments, R> bound(Class<R> type) {

@@ -169,6 +169,9 @@ final class AgentToolRequests {
    */
   record QueryCib(@StoredName("value") @Nullable String xpath) {}
 
+  /** Asks for the whole state as XML, including the commands of checks and roles. */
+  record QueryCibWithCommands() {}
+
   /**
    * Asks for the state of nodes and resources.
    *

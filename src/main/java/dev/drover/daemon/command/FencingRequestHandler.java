@@ -6,8 +6,11 @@ import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.NodeKind;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
@@ -57,7 +60,8 @@ final class FencingRequestHandler {
         return member + " runs an older release\nhint: upgrade every member first";
       }
     }
-    NodeAssessment target = decide(request.state()).assessment().findNode(node).orElse(null);
+    ClusterAssessment assessment = decide(request.state()).assessment();
+    NodeAssessment target = assessment.findNode(node).orElse(null);
     if (target == null || request.state().status().findNode(node).isEmpty()) {
       return "it has never joined the cluster";
     } else if (target.kind() == NodeKind.GUEST) {
@@ -67,6 +71,14 @@ final class FencingRequestHandler {
     } else if (!command.isForced() && !nodeStops.hasQuorumWithout(List.of(node), request)) {
       return "the cluster would have no quorum without it%s%nhint: use `--force` to fence it anyway"
           .formatted(nodeStops.describeMissingVotes(List.of(node)));
+    }
+    for (ClusterAssessment.NodeProblem problem : assessment.nodeProblems()) {
+      RemedyKind remedy = problem.remedy();
+      if (problem.id() == ProblemId.FENCING_DEVICE_MISSING
+          && problem.nodes().contains(node)
+          && remedy != null) {
+        return "no usable device or watchdog can fence it\nhint: " + remedy.of(node).advice();
+      }
     }
     StatusDraft requested = new StatusDraft(request.state());
     RequestedFencing.add(requested.node(node), request.requestedBy());

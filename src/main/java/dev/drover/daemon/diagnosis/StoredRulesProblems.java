@@ -6,6 +6,8 @@ import dev.drover.model.problem.RemedyKind;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.PolicyManifest;
+import dev.drover.rules.source.ReplacedRules;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.SafetyRules;
 import dev.drover.rules.source.StoredRules;
@@ -57,6 +59,12 @@ public final class StoredRulesProblems {
                           "The cluster's policy does not fit this release: "
                               + problem.toString().replaceAll("\\s*\n\\s*", "; "),
                           RemedyKind.APPLY_POLICY.of())));
+      new SafetyRules(builtIn)
+          .findEntries(policy.get().manifest()).stream()
+              .filter(entry -> entry.change() == PolicyManifest.Change.DISABLE)
+              .map(StoredRulesProblems::ofDisabledRule)
+              .forEach(problems::add);
+      problems.addAll(ReplacedRules.findChanged(policy.get(), builtIn));
     } else {
       new SafetyRules(builtIn)
           .findGaps(rules.ruleFiles())
@@ -70,5 +78,14 @@ public final class StoredRulesProblems {
                           RemedyKind.UPGRADE_POLICY.of())));
     }
     return List.copyOf(problems);
+  }
+
+  private static ClusterProblem ofDisabledRule(PolicyManifest.Entry entry) {
+    return ClusterProblem.warning(
+        ProblemId.SAFETY_RULE_DISABLED,
+        ClusterProblem.CLUSTER,
+        "The cluster's policy disables the safety rule `%s`, so a service may run twice"
+            .formatted(entry.rule()),
+        RemedyKind.RESTORE_SAFETY_RULE.of());
   }
 }

@@ -28,9 +28,11 @@ final class OutageCauses {
   private static final int MAX_SEARCHES = 10;
 
   private final DeviceResults devices;
-  private final Map<List<String>, Remedy> remedies = new HashMap<>();
+  private final ClusterAssessment present;
+  private final Map<List<String>, Optional<Remedy>> remedies = new HashMap<>();
 
-  OutageCauses(DeviceResults devices) {
+  OutageCauses(DeviceResults devices, ClusterAssessment present) {
+    this.present = present;
     this.devices = devices;
   }
 
@@ -96,22 +98,81 @@ final class OutageCauses {
         : broken.get(0).toObstacle(node);
   }
 
-  /** Explains an effect by which a service stays down. */
-  ClusterProblem explain(Effect effect, Forecast result) {
+  /**
+   * Explains an effect by which a service stays down.
+   *
+   * @param node the node of the imagined fault
+   */
+  ClusterProblem explain(Effect effect, Forecast result, Trigger trigger, String node) {
     String service = effect.service();
     Optional<StalledHandover> handover = result.findStalledHandover(service);
     if (handover.isPresent()) {
       return explain(handover.get());
     }
+    Optional<ClusterProblem> blocked =
+        findBlocked(present, service).map(OutageCauses::explainBlocked);
+    if (blocked.isPresent()) {
+      return blocked.get();
+    }
+    if (trigger == Trigger.SERVICE_FAILURE && !result.fencedNodes().contains(node)) {
+      return explainImaginedFailure(effect, result, node);
+    }
     String cause = OutageFinder.causeOf(effect, result);
-    Remedy fallback = RemedyKind.REMOVE_CAUSE.of(service);
+    return ClusterProblem.warning(
+        ProblemId.NO_PLACE,
+        service,
+        cause,
+        searchRemedy(service, cause, result, node).orElse(RemedyKind.REMOVE_CAUSE.of(service)));
+  }
+
+  private static Optional<ResourceAssessment> findBlocked(
+      ClusterAssessment assessment, String service) {
+    return assessment.primitivesNamed(service).stream()
+        .filter(part -> part.blocked() && part.failed())
+        .findFirst();
+  }
+
+  private static ClusterProblem explainBlocked(ResourceAssessment part) {
+    String name = part.baseName();
+    return ClusterProblem.warning(
+        ProblemId.RESOURCE_BLOCKED,
+        name,
+        name + " is blocked after a failure",
+        Remedy.forBlocked(name, part.activeOn(), false));
+  }
+
+  /** The failure has not happened, so it is neither stated as a fact nor to be repaired. */
+  private ClusterProblem explainImaginedFailure(Effect effect, Forecast result, String node) {
+    String service = effect.service();
+    Optional<String> blocked =
+        result
+            .finalView()
+            .flatMap(view -> findBlocked(view.assessment(), service))
+            .map(ResourceAssessment::baseName);
+    if (blocked.isPresent()) {
+      return ClusterProblem.warning(
+          ProblemId.NO_RECOVERY,
+          blocked.get(),
+          "with `on-fail: block`, the cluster would leave %s to an operator"
+              .formatted(blocked.get()),
+          RemedyKind.REVIEW_FAILURE_RESPONSE.of(blocked.get()));
+    }
+    String cause = "the cluster would then find that " + OutageFinder.causeOf(effect, result);
+    return ClusterProblem.warning(
+        ProblemId.NO_RECOVERY,
+        service,
+        cause,
+        searchRemedy(service, cause, result, node)
+            .orElse(RemedyKind.REVIEW_FAILURE_RESPONSE.of(service)));
+  }
+
+  private Optional<Remedy> searchRemedy(
+      String service, String cause, Forecast result, String node) {
     List<String> key = List.of(service, cause);
     if (!remedies.containsKey(key) && remedies.size() < MAX_SEARCHES) {
-      remedies.put(key, findRemedy(service, result.explanation()).orElse(fallback));
+      remedies.put(key, findRemedy(service, result.explanation(), node));
     }
-
-    return ClusterProblem.warning(
-        ProblemId.NO_PLACE, service, cause, remedies.getOrDefault(key, fallback));
+    return remedies.getOrDefault(key, Optional.empty());
   }
 
   private static ClusterProblem explain(StalledHandover handover) {
@@ -124,17 +185,19 @@ final class OutageCauses {
   }
 
   /** The advice of an explanation is left out, because it may concern the imagined fault. */
-  private static Optional<Remedy> findRemedy(String service, DecisionExplanation explanation) {
+  private static Optional<Remedy> findRemedy(
+      String service, DecisionExplanation explanation, String faultyNode) {
     return explanation.explain(service).stream()
         .flatMap(found -> found.changes().stream())
-        .filter(together -> together.stream().allMatch(OutageCauses::isSafeToRemove))
+        .filter(together -> together.stream().allMatch(each -> isSafeToRemove(each, faultyNode)))
         .flatMap(together -> toRemedy(together).stream())
         .findFirst();
   }
 
-  private static boolean isSafeToRemove(StateReference reference) {
+  private static boolean isSafeToRemove(StateReference reference, String faultyNode) {
     return switch (reference.kind()) {
-      case FAILURES, CONSTRAINT -> true;
+      case FAILURES -> !reference.name().equals(faultyNode);
+      case CONSTRAINT -> true;
       case NODE_ATTRIBUTE, RESOURCE_OPTION, CLUSTER_OPTION ->
           StateReferenceCommands.isTemporarySetting(reference);
       case NODE, QUORUM, TICKET, PROMOTION_SCORE, UTILIZATION -> false;

@@ -1,6 +1,7 @@
 package dev.drover.daemon.readiness;
 
 import dev.drover.controller.EventLine;
+import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ReadinessReport;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ServiceReadiness;
@@ -36,7 +37,7 @@ final class ReadinessEvents {
     }
     List<String> earlier = Objects.requireNonNullElse(reported, List.of());
     List<String> sentences = new ArrayList<>();
-    ReadinessReport.findRisks(readiness).forEach(risk -> sentences.add(risk.sentence()));
+    ReadinessReport.findRisks(readiness).forEach(risk -> sentences.add(withRemedy(risk)));
     if (readiness.limitation() != null || sentences.isEmpty()) {
       sentences.add(ReadinessReport.summarize(readiness));
     }
@@ -68,5 +69,12 @@ final class ReadinessEvents {
             .map(ServiceReadiness::service)
             .collect(Collectors.toSet());
     return events;
+  }
+
+  /** Whoever gets the alert has no status in front of them. */
+  private static String withRemedy(ReadinessReport.Risk risk) {
+    String text = (risk.sentence() + " " + risk.remedy().sentence()).strip();
+    String command = ShellCommand.of(risk.remedy());
+    return command == null ? text : "%s Command: `%s`".formatted(text, command);
   }
 }

@@ -98,7 +98,7 @@ public final class ReadinessPredictor {
     present = forecaster.run(List.of(), List.of());
     decision = cluster.planner().plan(cluster.state(), now).decision();
     devices = new DeviceResults(cluster, decision.assessment());
-    causes = new OutageCauses(devices);
+    causes = new OutageCauses(devices, decision.assessment());
     intended = new IntendedPlacement(cluster, now);
   }
 
@@ -317,7 +317,7 @@ public final class ReadinessPredictor {
           node,
           OutageCauses.findUnmanaged(decision.assessment(), service.config.id(), node, trigger)
               .or(() -> causes.findUnfencedNode(result))
-              .orElseGet(() -> causes.explain(effect, result)));
+              .orElseGet(() -> causes.explain(effect, result, trigger, node)));
     }
     if (effect.nodes().stream()
         .anyMatch(host -> !host.equals(node) && service.hosts.contains(host))) {

@@ -15,13 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Finds the Compose projects with containers that docker starts when its machine boots.
+ * Finds the Compose projects with containers that their engine starts when its machine boots.
  *
  * <p>These are containers that an operator created without Drover, which removes their restart
  * policy. Docker starts those with the policy {@code always} if they have ever run, and those with
- * {@code unless-stopped} if they ran until the machine went down.
+ * {@code unless-stopped} if they ran until the machine went down. Podman also starts those with
+ * {@code always} that have never run.
  */
 public final class RestartedProjectFinder {
   private static final int MAX_CONTAINERS = 500;
@@ -29,44 +32,86 @@ public final class RestartedProjectFinder {
   /** As long as members wait for the answer of a node. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+  /** Precedes the names of podman's projects. No project has a colon in its name. */
+  private static final String PODMAN = "podman:";
+
+  /** Podman has no daemon. It starts containers at boot only if this unit is enabled. */
+  public static final String PODMAN_UNIT = "podman-restart.service";
+
   private final ContainerEngine engine;
 
   /**
    * Creates a finder.
    *
-   * @param directories the absolute paths in which docker is searched
+   * @param directories the absolute paths in which the engines are searched
    */
   public RestartedProjectFinder(List<Path> folders, ProgramRunner programRunner) {
     engine = new ContainerEngine(folders, programRunner);
   }
 
-  /** Returns the project of a Compose resource; empty if docker does not run it. */
+  /** Returns the project of a Compose resource; empty if its engine is unknown. */
   public static Optional<String> projectOf(
       String resource, AgentId agent, Map<String, String> parameters) {
-    return ComposeProject.runtimeOf(agent, parameters).equals("docker")
-        ? Optional.of(ComposeProject.nameOf(resource, agent, parameters))
-        : Optional.empty();
+    String name = ComposeProject.nameOf(resource, agent, parameters);
+    return switch (ComposeProject.runtimeOf(agent, parameters)) {
+      case "docker" -> Optional.of(name);
+      case "podman" -> Optional.of(PODMAN + name);
+      default -> Optional.empty();
+    };
   }
 
-  /** Returns the command that keeps docker from starting a project when its machine boots. */
+  public static boolean isOfPodman(String project) {
+    return project.startsWith(PODMAN);
+  }
+
+  /** Returns the command that keeps an engine from starting a project when its machine boots. */
   public static String disableCommand(String project) {
+    if (isOfPodman(project)) {
+      // Podman before 5.1 cannot change the restart policy of a container.
+      return "systemctl disable " + PODMAN_UNIT;
+    }
     return "docker update --restart=no $(docker ps --all --quiet --filter label=%s=%s)"
         .formatted(ComposeContainer.PROJECT_LABEL, ShellCommand.quote(project));
   }
 
   /**
-   * Finds out which of some projects docker starts, without blocking.
+   * Finds out which of some projects their engines start, without blocking.
    *
-   * @param whenFound receives their names, on any thread; empty if docker does not answer
+   * @param whenFound receives their names, on any thread; empty if an engine does not answer
    */
   public void find(Collection<String> projects, Consumer<Optional<Set<String>>> whenFound) {
-    Path docker = engine.findProgram("docker");
-    if (projects.isEmpty() || docker == null) {
+    List<String> ofDocker = projects.stream().filter(each -> !isOfPodman(each)).toList();
+    List<String> ofPodman = projects.stream().filter(RestartedProjectFinder::isOfPodman).toList();
+    ask(
+        "docker",
+        "",
+        ofDocker,
+        first ->
+            ask(
+                "podman",
+                PODMAN,
+                ofPodman,
+                second ->
+                    whenFound.accept(
+                        first.flatMap(some -> second.map(others -> union(some, others))))));
+  }
+
+  private static Set<String> union(Set<String> some, Set<String> others) {
+    return Stream.concat(some.stream(), others.stream()).collect(Collectors.toSet());
+  }
+
+  private void ask(
+      String runtime,
+      String prefix,
+      Collection<String> projects,
+      Consumer<Optional<Set<String>>> whenFound) {
+    Path program = engine.findProgram(runtime);
+    if (projects.isEmpty() || program == null) {
       whenFound.accept(Optional.of(Set.of()));
       return;
     }
     engine.run(
-        docker,
+        program,
         List.of("ps", "--all", "--quiet", "--filter", "label=" + ComposeContainer.PROJECT_LABEL),
         TIMEOUT,
         result -> {
@@ -76,13 +121,14 @@ public final class RestartedProjectFinder {
           } else if (containers.isEmpty()) {
             whenFound.accept(Optional.of(Set.of()));
           } else {
-            inspect(docker, containers, projects, whenFound);
+            inspect(program, prefix, containers, projects, whenFound);
           }
         });
   }
 
   private void inspect(
-      Path docker,
+      Path program,
+      String prefix,
       List<String> containers,
       Collection<String> projects,
       Consumer<Optional<Set<String>>> whenFound) {
@@ -95,13 +141,13 @@ public final class RestartedProjectFinder {
                     .formatted(ComposeContainer.PROJECT_LABEL)));
     command.addAll(containers);
     engine.run(
-        docker,
+        program,
         command,
         TIMEOUT,
         result ->
             whenFound.accept(
                 hasSucceeded(result)
-                    ? Optional.of(readRestarted(result.output(), projects))
+                    ? Optional.of(readRestarted(result.output(), prefix, projects))
                     : Optional.empty()));
   }
 
@@ -109,20 +155,21 @@ public final class RestartedProjectFinder {
     return result.endKind() == EndKind.EXITED && result.exitCode() == 0;
   }
 
-  private static Set<String> readRestarted(String output, Collection<String> projects) {
+  private static Set<String> readRestarted(
+      String output, String prefix, Collection<String> projects) {
     Set<String> restarted = new TreeSet<>();
     output
         .lines()
         .map(line -> line.split(" ", 3))
-        .filter(words -> words.length == 3 && isRestarted(words[0], words[1]))
-        .forEach(words -> restarted.add(words[2]));
+        .filter(words -> words.length == 3 && isRestarted(words[0], words[1], isOfPodman(prefix)))
+        .forEach(words -> restarted.add(prefix + words[2]));
     restarted.retainAll(projects);
     return restarted;
   }
 
-  private static boolean isRestarted(String policy, String state) {
+  private static boolean isRestarted(String policy, String state, boolean isPodman) {
     return switch (policy) {
-      case "always" -> !state.equals("created");
+      case "always" -> isPodman || !state.equals("created");
       case "unless-stopped" -> !Set.of("created", "exited", "dead").contains(state);
       default -> false;
     };

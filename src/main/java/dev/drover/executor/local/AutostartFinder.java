@@ -72,12 +72,27 @@ public final class AutostartFinder {
     findUnits(
         unitNames,
         foundUnits ->
-            projects.find(
+            findProjects(
                 projectNames,
                 foundProjects ->
                     whenFound.accept(
                         foundUnits.flatMap(
                             some -> foundProjects.map(others -> union(some, others))))));
+  }
+
+  private void findProjects(List<String> names, Consumer<Optional<Set<String>>> whenFound) {
+    List<String> ofDocker =
+        names.stream().filter(name -> !RestartedProjectFinder.isOfPodman(name)).toList();
+    if (ofDocker.equals(names)) {
+      projects.find(names, whenFound);
+      return;
+    }
+    units.find(
+        List.of(RestartedProjectFinder.PODMAN_UNIT),
+        answer ->
+            answer.ifPresentOrElse(
+                enabled -> projects.find(enabled.isEmpty() ? ofDocker : names, whenFound),
+                () -> whenFound.accept(Optional.empty())));
   }
 
   private void findUnits(List<String> names, Consumer<Optional<Set<String>>> whenFound) {

@@ -38,7 +38,14 @@ public final class CibQuery {
 
   /** Returns the complete state as XML, without secrets. */
   public static String all(ClusterState state) {
-    return write(toPublicTree(state));
+    return write(toPublicTree(state, false));
+  }
+
+  /**
+   * Returns the same with the commands of checks and roles, from which a lost cluster is rebuilt.
+   */
+  public static String allWithCommands(ClusterState state) {
+    return write(toPublicTree(state, true));
   }
 
   /**
@@ -49,7 +56,7 @@ public final class CibQuery {
    * @throws IllegalArgumentException if the expression is invalid; the message is for people
    */
   public static @Nullable String find(ClusterState state, String xpath) {
-    List<XmlElement> matches = select(toDocument(toPublicTree(state)), xpath);
+    List<XmlElement> matches = select(toDocument(toPublicTree(state, false)), xpath);
     if (matches.isEmpty()) {
       return null;
     }
@@ -61,17 +68,20 @@ public final class CibQuery {
     return write(list);
   }
 
-  private static XmlElement toPublicTree(ClusterState state) {
+  private static XmlElement toPublicTree(ClusterState state, boolean showsCommands) {
     XmlElement tree = CibWriter.toTree(state);
     tree.selfAndDescendants()
         .filter(element -> element.is("instance_attributes"))
         .flatMap(parameters -> parameters.children("nvpair"))
         .forEach(CibQuery::maskValue);
-    // The commands of checks and roles stay, because a lost cluster is recovered from this state.
+
     tree.selfAndDescendants()
         .filter(element -> element.is("meta_attributes"))
         .flatMap(options -> options.children("nvpair"))
-        .filter(option -> Secrets.isSecretName(option.get("name", "")))
+        .filter(
+            option ->
+                Secrets.isSecretName(option.get("name", ""))
+                    || (!showsCommands && Secrets.isCommand(option.get("name", ""))))
         .forEach(CibQuery::maskValue);
     String leader = tree.get("dc-uuid");
     tree.selfAndDescendants()

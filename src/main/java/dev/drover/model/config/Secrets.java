@@ -5,6 +5,7 @@ import dev.drover.model.config.ConfigurationSettings.Owner;
 import dev.drover.model.config.ConfigurationSettings.Setting;
 import dev.drover.model.fact.ValueParser;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -99,6 +100,11 @@ public final class Secrets {
         settings(parameters).stream()
             .flatMap(each -> find(each, WITHOUT_METADATA).stream())
             .toList());
+  }
+
+  /** Returns secrets with these values, except those that are too short to be searched. */
+  public static Secrets ofValues(Collection<String> values) {
+    return new Secrets(values.stream().filter(value -> value.length() >= MIN_LENGTH).toList());
   }
 
   /** Returns the arguments of a shell command that may be secrets, which its errors may repeat. */
@@ -207,7 +213,8 @@ public final class Secrets {
     return found;
   }
 
-  private static boolean isCommand(String name) {
+  /** Whether an option is the shell command of a check or role. */
+  public static boolean isCommand(String name) {
     return COMMAND_NAME.matcher(name).matches();
   }
 

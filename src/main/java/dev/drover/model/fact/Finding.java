@@ -3,12 +3,14 @@ package dev.drover.model.fact;
 import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import dev.drover.model.problem.Remedy;
 import dev.drover.model.task.NamesTask;
 import dev.drover.model.task.TaskRange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -152,6 +154,16 @@ public record Finding(
         part,
         partName,
         severity);
+  }
+
+  /** Returns a copy with the command of a built-in remedy, whose advice follows any that it has. */
+  public Finding remediedBy(Remedy shared) {
+    String advice =
+        Stream.of(remedy, shared.advice())
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("; "));
+    return withRemedy(advice)
+        .withCommands(shared.steps().map(Remedy::words).filter(words -> !words.isEmpty()).toList());
   }
 
   /** Returns a copy with the given severity; the default is {@code WARNING}. */

@@ -54,8 +54,11 @@ public record SubjectExplanation(
         history);
   }
 
-  /** Returns a copy with another answer, which also takes the place of the detail and the parts. */
-  public SubjectExplanation withOnlySentence(String answer) {
+  /**
+   * Returns a copy with another answer and remedy, which also take the place of the detail and the
+   * parts.
+   */
+  public SubjectExplanation withOnlySentence(String answer, Remedy remedy) {
     return new SubjectExplanation(
         subject,
         answer,
@@ -63,7 +66,7 @@ public record SubjectExplanation(
         goal,
         changes,
         proof,
-        advice,
+        List.of(remedy),
         nodes,
         causes,
         List.of(),

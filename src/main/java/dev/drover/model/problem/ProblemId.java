@@ -81,8 +81,11 @@ public enum ProblemId {
   REPLICATION_ADDRESS_UNAVAILABLE,
   RULES_FAILED,
   RULES_OUTDATED,
+  SAFETY_RULE_DISABLED,
+  REPLACED_RULE_CHANGED,
 
   // Only in predictions
+  NO_RECOVERY,
   NO_PLACE;
 
   /** Returns the id as reports show it, such as {@code resource-failed}. */

@@ -38,6 +38,9 @@ public enum RemedyKind {
   RELEASE_CLAIM(
       "if this lasts, end the maintenance there if there is one; or stop it there yourself, and then clean it up",
       "drover resource cleanup %1$s"),
+  REVIEW_FAILURE_RESPONSE(
+      "if %1$s should recover without an operator, change the settings that prevent it",
+      "drover resource config %1$s"),
   AWAIT_ATTEMPT("fix the cause; the next attempt to start %1$s is due at %2$s", ""),
   RUN_CHECKS("repair the service, or correct its check", "drover resource check %1$s"),
   REPAIR_FAILED_CHECK("fix the cause of the failed check", "drover why %1$s"),
@@ -68,6 +71,11 @@ public enum RemedyKind {
   FINISH_MIGRATION("", "drover migrate finish"),
   GRANT_TICKET("", "drover ticket grant %1$s"),
   APPLY_POLICY("", "drover policy apply DIR"),
+  RESTORE_SAFETY_RULE(
+      "to use the built-in rule, remove its entry from `policy.yaml`", "drover policy apply DIR"),
+  REVIEW_REPLACED_RULE(
+      "compare your rule with it, add the comment `%2$s` inside your rule, and apply the policy",
+      "drover rules show %1$s"),
   UPGRADE_POLICY("", "drover policy upgrade"),
 
   // Placement

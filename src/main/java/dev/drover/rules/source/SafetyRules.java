@@ -112,8 +112,8 @@ public final class SafetyRules {
         : corrected.stream().noneMatch(release -> release.contains(copied));
   }
 
-  /** Returns a warning for each safety rule that a manifest disables or replaces. */
-  public List<String> describeRisks(PolicyManifest manifest) {
+  /** Returns the entries of a manifest that disable or replace a safety rule. */
+  public List<PolicyManifest.Entry> findEntries(PolicyManifest manifest) {
     List<String> names =
         builtIn.stream().filter(SafetyRules::isMarked).map(RuleDescription::name).toList();
     return manifest.entries().stream()
@@ -122,6 +122,12 @@ public final class SafetyRules {
                 names.contains(entry.currentName())
                     || !Collections.disjoint(
                         names, RetiredRules.ownSuccessorsOf(entry.currentName())))
+        .toList();
+  }
+
+  /** Returns a warning for each safety rule that a manifest disables or replaces. */
+  public List<String> describeRisks(PolicyManifest manifest) {
+    return findEntries(manifest).stream()
         .map(
             entry ->
                 "%s:%d: the safety rule `%s` is %s%nhint: to use the built-in rule, remove this entry%s"

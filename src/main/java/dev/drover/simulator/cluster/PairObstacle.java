@@ -3,8 +3,12 @@ package dev.drover.simulator.cluster;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.StatedWitnesses;
+import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +39,23 @@ public enum PairObstacle {
   /** Returns what the daemons do, as a sentence without a full stop. */
   public String sentence() {
     return sentence;
+  }
+
+  /** Returns the wait for the other member as a daemon would report it. */
+  public ClusterProblem toProblem(String partner) {
+    return switch (this) {
+      case NOT_FENCED, ONLY_ISOLATED ->
+          problem(ProblemId.PAIR_WITHOUT_FENCING, RemedyKind.CONFIRM_FENCING.of(partner));
+      case FENCING_PENDING ->
+          problem(ProblemId.FENCING_PENDING, RemedyKind.CONFIRM_FENCING.of(partner));
+      case NO_REACH -> problem(ProblemId.REACH_LOST, RemedyKind.RECONNECT_OR_CONFIRM.of(partner));
+      case BOOTED_ALONE ->
+          problem(ProblemId.STATE_AWAITED, RemedyKind.CONFIRM_DATA_LOSS.of(partner));
+    };
+  }
+
+  private ClusterProblem problem(ProblemId id, Remedy remedy) {
+    return ClusterProblem.error(id, remedy.subject(), sentence, remedy);
   }
 
   /** Says that a simulation has continued where a pair would not. */

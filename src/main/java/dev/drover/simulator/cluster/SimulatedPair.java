@@ -66,7 +66,8 @@ public final class SimulatedPair {
     return partition.size() == 1 && members.contains(partition.get(0));
   }
 
-  private String partnerOf(String member) {
+  /** Returns the other member of the pair. */
+  public String partnerOf(String member) {
     return members.get(1 - members.indexOf(member));
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.model.plan.StoppedResource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it stays down, or is blocked, impaired, failing or unsafe, or why a pair would
  *     behave differently; otherwise null
  * @param risk what is at stake if it is unsafe; otherwise null
+ * @param stopped the part that the reason explains, if the rules keep one down; otherwise null
  */
 public record Effect(
     String service,
@@ -20,7 +22,17 @@ public record Effect(
     List<String> nodes,
     Duration downtime,
     @Nullable String reason,
-    @Nullable String risk) {
+    @Nullable String risk,
+    @Nullable StoppedResource stopped) {
+  public Effect(
+      String service,
+      Kind kind,
+      List<String> nodes,
+      Duration downtime,
+      @Nullable String reason,
+      @Nullable String risk) {
+    this(service, kind, nodes, downtime, reason, risk, null);
+  }
 
   /** Returns the footnote of the effect in a table; null if it has none. */
   public @Nullable String note() {

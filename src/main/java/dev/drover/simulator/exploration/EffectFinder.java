@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what some steps have done to one service, by the true state of the machines. */
 public final class EffectFinder {
@@ -82,7 +83,7 @@ public final class EffectFinder {
       return effect(to.isEmpty() ? Kind.NOT_RUNNING : Kind.STARTS, to, Duration.ZERO);
     }
     if (to.isEmpty()) {
-      return new Effect(service.id(), Kind.STAYS_DOWN, to, Duration.ZERO, explainOutage(), null);
+      return explainOutage();
     }
     if (runsTwiceByMark()) {
       String reason =
@@ -320,36 +321,49 @@ public final class EffectFinder {
     return view.assessment().resourcesNamed(service.id()).flatMap(ResourceAssessment::primitives);
   }
 
-  private String explainOutage() {
+  private Effect staysDown(String reason, @Nullable StoppedResource part) {
+    return new Effect(service.id(), Kind.STAYS_DOWN, List.of(), Duration.ZERO, reason, null, part);
+  }
+
+  private Effect explainOutage() {
     Optional<PartitionView> found =
         last.views().stream()
             .filter(view -> view.assessment().quorate())
             .findFirst()
             .or(() -> last.views().stream().findFirst());
     if (found.isEmpty()) {
-      return "no node is left";
+      return staysDown("no node is left", null);
     }
     if (end.pairWait() != null) {
-      return end.pairWait().sentence();
+      return staysDown(end.pairWait().sentence(), null);
     }
     PartitionView view = found.get();
     Optional<UnnoticedDeath> unnoticed = findUnnoticedDeath();
     if (unnoticed.isPresent()) {
-      return unnoticed.get().sentence();
+      return staysDown(unnoticed.get().sentence(), null);
     }
     Optional<StalledHandover> handover = StalledHandover.find(service.id(), last);
     if (handover.isPresent()) {
-      return handover.get().cause();
+      return staysDown(handover.get().cause(), null);
     }
     DecisionExplanation explanation = view.decision().explanation();
-    Optional<String> stopped =
+    Optional<StoppedResource> stopped =
         promoted.isEmpty()
-            ? explanation.stoppedPartsOf(service.id()).stream()
-                .findFirst()
-                .map(StoppedResource::sentence)
+            ? explanation.stoppedPartsOf(service.id()).stream().findFirst()
             : Optional.empty();
-    return stopped
-        .or(() -> explanation.explainBriefly(service.id()).map(SubjectExplanation::sentence))
-        .orElse("the cluster does not recover " + service.id());
+    String reason =
+        stopped
+            .map(StoppedResource::sentence)
+            .or(() -> explanation.explainBriefly(service.id()).map(SubjectExplanation::sentence))
+            .orElse("the cluster does not recover " + service.id());
+    return staysDown(
+        reason,
+        stopped
+            .or(() -> explanation.stoppedResources().stream().filter(this::isPart).findFirst())
+            .orElse(null));
+  }
+
+  private boolean isPart(StoppedResource stopped) {
+    return stopped.name().equals(service.id()) || primitives.contains(stopped.name());
   }
 }

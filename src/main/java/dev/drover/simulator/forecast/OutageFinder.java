@@ -38,9 +38,7 @@ public final class OutageFinder {
   /** Returns why a service stays down, as a clause. */
   public static String causeOf(Effect effect, Forecast result) {
     String reason = Objects.requireNonNullElse(effect.reason(), "the cluster does not recover it");
-    return result.explanation().stoppedResources().stream()
-        .filter(stopped -> stopped.sentence().equals(reason))
-        .findFirst()
+    return Optional.ofNullable(effect.stopped())
         .map(stopped -> describeOtherNodes(stopped, result).orElse(stopped.reason()))
         .orElse(reason.replaceFirst("\\.$", ""));
   }

@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +17,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code drover why} with files. */
 class WhyCommandTest {
@@ -32,6 +35,13 @@ class WhyCommandTest {
       constraints:
         - {locate: db, on: n1, score: -INFINITY}
         - {locate: db, on: n2, score: 50}
+      """;
+
+  private static final String WEB =
+      """
+      options: {fencing-enabled: false}
+      nodes: [n1, n2]
+      resources: [{primitive: web, agent: "ocf:acme:web", operations: {monitor: 10s}}]
       """;
 
   @TempDir Path folder;
@@ -163,5 +173,49 @@ class WhyCommandTest {
     assertTrue(err.toString().contains("expected a scenario"), err::toString);
     assertEquals(64, why("web", "--at", "1"));
     assertEquals(66, why("web", folder.resolve("none.yaml").toString()));
+  }
+
+  private String whyAfter(String subject, String cluster, String events) throws IOException {
+    String text =
+        "scenario: faults\ncluster:\n%ssteps:\n  - when: [{time-passes: 1s}]\n  - when: [%s]\n"
+            .formatted(cluster.indent(2), events);
+    Path file = Files.writeString(folder.resolve("faults.yaml"), text);
+    assertEquals(0, why(subject, file.toString()), err::toString);
+    return out.toString();
+  }
+
+  @Test
+  void lostPartnerIsNeitherPromotedNorInMaintenance() throws IOException {
+    String cluster =
+        """
+        nodes: [n1, n2]
+        witnesses: []
+        resources:
+          - clone: dbs
+            options: {promotable: true}
+            of: {primitive: db, agent: "systemd:db", roles: {promote: up, demote: down, query: role}}
+          - {primitive: power, agent: "stonith:fence_acme", parameters: {pcmk_host_list: "n1,n2"}}
+        """;
+    assertThat(whyAfter("dbs", cluster, "{fence-device-fails: power}, {loses-power: n1}"))
+        .startsWith("dbs is not promoted yet: n1 has to be fenced first")
+        .contains("$ drover stonith test power", "$ drover stonith confirm --it-is-off n1")
+        .doesNotContain("maintenance");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[]", "[w]"})
+  void lostMemberWithoutFencingIsNotCalledLeftRunning(String witnesses) throws IOException {
+    assertThat(whyAfter("web", WEB + "witnesses: " + witnesses, "{loses-power: n1}"))
+        .contains("$ drover stonith confirm --it-is-off n1")
+        .doesNotContain("left running");
+  }
+
+  @Test
+  void cleanupIsOfferedOnceAndAfterTheRepair() throws IOException {
+    String events =
+        "{fails: {resource: web, operation: start, times: always}}, {dies: web}, {time-passes: 1m}";
+    assertThat(whyAfter("web", WEB, events))
+        .containsOnlyOnce("$ drover resource cleanup web")
+        .containsSubsequence("fix the cause", "$ drover resource cleanup web");
   }
 }

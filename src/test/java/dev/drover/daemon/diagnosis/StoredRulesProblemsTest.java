@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.ReplacedRules;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.rules.upgrade.FirstReleaseCopy;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -43,8 +46,36 @@ class StoredRulesProblemsTest {
   }
 
   @Test
-  void acceptsPolicyThatDisablesSafetyRule() {
-    assertThat(problems.find(policy("disable:\n  - " + LEFT_RUNNING))).isEmpty();
+  void namesDisabledSafetyRule() {
+    assertThat(problems.find(policy("disable:\n  - " + LEFT_RUNNING)))
+        .extracting(ClusterProblem::id)
+        .containsExactly("safety-rule-disabled");
+    assertThat(problems.find(policy("disable:\n  - A node in standby is a problem"))).isEmpty();
+  }
+
+  @Test
+  void namesChangedRuleUntilItsReplacementIsReviewed() {
+    List<ClusterProblem> found =
+        problems.find(replacing(LEFT_RUNNING, "// reviewed against 0123456789"));
+    assertThat(found).extracting(ClusterProblem::id).containsExactly("replaced-rule-changed");
+    assertThat(problems.find(replacing(LEFT_RUNNING, found.get(0).remedy().detail()))).isEmpty();
+  }
+
+  @Test
+  void replacementWithoutReviewIsComparedWithPreviousRelease() {
+    String name = "Operators are warned of a node that has the name of a resource";
+    Policy policy = new StoredRules(replacing(name, "")).policy().orElseThrow();
+    assertThat(ReplacedRules.findChanged(policy, BuiltInRules.read())).isEmpty();
+    Map<String, String> upgraded = BuiltInRules.read().textsByName();
+    upgraded.replaceAll((file, text) -> text.replace("!remoteConnection, !removed", "!removed"));
+    assertThat(ReplacedRules.findChanged(policy, new StoredRules(upgraded).ruleFiles())).hasSize(1);
+  }
+
+  private static Map<String, String> replacing(String rule, String comment) {
+    String text = "rule \"%s\"\nwhen\n  %s\n  Node()\nthen\nend\n".formatted(rule, comment);
+    return StoredRules.ofFiles(
+            Map.of("policy.yaml", "replace:\n  - " + rule, "2-fence/own.drl", text))
+        .entries();
   }
 
   @Test

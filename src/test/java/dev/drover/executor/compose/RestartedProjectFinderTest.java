@@ -54,6 +54,19 @@ class RestartedProjectFinderTest {
   }
 
   @Test
+  void findsProjectsThatPodmanStartsAtBoot() throws IOException {
+    FakeDocker engine =
+        new FakeDocker(folder)
+            .install(FakeDocker.Compose.PODMAN_COMPOSE)
+            .setContainers("always exited shop", "always created new", " running drover");
+    assertEquals(
+        Optional.of(Set.of("podman:shop", "podman:new")),
+        find("podman:shop", "podman:new", "podman:drover"));
+    assertEquals(
+        List.of(), engine.readCalls().stream().filter(call -> call.startsWith("docker")).toList());
+  }
+
+  @Test
   void onlyMissingDockerStartsNothing() throws IOException {
     assertEquals(Optional.of(Set.of()), findWith(List.of(folder), "shop"));
     new FakeDocker(folder).stopDaemon();
@@ -65,8 +78,8 @@ class RestartedProjectFinderTest {
     assertEquals(Optional.of("shop"), project("compose:shop", Map.of()));
     assertEquals(Optional.of("web"), project("compose:docker", Map.of()));
     assertEquals(Optional.of("x"), project("compose:docker", Map.of("project", "x")));
-    assertEquals(Optional.empty(), project("compose:podman", Map.of()));
-    assertEquals(Optional.empty(), project("compose:shop", Map.of("runtime", "podman")));
+    assertEquals(Optional.of("podman:web"), project("compose:podman", Map.of()));
+    assertEquals(Optional.of("podman:shop"), project("compose:shop", Map.of("runtime", "podman")));
   }
 
   private static Optional<String> project(String agent, Map<String, String> parameters) {

@@ -91,7 +91,10 @@ class CibQueryTest {
     assertTrue(all.startsWith("<cib "), all);
     assertFalse(all.contains("geheim"), all);
     assertNull(find("//nvpair[@value='geheim']"));
-    assertTrue(all.contains("mysqladmin ping"), all);
+    assertFalse(all.contains("mysqladmin"), all);
+    String forRecovery = CibQuery.allWithCommands(state);
+    assertTrue(forRecovery.contains("mysqladmin ping"), forRecovery);
+    assertFalse(forRecovery.contains("geheim"), forRecovery);
   }
 
   @ParameterizedTest

@@ -292,7 +292,7 @@ class ClusterStatusReportTest {
     assertEquals(
         """
         web cannot fail over. This answer may be outdated or incomplete: the cluster has just changed.
-          * web would stay down if a loses power: b is in standby. End that.
+          * web would stay down if a loses power: b is in standby.
             $ drover node unstandby b
         """,
         ReadinessReport.withProblems(List.of(), readiness));

@@ -276,4 +276,18 @@ class FailingDiskTest {
       cluster.assertFenced();
     }
   }
+
+  @Test
+  void statusDoesNotCountTheVoteOfAMemberThatKeepsRestarting() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      String node = cluster.awaitFollower();
+      cluster.breakFencing();
+      for (int round = 0; round < 4; round++) {
+        cluster.machine(node).killDaemon();
+        cluster.runFor(Duration.ofSeconds(5));
+      }
+      assertTrue(cluster.isLogged(node + " counts as lost"), cluster::log);
+      assertTrue(cluster.status().contains("Only 2 of 3 votes"), cluster::status);
+    }
+  }
 }

@@ -25,6 +25,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads what a leader says about failovers while the cluster changes. */
 @Tag(TestLevel.SWEEPS)
@@ -303,6 +305,27 @@ class ReadinessTest {
       repairs.forEach(Runnable::run);
       cluster.succeed("cleanup", Map.of("resource", "web"));
       awaitStatus(cluster, READY);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"block, '`on-fail: block`, the cluster would leave web'", "stop, on-fail=stop"})
+  void imaginedFailureIsASuppositionThatNamesItsSetting(String response, String setting) {
+    String monitor = "monitor: {interval: 10s, on-fail: " + response + "}";
+    try (ScriptedCluster cluster = start(3, file -> file.replaceFirst("monitor: 10s", monitor))) {
+      awaitStatus(cluster, "the cluster would", setting, "$ drover resource config web");
+      assertThat(status(cluster)).doesNotContain("web has failed", "Remove that cause", "cleanup");
+      assertThat(cluster.succeed("status", Map.of("as", "json"))).contains("\"no-recovery\"");
+      assertThat(cluster.events()).contains("`drover resource config web`");
+    }
+  }
+
+  @Test
+  void nodeWithoutDeviceIsNotFencedOnRequest() {
+    try (ScriptedCluster cluster = start(3, file -> file.replace("HOSTS", "n1 n2"))) {
+      CommandResponse response = cluster.send("fence-node", Map.of("node", "n3"));
+      assertThat(response.exitCode()).isEqualTo(CommandResponse.REJECTED);
+      assertThat(response.text()).contains("configure a device that can fence n3");
     }
   }
 }

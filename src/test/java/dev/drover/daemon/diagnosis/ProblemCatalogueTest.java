@@ -1,0 +1,57 @@
+package dev.drover.daemon.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.format.ShellCommand;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks the ids of problems and the wording of remedies. */
+class ProblemCatalogueTest {
+  @Test
+  void referenceListsExactlyTheIds() throws IOException {
+    String page = Files.readString(Path.of("docs/reference/problems.md"));
+    assertThat(
+            Pattern.compile("(?m)^\\| `([a-z-]+)` \\|")
+                .matcher(page)
+                .results()
+                .map(row -> row.group(1)))
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(ProblemId.values()).map(ProblemId::text).toList());
+  }
+
+  @Test
+  void everyCleanupFollowsARepair() {
+    assertThat(Stream.of(RemedyKind.values()).map(kind -> kind.of("web", "a")))
+        .filteredOn(remedy -> remedy.words().contains("cleanup"))
+        .isNotEmpty()
+        .allSatisfy(
+            remedy ->
+                assertThat(remedy.advice().split("clean", 2)[0])
+                    .as(remedy.kind().name())
+                    .containsPattern("fix|repair|stop|prevent"));
+  }
+
+  @Test
+  void everyConfirmationIsKnownAsOne() {
+    assertThat(RemedyKind.values())
+        .allMatch(
+            kind -> kind.confirmsPowerOff() == kind.of("a", "b").words().contains("--it-is-off"));
+  }
+
+  @Test
+  void commandsAreQuotedForEachShell() {
+    Remedy remedy =
+        RemedyKind.ASK_WHY.of("a b").followedBy(RemedyKind.SHOW_FREE_SPACE.of("n1", "/my data"));
+    assertThat(ShellCommand.of(remedy))
+        .isEqualTo("drover why 'a b' && ssh n1 'df -h '\\''/my data'\\'''");
+    assertThat(ShellCommand.of(Remedy.NONE)).isNull();
+  }
+}
