@@ -174,6 +174,14 @@ Feature: Every check can fail
     # found: ash as Promoted and elm as Promoted
     And "db" was never promoted twice
 
+  Scenario: A failed examination
+    Given the cluster in "shop.yaml"
+    # found: no failed examination counts
+    Then node "elm" is not ready for "web"
+    When the examination of "web" fails on "elm" with "its key is missing"
+    # found: its key is missing
+    Then node "elm" is ready for "web"
+
   Scenario: Events that need their situation
     Given the cluster in "pair.yaml"
     # found: that action did not start

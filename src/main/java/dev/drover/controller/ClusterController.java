@@ -20,6 +20,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.plan.JudgedExaminations;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
@@ -163,6 +164,13 @@ public final class ClusterController {
         && latestTransition.uncleanNodes().contains(node);
   }
 
+  /** Returns what the latest decision has concluded from the failed examinations. */
+  public JudgedExaminations judgedExaminations() {
+    return latestTransition == null
+        ? JudgedExaminations.NONE
+        : latestTransition.decision().assessment().examinations();
+  }
+
   /** Returns the execution policy of the latest transition; empty before the first one. */
   public Optional<ExecutionPolicy> executionPolicy() {
     return Optional.ofNullable(latestTransition).map(ActiveTransition::executionPolicy);
@@ -256,9 +264,14 @@ public final class ClusterController {
    * @param reason the event that describes the change
    */
   public void changeStatus(Consumer<StatusDraft> edit, EventLine reason, Instant now) {
+    changeStatus(edit, List.of(reason), now);
+  }
+
+  /** Changes the reported status, with any number of events. */
+  public void changeStatus(Consumer<StatusDraft> edit, List<EventLine> events, Instant now) {
     ClusterState before = state();
     current.edit(edit);
-    current.addEvent(reason);
+    events.forEach(current::addEvent);
     stateChangedSince(before);
     planAndDispatch(now);
   }

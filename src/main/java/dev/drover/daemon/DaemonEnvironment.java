@@ -5,6 +5,7 @@ import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.membership.HostProbe;
+import dev.drover.executor.Examiner;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartGuards;
@@ -43,6 +44,8 @@ public interface DaemonEnvironment extends AutoCloseable {
 
   /** Returns the agent that runs all resources except fencing devices. */
   ResourceAgent resourceAgent();
+
+  Examiner examiner();
 
   UnitWatch unitWatch();
 
@@ -90,7 +93,10 @@ public interface DaemonEnvironment extends AutoCloseable {
   /** Returns the heap if the daemon controls its size. */
   Optional<Heap> heap();
 
-  /** Returns whether the leader keeps simulating faults. Only tests save that time. */
+  /**
+   * Returns whether the leader keeps simulating faults and requesting examinations. Only tests save
+   * that time.
+   */
   boolean monitorsReadiness();
 
   /** Does {@code reboot} or {@code off} to this machine. */

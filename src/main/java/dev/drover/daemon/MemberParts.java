@@ -11,6 +11,7 @@ import dev.drover.daemon.command.StartGuardDistributor;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.examination.ExaminationCoordinator;
 import dev.drover.daemon.execution.FencingMessageHandler;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
@@ -257,10 +258,14 @@ final class MemberParts {
         new NodeListUpdater(
             context, replicatedState, log, messaging, workingVotes, leadershipManager);
     nodeListExchange = new NodeListExchange(context, replicatedState, membership, messaging);
+    ExaminationCoordinator examinations =
+        new ExaminationCoordinator(
+            context, leadershipManager, messaging, membership.reachableNodes()::contains);
     readiness =
         new ReadinessMonitor(
             context,
             leadershipManager,
+            examinations::states,
             new LiveClusterReader(
                 context,
                 replicatedState,
@@ -271,6 +276,7 @@ final class MemberParts {
                 powerFencing));
     if (environment.monitorsReadiness()) {
       readiness.start();
+      examinations.start();
     }
     CommandDependencies commands =
         new CommandDependencies(
@@ -286,6 +292,7 @@ final class MemberParts {
             workingVotes,
             new MachineProbe(environment.hostProbe(), failureDetector, log),
             readiness,
+            examinations,
             new CommandDependencies.LocalNode(
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
     observer = new ClusterObserver(commands);

@@ -8,6 +8,7 @@ import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.NodeEventLoop.HealthCheck;
 import dev.drover.daemon.execution.AgentQuestionHandler;
+import dev.drover.daemon.execution.ExaminationService;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.execution.OperationLog;
@@ -76,14 +77,23 @@ final class NodeRuntime implements AutoCloseable {
     // They would change services concurrently with the probes and stops of this daemon.
     environment.endAgentsOfEarlierDaemon();
     this.startRecords = StartRecords.of(context);
-    this.resourceAgent = fencingService.withDevices(environment.resourceAgent(), startRecords);
+    ExaminationService examinations =
+        new ExaminationService(
+            context,
+            environment.examiner(),
+            fencingService,
+            environment.hostProbe()::isAnyReachable);
+    this.resourceAgent =
+        fencingService.withDevices(
+            examinations.givingWayTo(environment.resourceAgent()), startRecords);
     this.agentQuestions =
         new AgentQuestionHandler(
             context,
             environment.installedAgents(),
             resourceAgent,
             environment.autostartFinder(),
-            environment.startGuards());
+            environment.startGuards(),
+            examinations);
     this.stopRequests = new StopRequestHandler(site.node(), logger);
     this.activity = new ActivityMonitor(machine.monotonicClock());
     this.leaseClock = new LeaseClock(machine.monotonicClock(), machine.random());

@@ -19,6 +19,7 @@ import dev.drover.daemon.idle.JvmHeap;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.daemon.membership.TcpHostProbe;
 import dev.drover.daemon.watchdog.WatchdogFeeder;
+import dev.drover.executor.Examiner;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ProcFsProcessTable;
 import dev.drover.executor.ResourceAgent;
@@ -132,6 +133,11 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public ResourceAgent resourceAgent() {
     return executor.resourceAgent();
+  }
+
+  @Override
+  public Examiner examiner() {
+    return executor.examiner();
   }
 
   @Override

@@ -244,7 +244,10 @@ public final class OcfAgent implements ResourceAgent {
     if (provider != null) {
       variables.put("OCF_RESOURCE_PROVIDER", provider);
     }
-    variables.put(ResourceProcessTag.VARIABLE, ResourceProcessTag.valueFor(call));
+    if (call.task() != Task.VALIDATE_ALL) {
+      // An examination runs beside the monitor, and must not be taken for the service.
+      variables.put(ResourceProcessTag.VARIABLE, ResourceProcessTag.valueFor(call));
+    }
     // Some agents log debug messages unless this is 0.
     variables.put("HA_debug", "0");
     variables.put("HA_RSCTMP", AgentTools.STATE_FOLDER.toString());

@@ -275,6 +275,11 @@ public final class FencingExecutor {
     }
   }
 
+  /** Whether any request has not ended yet. */
+  public synchronized boolean isFencing() {
+    return !runningRequests.isEmpty() || !abandonedRequests.isEmpty();
+  }
+
   private synchronized void abandon(RunningRequest runningRequest) {
     if (runningRequests.remove(
         RequestKey.of(runningRequest.attempts().request()), runningRequest)) {

@@ -117,9 +117,13 @@ public sealed interface OperatorRequest {
     }
   }
 
-  /** Shows whether every service can fail over, and is rejected unless that is known to be so. */
+  /**
+   * Shows whether every service can fail over, and is rejected unless that is known to be so.
+   *
+   * @param examine whether the nodes run their examinations first; an older leader ignores that
+   */
   @Verb(ShowReadiness.VERB)
-  record ShowReadiness() implements OperatorRequest {
+  record ShowReadiness(boolean examine) implements OperatorRequest {
     public static final String VERB = "readiness";
   }
 

@@ -23,6 +23,7 @@ import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
+import dev.drover.model.plan.JudgedExaminations;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.Conclusion;
 import dev.drover.rules.RuleSession;
@@ -100,6 +101,7 @@ final class DecisionStages {
   private final ScoreHistory scoreHistory;
   private final WaitFacts waitFacts;
   private final HandoverFacts handoverFacts;
+  private final ExaminationFacts examinationFacts;
 
   DecisionStages(
       DecisionInput decisionInput,
@@ -115,6 +117,7 @@ final class DecisionStages {
     this.scoreHistory = new ScoreHistory(detail == Detail.DERIVATIONS);
     this.waitFacts = new WaitFacts(session, decisionInput.nodes(), state.status().memory(), now);
     this.handoverFacts = new HandoverFacts(state, decisionInput.nodes(), now);
+    this.examinationFacts = new ExaminationFacts(decisionInput.nodes());
   }
 
   /** Runs all stages. */
@@ -150,12 +153,13 @@ final class DecisionStages {
   FinishedDecision finish(Conclusions results) {
     List<Conclusion> conclusions =
         detail == Detail.DERIVATIONS ? waitFacts.addTo(session.conclusions()) : List.of();
+    JudgedExaminations examinations = examinationFacts.readConclusions(session);
     // The facts use most of the memory, and the actions do not need them.
     session.close();
     ActionPlanner.Plan plan = results.actions().plan().get();
     Decision decision =
         new Decision(
-            results.situation().assessment(),
+            results.situation().assessment().withExaminations(examinations),
             resourcePlacements(results.places().result()),
             plan.transition(),
             results.executionPolicy(),
@@ -190,6 +194,7 @@ final class DecisionStages {
     EvaluatedHistories histories = new EvaluatedHistories(decisionInput);
     session.insertAll(decisionInput.clusterFacts());
     session.insertAll(handoverFacts.facts());
+    session.insertAll(examinationFacts.facts());
     session.insertAll(MemoryFacts.of(state, decisionInput.nodes(), now, session::isReadByRules));
     session.fireStage(ASSESS);
     List<CloneOptions> cloneOptions = new ArrayList<>(session.facts(CloneOptions.class));

@@ -26,6 +26,7 @@ import dev.drover.simulator.cluster.SimulatedMembership;
 import dev.drover.simulator.cluster.SimulatedMonitors;
 import dev.drover.simulator.cluster.SimulatedWorld;
 import dev.drover.simulator.cluster.StartedAction;
+import dev.drover.simulator.cluster.StatedExaminations;
 import dev.drover.simulator.fencing.SimulatedDevices.Health;
 import dev.drover.simulator.scenario.ChainEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
@@ -144,6 +145,9 @@ final class EventApplier {
       membership.setConfiguration(configuration);
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
       world.checks().setResult(result);
+      new StatedExaminations(world).apply(result, configuration);
+    } else if (event instanceof ScenarioEvent.ExaminationReturns result) {
+      new StatedExaminations(world).apply(result, findServices(result.resource()));
     } else if (event instanceof ScenarioEvent.HandoverSkipped skipped) {
       if (!handovers.skip(findServices(skipped.resource()))) {
         world.log().addError(skipped.resource() + " waits for no block, so no wait can be ended");

@@ -4,6 +4,7 @@ import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.Finding;
+import dev.drover.model.plan.JudgedExaminations;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.FailCount;
@@ -85,6 +86,8 @@ public final class ExpectationChecker {
       return checkViews(null, view -> checkResourceCondition(view, is));
     } else if (expectation instanceof Expectation.FailureCount count) {
       return checkViews(null, view -> checkFailureCount(view, count));
+    } else if (expectation instanceof Expectation.ReadyFor ready) {
+      return checkViews(null, view -> checkReadiness(view, ready));
     } else if (expectation instanceof Expectation.StrictSafety) {
       return Violation.findAll(step, List.of()).stream().map(Violation::text).findFirst();
     } else if (expectation instanceof Expectation.HasQuorum quorum) {
@@ -142,6 +145,25 @@ public final class ExpectationChecker {
 
   private static Optional<String> mismatchUnless(boolean holds, Supplier<String> description) {
     return holds ? Optional.empty() : Optional.of(description.get());
+  }
+
+  private Optional<String> checkReadiness(PartitionView view, Expectation.ReadyFor expected) {
+    List<String> primitives =
+        ServiceNames.primitivesOf(configuration, expected.resource()).toList();
+    boolean isOnline =
+        view.assessment().findNode(expected.node()).filter(NodeAssessment::online).isPresent();
+    Optional<String> obstacle =
+        isOnline
+            ? view.assessment()
+                .examinations()
+                .obstaclesOn(expected.node())
+                .filter(each -> primitives.contains(each.subject().resource()))
+                .map(JudgedExaminations.JudgedFault::describe)
+                .findFirst()
+            : Optional.of(expected.node() + " is offline");
+    return mismatchUnless(
+        obstacle.isEmpty() == expected.isReady(),
+        () -> obstacle.orElse("no failed examination counts there"));
   }
 
   private Optional<String> checkFinding(PartitionView view, Expectation.FindingReported expected) {

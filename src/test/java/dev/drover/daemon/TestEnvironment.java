@@ -7,6 +7,7 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.rules.PlannerLoader;
+import dev.drover.executor.Examiner;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.ResourceAgent;
@@ -15,6 +16,7 @@ import dev.drover.executor.UnitWatch;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.systemd.FakeSystemctl;
 import dev.drover.model.PacemakerState;
+import dev.drover.model.plan.ExaminationResult;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogFolder.PeerContactSinceBoot;
 import dev.drover.rules.source.RuleFolder;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -115,6 +118,13 @@ public final class TestEnvironment extends SystemEnvironment {
   @Override
   public @Nullable InstalledAgents installedAgents() {
     return simulatedAgents == null ? super.installedAgents() : null;
+  }
+
+  @Override
+  public Examiner examiner() {
+    return simulatedAgents == null
+        ? super.examiner()
+        : (examination, isRequested) -> CompletableFuture.completedFuture(ExaminationResult.PASSED);
   }
 
   @Override

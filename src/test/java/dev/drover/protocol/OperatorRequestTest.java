@@ -134,7 +134,7 @@ class OperatorRequestTest {
           entry("checks-try {name=c.yaml, text=x}", new TryChangedChecks("c.yaml", "x")),
           entry("nodes-show {}", new ShowNodes()),
           entry("state-show {}", new ShowState()),
-          entry("readiness {}", new OperatorRequest.ShowReadiness()),
+          entry("readiness {}", new OperatorRequest.ShowReadiness(false)),
           entry(
               "outage-plan {command=node-stop, nodes=a}",
               new OperatorRequest.PredictOutages(

@@ -15,7 +15,17 @@ public final class ReadinessQuery {
    * @throws FailedCommandException if the leader's release cannot tell
    */
   public static CommandResponse ask(CommandSender sender) throws IOException {
-    CommandResponse response = sender.send(new ShowReadiness());
+    return send(sender, new ShowReadiness(false));
+  }
+
+  /** Does the same as {@link #ask}, after the nodes have run all their examinations again. */
+  public static CommandResponse askAfterExaminations(CommandSender sender) throws IOException {
+    return send(sender, new ShowReadiness(true));
+  }
+
+  private static CommandResponse send(CommandSender sender, ShowReadiness request)
+      throws IOException {
+    CommandResponse response = sender.send(request);
     if (response.result().isUnknownCommand()) {
       throw new FailedCommandException(
           CommandResponse.unavailable(

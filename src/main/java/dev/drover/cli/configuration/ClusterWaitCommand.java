@@ -39,6 +39,8 @@ public final class ClusterWaitCommand implements Callable<Integer> {
   /** The last answer about the readiness. */
   private CommandResponse readiness = CommandResponse.ok("");
 
+  private boolean hasExamined;
+
   @Parameters(
       arity = "0..1",
       paramLabel = "TIME",
@@ -83,7 +85,14 @@ public final class ClusterWaitCommand implements Callable<Integer> {
   /** Connects again each time, because daemons restart during an upgrade. */
   private boolean isReady(CommandSender sender) throws FailedCommandException {
     try {
-      readiness = ReadinessQuery.ask(sender);
+      // The first examination notices a repair at once, and the last one a new fault.
+      if (hasExamined) {
+        readiness = ReadinessQuery.ask(sender);
+      }
+      if (!hasExamined || readiness.succeeded()) {
+        readiness = ReadinessQuery.askAfterExaminations(sender);
+        hasExamined = true;
+      }
     } catch (FailedCommandException olderLeader) {
       throw olderLeader;
     } catch (IOException unreachable) {

@@ -82,6 +82,7 @@ final class CheckStateSurvey {
   private static Map<String, List<CheckState>> listExpected(ClusterState state) {
     Map<String, List<ResourceCheck>> checks =
         ResourceCheck.in(state.configuration()).stream()
+            .filter(each -> !each.check().isExamination())
             .collect(Collectors.groupingBy(ResourceCheck::resource));
     Map<String, List<CheckState>> byNode = new TreeMap<>();
     for (NodeState node : state.status().nodes()) {

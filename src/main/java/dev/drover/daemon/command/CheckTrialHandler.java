@@ -16,11 +16,13 @@ import dev.drover.model.config.ResourceCheck;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.RunChecks;
 import dev.drover.protocol.OperatorRequest.TryChangedChecks;
+import dev.drover.scheduler.ExaminationPlanner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,10 +110,14 @@ final class CheckTrialHandler {
       ClusterAssessment assessment) {
     List<Place> places = new ArrayList<>();
     for (ResourceCheck check : checks) {
-      List<String> nodes =
-          isNewNodeCheck(check.resource(), configuration, state)
-              ? nodesInService(assessment)
-              : nodesRunning(check, assessment);
+      List<String> nodes;
+      if (check.check().isExamination()) {
+        nodes = nodesExamining(check, state);
+      } else if (isNewNodeCheck(check.resource(), configuration, state)) {
+        nodes = nodesInService(assessment);
+      } else {
+        nodes = nodesRunning(check, assessment);
+      }
       nodes.forEach(node -> places.add(new Place(check, node)));
       if (nodes.isEmpty()) {
         places.add(new Place(check, null));
@@ -127,6 +133,21 @@ final class CheckTrialHandler {
             .findResource(resource)
             .filter(found -> CheckConfig.NODE_AGENT.equals(found.agent()))
             .isPresent();
+  }
+
+  private static List<String> nodesExamining(ResourceCheck subject, ClusterState state) {
+    return state.status().nodes().stream()
+        .filter(NodeState::belongsToCluster)
+        .filter(
+            node ->
+                subject
+                    .check()
+                    .examines(
+                        ExaminationPlanner.rolesOn(node)
+                            .getOrDefault(subject.resource(), Role.STOPPED)))
+        .map(NodeState::name)
+        .sorted()
+        .toList();
   }
 
   private static List<String> nodesInService(ClusterAssessment assessment) {

@@ -3,6 +3,7 @@ package dev.drover.daemon.command;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.diagnosis.NodeCondition;
+import dev.drover.daemon.examination.ExaminationCoordinator;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.StopRequestHandler;
@@ -32,6 +33,7 @@ public record CommandDependencies(
     WorkingVotes workingVotes,
     MachineProbe machineProbe,
     ReadinessMonitor readiness,
+    ExaminationCoordinator examinations,
     LocalNode localNode) {
 
   /** The parts that know this node's agents, devices, process and disk. */

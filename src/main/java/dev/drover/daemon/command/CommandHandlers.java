@@ -49,6 +49,7 @@ final class CommandHandlers {
   final FencingConfirmationHandler fencingConfirmation;
   final PowerOffConfirmation leaderlessConfirmation;
   final FencingDeviceTester deviceTester;
+  final ExaminationHandler examinations;
   final AgentToolHandler agentTools;
   final AgentCatalogueHandler agentCatalogue;
 
@@ -124,7 +125,8 @@ final class CommandHandlers {
     leaderlessConfirmation =
         new PowerOffConfirmation(
             context, membership, localNode.fencingService(), dependencies.failover(), leadership);
-    deviceTester = new FencingDeviceTester(context, replicatedState, localNode.fencingService());
+    deviceTester = new FencingDeviceTester(dependencies);
+    examinations = new ExaminationHandler(dependencies, queryThread);
     agentTools =
         new AgentToolHandler(
             new AgentAttributeHandler(context, stored, attributes),

@@ -105,9 +105,13 @@ final class CommandTable {
     onLeader(ShowStatus.VERB, READ, ShowStatus::read, all -> all.status::show);
     onLeader(ExplainSubject.VERB, READ, ExplainSubject::read, all -> all.explanations::explain);
     onLeader(ShowEvents.VERB, READ, ShowEvents::read, all -> all::showEvents);
-    onLeader(ShowReadiness.class, READ, all -> all.readiness::show);
     onLeader(
-        PredictOutages.VERB, OPERATE, PredictOutages::read, all -> all.readiness::predictOutages);
+        ShowReadiness.class, READ, all -> all.examinations.beforeReadiness(all.readiness::show));
+    onLeader(
+        PredictOutages.VERB,
+        OPERATE,
+        PredictOutages::read,
+        all -> all.examinations.beforePrediction(all.readiness::predictOutages));
     onLeader(ShowConfiguration.class, READ, all -> all.configuration::show);
     onLeader(ShowMaskedConfiguration.class, READ, all -> all.configuration::showMasked);
     onLeader(ShowConfigurationIndex.class, READ, all -> all.configuration::showIndex);
@@ -159,7 +163,11 @@ final class CommandTable {
         OPERATE,
         ChangeLocation::readClear,
         all -> all.locations::change);
-    onLeader(BeginSwitchover.VERB, OPERATE, BeginSwitchover::read, all -> all.switchovers::begin);
+    onLeader(
+        BeginSwitchover.VERB,
+        OPERATE,
+        BeginSwitchover::read,
+        all -> all.examinations.beforeMove(all.switchovers::begin));
     onLeader(ShowSwitchover.VERB, OPERATE, ShowSwitchover::read, all -> all.switchovers::show);
     onLeader(RunChecks.class, OPERATE, all -> all.checkTrials::runConfigured);
     // The file can contain any command, and name any secret file.
@@ -194,6 +202,8 @@ final class CommandTable {
     onReceiver(ShowRecording.MASKED_VERB, READ, all -> all.recordings::showMasked);
     onReceiver(ShowRecordedRules.VERB, READ, all -> all.recordings::showRules);
     onReceiver(TestDevice.VERB, OPERATE, all -> all::testDevice);
+    onReceiver(
+        FencingDeviceTester.RECORD_COMMAND, ADMINISTER, all -> all.examinations::recordDeviceTest);
     onReceiver(RulesUpdateHandler.CHECK_VERB, ADMINISTER, all -> all::checkRules);
     onReceiver(NodeCondition.COMMAND, ADMINISTER, all -> all::showCondition);
     onReceiver(StopRequestHandler.COMMAND, ADMINISTER, all -> all.localNode.stopRequests()::handle);

@@ -18,6 +18,7 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.FindingText;
 import dev.drover.model.fact.MissingSecretFile;
+import dev.drover.model.fact.WithoutReach;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.verification.Observations;
@@ -49,6 +50,17 @@ final class ObservationSurvey {
    */
   ObservationSurvey(List<String> nodes) {
     this.nodes = nodes;
+  }
+
+  /** Adds the question whether the other member of a pair has {@code reach} addresses. */
+  void askAboutReach(SiteConfiguration site) {
+    if (site.members().size() == 2) {
+      site.memberNames().stream()
+          .filter(member -> !member.equals(site.node()))
+          .filter(nodes::contains)
+          .forEach(
+              member -> addQuestionAbout(List.of(), member, AgentQuestionHandler.REACH_COMMAND));
+    }
   }
 
   /** Adds the question which of some services start at boot. */
@@ -155,6 +167,8 @@ final class ObservationSurvey {
       CommandResponse answer = answers.get(question);
       if (answer != null) {
         add(question, answer, configuration, collector);
+      } else if (question.command().equals(AgentQuestionHandler.REACH_COMMAND)) {
+        collector.addUnchecked("the reach addresses of " + question.node() + ": no answer");
       } else if (question.command().equals(SECRETS_COMMAND)) {
         collector.addUnchecked("the secret files on " + question.node() + ": no answer");
       } else if (!question.command().equals(AgentQuestionHandler.METADATA_COMMAND)) {
@@ -194,6 +208,11 @@ final class ObservationSurvey {
         Map<String, List<String>> lines = Map.of(node, answer.text().lines().toList());
         SingleNodeServices.startedAtBoot(configuration, lines).forEach(collector::addFact);
         new UnitStarters(configuration).findUnguarded(lines).forEach(collector::addFact);
+      }
+      case AgentQuestionHandler.REACH_COMMAND -> {
+        if (!Boolean.parseBoolean(answer.text())) {
+          collector.addFact(new WithoutReach(node));
+        }
       }
       case SECRETS_COMMAND ->
           secretFiles(configuration)

@@ -77,7 +77,7 @@ final class QueryThread {
   }
 
   /** A command that fails here, and is repeated, must not end one daemon after the other. */
-  private <T> void passOn(T result, Consumer<T> then, Consumer<CommandResponse> onFailure) {
+  <T> void passOn(T result, Consumer<T> then, Consumer<CommandResponse> onFailure) {
     try {
       then.accept(result);
     } catch (IllegalArgumentException invalid) {

@@ -174,6 +174,7 @@ final class VerificationHandler {
     ObservationSurvey questions = new ObservationSurvey(survey.answeringNodes(after));
     questions.askAboutAgents(after, isWanted);
     questions.askAboutBoot(services);
+    questions.askAboutReach(context.site());
     survey.ask(
         questions.questions(),
         request.requestedBy(),

@@ -57,6 +57,9 @@ public final class AgentQuestionHandler {
    */
   public static final String GUARD_COMMAND = "member-guard-units";
 
+  /** Asks whether the site file has {@code reach} addresses; the argument is {@link #NODE}. */
+  public static final String REACH_COMMAND = "member-has-reach";
+
   /** All questions. */
   public static final List<String> COMMANDS =
       List.of(
@@ -69,6 +72,8 @@ public final class AgentQuestionHandler {
           SECRETS_COMMAND,
           CheckQuestionHandler.STATES_COMMAND,
           CheckQuestionHandler.TRIAL_COMMAND,
+          ExaminationService.COMMAND,
+          REACH_COMMAND,
           GUARD_COMMAND);
 
   /** The argument with the name of an agent. */
@@ -88,6 +93,7 @@ public final class AgentQuestionHandler {
   private final @Nullable AutostartFinder autostartFinder;
   private final StartGuards startGuards;
   private final CheckQuestionHandler checks;
+  private final ExaminationService examinations;
 
   /**
    * Creates a handler.
@@ -101,7 +107,9 @@ public final class AgentQuestionHandler {
       @Nullable InstalledAgents installedAgents,
       ResourceAgent resourceAgent,
       @Nullable AutostartFinder autostartFinder,
-      StartGuards startGuards) {
+      StartGuards startGuards,
+      ExaminationService examinations) {
+    this.examinations = examinations;
     this.node = context.node();
     this.loop = context.loop();
     this.machine = context.machine();
@@ -135,7 +143,15 @@ public final class AgentQuestionHandler {
       case SECRETS_COMMAND -> fileReader.execute(() -> listReadableSecrets(request, respond));
       case CheckQuestionHandler.STATES_COMMAND -> respond.accept(checks.listStates());
       case CheckQuestionHandler.TRIAL_COMMAND -> checks.tryCheck(request.arguments(), respond);
-      case GUARD_COMMAND -> guardUnits(request.arguments(), respond);
+      case GUARD_COMMAND ->
+          runIfAddressed(request, respond, () -> guardUnits(request.arguments(), respond));
+      case ExaminationService.COMMAND ->
+          runIfAddressed(request, respond, () -> examinations.handle(request.arguments(), respond));
+      case REACH_COMMAND ->
+          runIfAddressed(
+              request,
+              respond,
+              () -> respond.accept(CommandResponse.ok(Boolean.toString(examinations.hasReach()))));
       case METADATA_COMMAND ->
           requestMetadata(request.arguments().getOrDefault(AGENT, ""), respond);
       case AUTOSTART_COMMAND, UNITS_COMMAND -> {
@@ -162,14 +178,19 @@ public final class AgentQuestionHandler {
     return true;
   }
 
-  private void guardUnits(Map<String, String> arguments, Consumer<CommandResponse> respond) {
-    if (!node.equals(arguments.get(NODE))) {
+  private void runIfAddressed(
+      CommandRequest request, Consumer<CommandResponse> respond, Runnable answer) {
+    if (!node.equals(request.arguments().get(NODE))) {
       // A member of an older release has forwarded it, as it does with every unknown command.
       respond.accept(
           CommandResponse.rejected("the request is for another node")
               .withData(ResponseData.UNKNOWN_COMMAND));
       return;
     }
+    answer.run();
+  }
+
+  private void guardUnits(Map<String, String> arguments, Consumer<CommandResponse> respond) {
     Map<String, AgentId> resources = new TreeMap<>();
     arguments.forEach((resource, agent) -> resources.put(resource, AgentId.parse(agent)));
     resources.remove(NODE);

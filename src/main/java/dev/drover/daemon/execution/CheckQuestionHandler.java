@@ -51,7 +51,7 @@ public final class CheckQuestionHandler {
   }
 
   void tryCheck(Map<String, String> arguments, Consumer<CommandResponse> respond) {
-    List<CheckConfig> checks = CheckConfig.in(arguments);
+    List<CheckConfig> checks = CheckConfig.allIn(arguments);
     String resource = arguments.get(RESOURCE);
     if (resource == null || checks.size() != 1 || !CheckMistake.findAll(checks.get(0)).isEmpty()) {
       respond.accept(CommandResponse.invalid("expected a resource and one valid check"));

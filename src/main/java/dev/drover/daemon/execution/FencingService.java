@@ -19,14 +19,18 @@ import dev.drover.fencing.FencingResult;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
+import dev.drover.fencing.device.DeviceExaminer;
 import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.FencingDeviceResourceAgent;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.format.xml.AgentMetadataReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.plan.Examination;
+import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.ExaminationSubject;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.scheduler.conditions.ConditionContext;
@@ -37,6 +41,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -240,6 +245,19 @@ public final class FencingService implements AutoCloseable {
     FencingRequest request = assignment.toRequest("");
     return fencingExecutor.hasDeviceFor(
         request.node(), request.excludedDevices(), request.timeout());
+  }
+
+  /** Examines a device, unless this member is fencing. Completes on any thread. */
+  CompletableFuture<ExaminationResult> examine(Examination examination) {
+    if (fencingExecutor.isFencing()) {
+      return CompletableFuture.completedFuture(ExaminationResult.GAVE_WAY);
+    }
+    ExaminationSubject subject = examination.subject();
+    String agent = Objects.requireNonNull(examination.agent()).type();
+    return new DeviceExaminer(runner)
+        .examine(
+            FencingDeviceReader.read(subject.resource(), agent, examination.parameters()).device(),
+            subject.name());
   }
 
   /** Returns whether a configuration allows fencing at all. */

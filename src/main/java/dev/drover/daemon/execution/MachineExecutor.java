@@ -3,12 +3,14 @@ package dev.drover.daemon.execution;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.devices.FenceAgentAction;
+import dev.drover.executor.Examiner;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.StartGuards;
 import dev.drover.executor.UnitWatch;
 import dev.drover.executor.XmlReloadSupportReader;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.local.LocalAgentRunner;
+import dev.drover.executor.local.LocalExaminer;
 import dev.drover.executor.local.RunningAgentFiles;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
@@ -46,6 +48,7 @@ public final class MachineExecutor implements AutoCloseable {
   private final DaemonLogger daemonLogger;
   private final RunningAgentFiles runningAgents;
   private final LocalAgentRunner agentRunner;
+  private final LocalExaminer examiner;
   private final FenceAgent fenceAgent;
   private final LocalProgramRunner fenceAgentPrograms =
       new LocalProgramRunner(ProcessLimits.defaults(MAX_FENCE_AGENTS));
@@ -74,12 +77,22 @@ public final class MachineExecutor implements AutoCloseable {
             daemonLogger::warn,
             ProcessLimits.defaults(agents.maxConcurrent()),
             runningAgents);
+    examiner =
+        new LocalExaminer(
+            agents.ocfFolder(),
+            new AgentTools(site.dataFolder()).programFolder(),
+            agents.initScriptFolder(),
+            machine.monotonicClock());
     fenceAgent = new FenceAgentProgram(agents.fenceAgentFolders(), fenceAgentPrograms);
   }
 
   /** Returns the agent that runs all resources except fencing devices. */
   public ResourceAgent resourceAgent() {
     return agentRunner;
+  }
+
+  public Examiner examiner() {
+    return examiner;
   }
 
   public UnitWatch unitWatch() {
@@ -139,6 +152,7 @@ public final class MachineExecutor implements AutoCloseable {
   @Override
   public void close() {
     agentRunner.close();
+    examiner.close();
     fenceAgentPrograms.close();
     rebootSupervisor.close();
     autostartQueries.close();

@@ -39,6 +39,9 @@ public final class NodeProtocolVersions {
    */
   public static final int CHECK_DETAILS_VERSION = 5;
 
+  /** The version since which nodes run examinations. */
+  public static final int EXAMINATION_VERSION = 6;
+
   /** The version since which checks read block times. */
   public static final int BLOCK_TIME_VERSION = 6;
 

@@ -7,6 +7,7 @@ import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterReadiness.Limitation;
+import dev.drover.model.status.ExaminationState;
 import dev.drover.model.status.ServiceReadiness;
 import dev.drover.protocol.LeaderToken;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +76,7 @@ public final class ReadinessMonitor {
 
   private final NodeContext context;
   private final LeadershipManager leadership;
+  private final Supplier<List<ExaminationState>> examinations;
   private final LiveClusterReader reader;
   private final ReadinessEvents events = new ReadinessEvents();
   private final ChainWatcher chains = new ChainWatcher();
@@ -99,7 +102,11 @@ public final class ReadinessMonitor {
   private Instant expiry = Instant.MAX;
 
   public ReadinessMonitor(
-      NodeContext context, LeadershipManager leadership, LiveClusterReader reader) {
+      NodeContext context,
+      LeadershipManager leadership,
+      Supplier<List<ExaminationState>> examinations,
+      LiveClusterReader reader) {
+    this.examinations = examinations;
     this.context = context;
     this.leadership = leadership;
     this.reader = reader;
@@ -138,7 +145,8 @@ public final class ReadinessMonitor {
     if (observe() == null) {
       return ClusterReadiness.unknown(Limitation.NO_LEADER);
     }
-    return isOutdated ? result.readiness.outdated() : result.readiness;
+    ClusterReadiness predicted = isOutdated ? result.readiness.outdated() : result.readiness;
+    return predicted.withExaminations(examinations.get());
   }
 
   /**

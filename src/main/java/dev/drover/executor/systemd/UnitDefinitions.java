@@ -34,13 +34,7 @@ public final class UnitDefinitions {
   /** Reads the answer of {@link #query}. */
   public UnitDefinitions(String answer) {
     for (String block : answer.split("\n\n", -1)) {
-      Map<String, List<String>> values = new HashMap<>();
-      block
-          .lines()
-          .map(line -> line.split("=", 2))
-          .filter(words -> words.length == 2)
-          .forEach(
-              words -> values.computeIfAbsent(words[0], name -> new ArrayList<>()).add(words[1]));
+      Map<String, List<String>> values = readProperties(block);
       if (!value(values, "LoadState").equals("not-found")) {
         Stream.of(value(values, "Names").split(" ", -1))
             .forEach(name -> properties.put(name, values));
@@ -121,6 +115,18 @@ public final class UnitDefinitions {
                     ignoresFailures(value(values, "ExecStop") + value(values, "ExecStopPost")),
                     value(values, "KillMode"),
                     commands(values, "ExecStart")));
+  }
+
+  /** Returns the lines of each property of one unit. */
+  static Map<String, List<String>> readProperties(String block) {
+    Map<String, List<String>> values = new HashMap<>();
+    block
+        .lines()
+        .map(line -> line.split("=", 2))
+        .filter(words -> words.length == 2)
+        .forEach(
+            words -> values.computeIfAbsent(words[0], name -> new ArrayList<>()).add(words[1]));
+    return values;
   }
 
   private static boolean ignoresFailures(String commands) {

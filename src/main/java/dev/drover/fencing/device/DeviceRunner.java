@@ -59,6 +59,7 @@ public final class DeviceRunner {
   private final TaskTimer timer;
   private final DeviceQueues deviceQueues;
   private final PowerStatusQueries powerStatusQueries;
+  private final PowerStatusQueries examinations;
 
   /** Creates a runner that has not asked any device. */
   public DeviceRunner(
@@ -67,8 +68,11 @@ public final class DeviceRunner {
     this.metadataCache = metadataCache;
     this.timer = timer;
     this.deviceQueues = new DeviceQueues(timer);
+    this.examinations =
+        new PowerStatusQueries(fenceAgent, metadataCache, deviceQueues, timer, () -> {});
     this.powerStatusQueries =
-        new PowerStatusQueries(fenceAgent, metadataCache, deviceQueues, timer);
+        new PowerStatusQueries(
+            fenceAgent, metadataCache, deviceQueues, timer, examinations::cancelAll);
   }
 
   /** Returns the metadata of the device's agent, or fails with a reason. */
@@ -92,6 +96,14 @@ public final class DeviceRunner {
   /** Returns the queries for the power status, which delay no other action. */
   public PowerStatusQueries queries() {
     return powerStatusQueries;
+  }
+
+  /**
+   * Returns the queries of examinations, which give way even to other queries. Their silence delays
+   * no fencing.
+   */
+  public PowerStatusQueries examinations() {
+    return examinations;
   }
 
   /** Has the device's agent print its metadata. The future never fails. */
@@ -145,6 +157,12 @@ public final class DeviceRunner {
     CompletableFuture<Boolean> slot = deviceQueues.acquire(device, timeout);
     // In this order, a query that starts meanwhile waits behind this action.
     powerStatusQueries.cancel(device);
+    if (action == FenceAgentAction.MONITOR) {
+      examinations.cancel(device);
+    } else {
+      // Two devices may be outlets of one switch, which accepts a single session.
+      examinations.cancelAll();
+    }
     return slot.thenCompose(
         isAcquired -> {
           if (!isAcquired) {

@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,9 @@ public final class PowerStatusQueries {
   private final DeviceQueues deviceQueues;
   private final TaskTimer timer;
 
+  /** Cancels less urgent queries. */
+  private final Runnable makeWay;
+
   /** The queries that wait or run, newest first. */
   private final Deque<Query> queries = new ArrayDeque<>();
 
@@ -48,7 +52,9 @@ public final class PowerStatusQueries {
       FenceAgent fenceAgent,
       FenceAgentMetadataCache metadataCache,
       DeviceQueues deviceQueues,
-      TaskTimer timer) {
+      TaskTimer timer,
+      Runnable makeWay) {
+    this.makeWay = makeWay;
     this.fenceAgent = fenceAgent;
     this.metadataCache = metadataCache;
     this.deviceQueues = deviceQueues;
@@ -140,6 +146,7 @@ public final class PowerStatusQueries {
   }
 
   private CompletableFuture<PowerAnswer> ask(FencingDevice device, FenceAgentCall call) {
+    makeWay.run();
     Query query = new Query(device.id(), new CompletableFuture<>());
     if (!add(query)) {
       return answerWith(Kind.UNSUPPORTED);
@@ -192,9 +199,18 @@ public final class PowerStatusQueries {
 
   /** Cancels the queries of a device, the waiting ones first, so that none of them starts. */
   public void cancel(FencingDevice device) {
+    cancelIf(query -> query.device().equals(device.id()));
+  }
+
+  /** Cancels the queries of all devices. */
+  public void cancelAll() {
+    cancelIf(query -> true);
+  }
+
+  private void cancelIf(Predicate<Query> isConcerned) {
     List<Query> cancelled;
     synchronized (this) {
-      cancelled = queries.stream().filter(query -> query.device().equals(device.id())).toList();
+      cancelled = queries.stream().filter(isConcerned).toList();
     }
     cancelled.forEach(query -> query.answer().complete(PowerAnswer.of(Kind.INTERRUPTED)));
   }

@@ -20,6 +20,9 @@ public record CheckMistake(String key, String found, String expected) {
   private static final List<String> TLS_KEYS = List.of("ca-file", "server-name");
   private static final List<String> LOGIN_KEYS = List.of("token", "user");
   private static final List<String> SLOT_KEYS = List.of("genesis-time", "slot-length");
+  private static final List<String> MONITOR_KEYS =
+      List.of(
+          "startup", "attribute", "advances-within", "publish-interval", CheckConfig.BLOCK_TIME);
 
   /** Returns what is invalid. Only a check without mistakes can run. */
   public static List<CheckMistake> findAll(CheckConfig check) {
@@ -52,6 +55,8 @@ public record CheckMistake(String key, String found, String expected) {
       return findUnmetExpectationOfRequest(check, key, value);
     } else if (SLOT_KEYS.contains(key) && !readsSlot(check)) {
       return "that key only with `block-time: ethereum`";
+    } else if (MONITOR_KEYS.contains(key) && check.isExamination()) {
+      return "that key only without `affects` and `role: Stopped`";
     }
     boolean isDuration = value.matches("\\d{1,6}(ms|s|sec|m|min|h|hr)?");
     return switch (key) {
@@ -65,7 +70,9 @@ public record CheckMistake(String key, String found, String expected) {
       case "failures", "passes" ->
           value.matches("[1-9]\\d{0,3}") ? null : "an integer from 1 to 9999";
       case CheckConfig.MAX_BEHIND -> findUnmetExpectationOfLag(check, value);
-      case "role" -> value.matches("Promoted|Unpromoted") ? null : "Promoted or Unpromoted";
+      case "role" ->
+          value.matches("Promoted|Unpromoted|Stopped") ? null : "Promoted, Unpromoted or Stopped";
+      case CheckConfig.AFFECTS -> value.matches("readiness|status") ? null : "readiness or status";
       case "value" -> value.startsWith("/") ? null : "a JSON pointer such as /result/height";
       case "attribute" -> value.matches(ATTRIBUTE) ? null : "a name of your own, such as height";
       case "expect" -> check.readsBlockTime() ? "that key only without `block-time`" : null;

@@ -86,6 +86,7 @@ public final class ClusterStatusReport {
     }
     if (readiness != null && details.contains(Detail.READINESS)) {
       report.writeList("Failover Readiness", ReadinessReport.listPredictions(readiness));
+      report.writeList("Examinations", ExaminationReport.listAll(readiness.examinations()));
     }
     report.writeDaemons();
     return report.text.toString();

@@ -5,6 +5,8 @@ import dev.drover.format.report.ReadinessReport.Risk;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.status.ClusterReadiness;
 import dev.drover.model.status.ClusterReadiness.Limitation;
+import dev.drover.model.status.ExaminationState;
+import dev.drover.model.status.ExaminationSubject;
 import dev.drover.model.status.FaultPrediction;
 import dev.drover.model.status.ServiceReadiness;
 import java.io.IOException;
@@ -42,6 +44,21 @@ public final class ReadinessJson {
     json.writeText("computed", computedAt == null ? null : computedAt.toString());
     json.writeList("risks", ReadinessReport.findRisks(readiness), this::write);
     json.writeList("services", readiness.services(), this::write);
+    json.writeList("examinations", readiness.examinations(), this::write);
+  }
+
+  private void write(ExaminationState state) throws IOException {
+    ExaminationSubject subject = state.subject();
+    Instant time = state.time();
+    json.writeText("node", state.node());
+    if (subject != null) {
+      json.writeText("kind", DecisionJson.toKebabCase(subject.kind()));
+      json.writeText("resource", subject.resource().isEmpty() ? null : subject.resource());
+      json.writeText("name", subject.name().isEmpty() ? null : subject.name());
+    }
+    json.writeText("result", DecisionJson.toKebabCase(state.verdict()));
+    json.writeText("examined", time == null ? null : time.toString());
+    json.writeText("detail", state.detail().isEmpty() ? null : state.detail());
   }
 
   private void write(Risk risk) throws IOException {

@@ -60,7 +60,7 @@ public final class ReadinessReport {
               "%d more are not shown.".formatted(risks.size() - MAX_RISKS),
               "drover status --full"));
     }
-    return text.toString();
+    return text + ExaminationReport.describeAssumptions(readiness.examinations());
   }
 
   /** Returns the answer in one line. */

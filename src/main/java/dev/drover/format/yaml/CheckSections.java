@@ -128,7 +128,7 @@ public final class CheckSections {
   static MapBuilder write(List<SettingSet> options) {
     Map<String, String> values = new TreeMap<>(SettingSet.combine(options));
     MapBuilder checks = new MapBuilder();
-    CheckConfig.in(values).forEach(each -> checks.put(each.name(), writeCheck(each)));
+    CheckConfig.allIn(values).forEach(each -> checks.put(each.name(), writeCheck(each)));
     MapBuilder roles = new MapBuilder();
     Stream.of(RoleCommand.values())
         .forEach(each -> roles.put(each.key(), values.get(each.option())));

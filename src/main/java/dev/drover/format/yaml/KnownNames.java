@@ -73,7 +73,7 @@ public final class KnownNames {
   public List<String> healthChecks(@Nullable String primitive) {
     return resources.values().stream()
         .filter(each -> primitive == null || each.id().equals(primitive))
-        .flatMap(each -> CheckConfig.in(SettingSet.combine(each.meta())).stream())
+        .flatMap(each -> CheckConfig.allIn(SettingSet.combine(each.meta())).stream())
         .map(CheckConfig::name)
         .toList();
   }

@@ -1,8 +1,10 @@
 package dev.drover.model.config;
 
 import dev.drover.model.AgentId;
+import dev.drover.model.CheckOptions;
 import dev.drover.model.DurationParser;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.Role;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.fact.Resource;
 import java.time.Duration;
@@ -64,8 +66,11 @@ public record CheckConfig(String name, Map<String, String> settings) {
   /** The key that limits how far the value may be behind that of another node. */
   public static final String MAX_BEHIND = "max-behind";
 
+  /** The key that takes a check out of the monitor: {@code readiness} or {@code status}. */
+  public static final String AFFECTS = CheckOptions.AFFECTS;
+
   private static final List<String> RUN_KEYS =
-      List.of("interval", "timeout", "startup", "failures", "passes", "role");
+      List.of("interval", "timeout", "startup", "failures", "passes", "role", AFFECTS);
   private static final List<String> VALUE_KEYS =
       List.of("value", "expect", "attribute", "advances-within", MAX_BEHIND, "publish-interval");
   public static final List<String> KEYS =
@@ -73,8 +78,18 @@ public record CheckConfig(String name, Map<String, String> settings) {
           .flatMap(List::stream)
           .toList();
 
-  /** Returns the checks among the options of a resource, sorted by name. */
+  /** Returns the checks among the options of a resource that its monitor runs, sorted by name. */
   public static List<CheckConfig> in(Map<String, String> options) {
+    return allIn(options).stream().filter(check -> !check.isExamination()).toList();
+  }
+
+  /** Returns the checks of all resources that monitors run. */
+  public static Stream<CheckConfig> in(Configuration configuration) {
+    return allIn(configuration).filter(check -> !check.isExamination());
+  }
+
+  /** Returns the checks among the options of a resource, including examinations. */
+  public static List<CheckConfig> allIn(Map<String, String> options) {
     Map<String, Map<String, String>> checks = new TreeMap<>();
     options.forEach(
         (option, value) -> {
@@ -88,9 +103,9 @@ public record CheckConfig(String name, Map<String, String> settings) {
     return checks.entrySet().stream().map(e -> new CheckConfig(e.getKey(), e.getValue())).toList();
   }
 
-  /** Returns the checks of all resources. */
-  public static Stream<CheckConfig> in(Configuration configuration) {
-    return configuration.allResources().flatMap(r -> in(SettingSet.combine(r.meta())).stream());
+  /** Returns the checks of all resources, including examinations. */
+  public static Stream<CheckConfig> allIn(Configuration configuration) {
+    return configuration.allResources().flatMap(r -> allIn(SettingSet.combine(r.meta())).stream());
   }
 
   /**
@@ -168,7 +183,7 @@ public record CheckConfig(String name, Map<String, String> settings) {
   }
 
   public Duration interval() {
-    return duration("interval", 10);
+    return duration("interval", isExamination() ? 60 : 10);
   }
 
   public Duration timeout() {
@@ -255,6 +270,23 @@ public record CheckConfig(String name, Map<String, String> settings) {
 
   public boolean appliesTo(boolean isPromoted) {
     return !(isPromoted ? "Unpromoted" : "Promoted").equals(settings.get("role"));
+  }
+
+  /** Whether the check runs as an examination, and so belongs to no monitor. */
+  public boolean isExamination() {
+    return CheckOptions.isExamination(settings::get);
+  }
+
+  /** Whether this is an examination for a node on which its resource has a role. */
+  public boolean examines(Role role) {
+    String wanted = settings.get("role");
+    Role present = role == Role.STARTED ? Role.UNPROMOTED : role;
+    return isExamination() && (wanted == null || Role.parse(wanted).equals(Optional.of(present)));
+  }
+
+  /** Whether a failure is only listed in the status. */
+  public boolean affectsOnlyStatus() {
+    return "status".equals(settings.get(AFFECTS));
   }
 
   private Duration duration(String key, int defaultSeconds) {

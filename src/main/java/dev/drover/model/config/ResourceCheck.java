@@ -17,7 +17,7 @@ public record ResourceCheck(String resource, CheckConfig check) {
         .selfAndDescendants()
         .flatMap(
             each ->
-                CheckConfig.in(SettingSet.combine(each.meta())).stream()
+                CheckConfig.allIn(SettingSet.combine(each.meta())).stream()
                     .map(check -> new ResourceCheck(each.id(), check)));
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.CheckOptions;
 import dev.drover.model.FormerName;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.RoleCommand;
@@ -46,7 +47,7 @@ public record Resource(
     Map<String, String> options)
     implements HasOptions {
   /** Begins the options that hold the settings of health checks. */
-  public static final String CHECK_PREFIX = "drover-check.";
+  public static final String CHECK_PREFIX = CheckOptions.PREFIX;
 
   /** Uses only the id, which is unique, because facts are looked up very often. */
   @Override
@@ -60,7 +61,7 @@ public record Resource(
 
   /** Whether the resource has health checks. */
   public boolean hasChecks() {
-    return options.keySet().stream().anyMatch(name -> name.startsWith(CHECK_PREFIX));
+    return options.keySet().stream().anyMatch(name -> CheckOptions.belongsToMonitor(name, options));
   }
 
   /** Whether one of its checks would set this {@code #health-} attribute as a check of a node. */
@@ -78,7 +79,7 @@ public record Resource(
   /** Whether it has health checks that are not only for the promoted role. */
   public boolean hasChecksWhileUnpromoted() {
     return options.keySet().stream()
-        .filter(name -> name.startsWith(CHECK_PREFIX))
+        .filter(name -> CheckOptions.belongsToMonitor(name, options))
         .map(name -> name.substring(0, name.lastIndexOf('.')) + ".role")
         .anyMatch(role -> !"Promoted".equals(options.get(role)));
   }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodeProblems problems with nodes that need attention
  * @param pacemakerConflicts the nodes on which Pacemaker may act, so that nothing is managed
+ * @param examinations the faults that the nodes have found in advance
  */
 public record ClusterAssessment(
     boolean quorate,
@@ -20,12 +21,37 @@ public record ClusterAssessment(
     List<NodeAssessment> nodes,
     List<ResourceAssessment> resources,
     List<NodeProblem> nodeProblems,
-    List<NodeProblem> pacemakerConflicts) {
+    List<NodeProblem> pacemakerConflicts,
+    JudgedExaminations examinations) {
+  /** Creates an assessment without failed examinations. */
+  public ClusterAssessment(
+      boolean quorate,
+      ManagementMode management,
+      List<NodeAssessment> nodes,
+      List<ResourceAssessment> resources,
+      List<NodeProblem> nodeProblems,
+      List<NodeProblem> pacemakerConflicts) {
+    this(
+        quorate,
+        management,
+        nodes,
+        resources,
+        nodeProblems,
+        pacemakerConflicts,
+        JudgedExaminations.NONE);
+  }
+
+  /** Returns this assessment with other failed examinations. */
+  public ClusterAssessment withExaminations(JudgedExaminations judged) {
+    return new ClusterAssessment(
+        quorate, management, nodes, resources, nodeProblems, pacemakerConflicts, judged);
+  }
 
   /** Returns this assessment with other problems of nodes. */
   public ClusterAssessment withNodeProblems(
       List<NodeProblem> problems, List<NodeProblem> conflicts) {
-    return new ClusterAssessment(quorate, management, nodes, resources, problems, conflicts);
+    return new ClusterAssessment(
+        quorate, management, nodes, resources, problems, conflicts, examinations);
   }
 
   /** Returns the names of the nodes that have to be fenced. */

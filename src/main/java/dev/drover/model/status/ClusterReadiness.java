@@ -11,11 +11,32 @@ import org.jspecify.annotations.Nullable;
  *
  * @param computedAt the time of the state that was simulated; null if none was
  * @param limitation why the answer is not current or not complete; null if it is both
+ * @param examinations what the nodes have examined, and what is only assumed
  */
 public record ClusterReadiness(
     List<ServiceReadiness> services,
     @Nullable Instant computedAt,
-    @Nullable Limitation limitation) {
+    @Nullable Limitation limitation,
+    List<ExaminationState> examinations) {
+  /** Creates the result of a simulation, which lists no examinations. */
+  public ClusterReadiness(
+      List<ServiceReadiness> services,
+      @Nullable Instant computedAt,
+      @Nullable Limitation limitation) {
+    this(services, computedAt, limitation, List.of());
+  }
+
+  /** Adds the examinations. The answer is outdated while one of them has no result yet. */
+  public ClusterReadiness withExaminations(List<ExaminationState> states) {
+    boolean isPending =
+        states.stream().anyMatch(each -> each.verdict() == ExaminationState.Verdict.PENDING);
+    return new ClusterReadiness(
+        services,
+        computedAt,
+        limitation == null && isPending ? Limitation.OUTDATED : limitation,
+        states);
+  }
+
   /** Lists the answers for a whole cluster. */
   public enum Verdict {
     READY,

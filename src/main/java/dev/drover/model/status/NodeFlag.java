@@ -142,6 +142,10 @@ public record NodeFlag<T>(
   /** The flag with the reason why a node could not write or remove the guards of its units. */
   public static final NodeFlag<String> START_GUARD_FAILURE = text("start-guard-failure");
 
+  /** The flag with the faults that the node's examinations have found. */
+  public static final NodeFlag<List<ExaminationFault>> FAILED_EXAMINATIONS =
+      new NodeFlag<>("failed-examinations", ExaminationFault::parse, ExaminationFault::toFlag);
+
   private static NodeFlag<String> text(String name) {
     return new NodeFlag<>(name, text -> text, text -> text);
   }

@@ -1,9 +1,9 @@
 package dev.drover.scheduler.facts;
 
+import dev.drover.model.CheckOptions;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Role;
 import dev.drover.model.RoleCommand;
-import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
@@ -63,7 +63,11 @@ public final class OperationFacts {
                 primitive.name(), factName(operation.name(), interval), interval));
       }
     }
-    if (primitive.options().keySet().stream().anyMatch(CheckConfig::isCheckOrRoleOption)) {
+    if (primitive.options().keySet().stream()
+        .anyMatch(
+            name ->
+                name.startsWith(RoleCommand.PREFIX)
+                    || CheckOptions.belongsToMonitor(name, primitive.options()))) {
       addMonitorIfMissing(primitive, false);
       if (primitive.isInClone()) {
         addMonitorIfMissing(primitive, true);
@@ -106,7 +110,8 @@ public final class OperationFacts {
             (name, value) -> {
               if (name.startsWith(RoleCommand.PREFIX)
                   || name.equals(OtherSignerCodes.OPTION)
-                  || (name.startsWith(CheckConfig.PREFIX) && runsChecks(primitive, operation))) {
+                  || (CheckOptions.belongsToMonitor(name, primitive.options())
+                      && runsChecks(primitive, operation))) {
                 all.put(name, value);
               }
             });

@@ -45,6 +45,7 @@ final class AgentEventReader {
       case "started-manually" -> List.of(readManualStart(event.requiredNode(eventName)));
       case "agent-sets" -> List.of(readAttributeWrite(event.requiredNode(eventName)));
       case "check" -> List.of(readCheck(event.requiredNode(eventName)));
+      case "examination" -> List.of(readExamination(event.requiredNode(eventName)));
       case "fence-device-fails" ->
           readDeviceEvents(event, eventName, AgentEvent.FencingDeviceFails::new);
       case "fence-device-hangs" ->
@@ -144,6 +145,23 @@ final class AgentEventReader {
     }
     String on = names.readNode(result, "on");
     return new ScenarioEvent.CheckReturns(name, resource, on, fails, value, rise);
+  }
+
+  private ScenarioEvent readExamination(YamlNode node) {
+    List<String> keys = List.of("resource", "on", "fails", "reason", "missing-file");
+    MapReader result = MapReader.open(node, "a result of an examination", keys, problemCollector);
+    result.requiredText("on");
+    String file = result.text("missing-file");
+    String reason =
+        Objects.requireNonNullElse(
+            result.text("reason"),
+            file == null ? "its examination has failed" : "`%s` does not exist".formatted(file));
+    boolean fails = result.booleanValue("fails", file != null || result.hasKey("reason"));
+    return new ScenarioEvent.ExaminationReturns(
+        readResource(result),
+        Objects.requireNonNullElse(names.readNode(result, "on"), ""),
+        fails ? reason : null,
+        file);
   }
 
   /** Opens a map. A plain name is a short form for a map with only the key {@code resource}. */

@@ -33,6 +33,8 @@ final class ExpectationReader {
           Map.entry("runs", List.of("on", "role")),
           Map.entry("does-not-run", List.of("on", "role")),
           Map.entry("stopped", List.of()),
+          Map.entry("ready-for", List.of("on")),
+          Map.entry("not-ready-for", List.of("on")),
           Map.entry("node", List.of("is", "seen-by")),
           Map.entry("resource", List.of("is")),
           Map.entry("failures", List.of("on", "count")),
@@ -102,6 +104,7 @@ final class ExpectationReader {
               .toList();
       case "node" -> readNodeCondition(mapReader);
       case "resource" -> readResourceCondition(mapReader);
+      case "ready-for", "not-ready-for" -> readReadiness(mapReader, type);
       case "failures" -> readFailureCount(mapReader);
       case "happens" -> readActions(mapReader);
       case "in-order" ->
@@ -190,6 +193,15 @@ final class ExpectationReader {
     List<String> labels = Arrays.stream(conditions).map(label).toList();
     String word = mapReader.oneOf("is", labels);
     return conditions[word == null ? 0 : labels.indexOf(word)];
+  }
+
+  private List<Expectation> readReadiness(MapReader mapReader, String type) {
+    mapReader.requiredText("on");
+    String on = Objects.requireNonNullElse(names.readNode(mapReader, "on"), "");
+    return readForEachResource(
+        mapReader,
+        type,
+        resource -> new Expectation.ReadyFor(resource, on, type.equals("ready-for")));
   }
 
   private List<Expectation> readFailureCount(MapReader mapReader) {

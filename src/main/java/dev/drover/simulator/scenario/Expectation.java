@@ -69,6 +69,14 @@ public sealed interface Expectation {
     }
   }
 
+  /** A node is ready for a resource if it is online, and no failed examination counts there. */
+  record ReadyFor(String resource, String node, boolean isReady) implements Expectation {
+    @Override
+    public String description() {
+      return node + (isReady ? " is ready for " : " is not ready for ") + resource;
+    }
+  }
+
   /** A resource runs on no node, including its members and instances. */
   record Stopped(String resource) implements Expectation {
     @Override

@@ -17,6 +17,7 @@ public sealed interface ScenarioEvent
         ScenarioEvent.TimePasses,
         ScenarioEvent.During,
         ScenarioEvent.CheckReturns,
+        ScenarioEvent.ExaminationReturns,
         ScenarioEvent.LeaderChanges,
         ScenarioEvent.ClusterRechecks,
         ScenarioEvent.QuorumChanged,
@@ -62,6 +63,22 @@ public sealed interface ScenarioEvent
     @Override
     public String description() {
       return "the leader changes";
+    }
+  }
+
+  /**
+   * A node's built-in examination of a resource or fencing device has a result.
+   *
+   * @param reason what it finds; null if it passes
+   * @param missingFile the path that does not exist; null if the fault is another one
+   */
+  record ExaminationReturns(
+      String resource, String node, @Nullable String reason, @Nullable String missingFile)
+      implements ScenarioEvent {
+    @Override
+    public String description() {
+      return "the examination of %s %s on %s"
+          .formatted(resource, reason == null ? "passes" : "fails", node);
     }
   }
 

@@ -174,6 +174,18 @@
 - event: {agent-sets: {resource: $2, operation: $1, name: $3, value: $4, private: true}}
   sentence: the {word} of {names} privately sets {string} to {string}
   example: the pre-promote of "web" privately sets "position" to "42"
+- event: {examination: {resource: $1, on: $2, fails: true}}
+  sentence: the examination of {string} fails on {names}
+  example: the examination of "web" fails on "node2"
+- event: {examination: {resource: $1, on: $2, reason: $3}}
+  sentence: the examination of {string} fails on {names} with {string}
+  example: the examination of "web" fails on "node2" with "the unit is masked"
+- event: {examination: {resource: $1, on: $2, missing-file: $3}}
+  sentence: the examination of {string} on {names} finds no file {string}
+  example: the examination of "web" on "node2" finds no file "/etc/web.key"
+- event: {examination: {resource: $1, on: $2}}
+  sentence: the examination of {string} passes on {names}
+  example: the examination of "web" passes on "node2"
 - event: {check: {name: $1, on: $2, fails: true}}
   sentence: check {string} fails on {names}
   example: check "up" fails on "node1"
@@ -328,6 +340,12 @@
 - expectation: {resource: $1, is: $2}
   sentence: resource(s) {names} is/are {resource-state}
   example: resource "web" is blocked
+- expectation: {ready-for: $2, on: $1}
+  sentence: node {string} is ready for {names}
+  example: node "node2" is ready for "web"
+- expectation: {not-ready-for: $2, on: $1}
+  sentence: node {string} is not ready for {names}
+  example: node "node2" is not ready for "web"
 - expectation: {failures: $1, on: $3, count: $2}
   sentence: "{names} has/have failed {int} time(s) on {string}"
   example: '"web" has failed 1 time on "node1"'

@@ -57,7 +57,10 @@ class CommandPermissionsTest {
     }
     Stream.concat(
             Stream.of(
-                RulesUpdateHandler.CHECK_VERB, NodeCondition.COMMAND, StopRequestHandler.COMMAND),
+                RulesUpdateHandler.CHECK_VERB,
+                NodeCondition.COMMAND,
+                FencingDeviceTester.RECORD_COMMAND,
+                StopRequestHandler.COMMAND),
             AgentQuestionHandler.COMMANDS.stream())
         .forEach(verb -> lowest.put(verb, OperatorRole.ADMINISTER));
     assertEquals(new TreeSet<>(CommandTable.COMMANDS.keySet()), lowest.keySet());

@@ -7,6 +7,7 @@ import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.idle.Heap;
 import dev.drover.daemon.membership.HostProbe;
+import dev.drover.executor.Examiner;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.ResourceAgent;
@@ -187,6 +188,11 @@ public final class DaemonProcess implements DaemonEnvironment {
         (call, whenEnded) ->
             machine.services.requests.run(
                 this, call, result -> results.execute(() -> whenEnded.accept(result))));
+  }
+
+  @Override
+  public Examiner examiner() {
+    return machine.examinations.examinerOn(threads.newThread("examinations"));
   }
 
   @Override

@@ -59,6 +59,9 @@ public final class PowerSwitch {
   /** Whether a machine stays off after it was fenced, as one that does not boot again. */
   public boolean leavesOff;
 
+  /** Whether the device reports every machine as off, as if its outlets were mixed up. */
+  public boolean reportsOff;
+
   /** The extra time from a call that cuts the power to its effect. */
   public Duration actionDelay = Duration.ZERO;
 
@@ -225,7 +228,10 @@ public final class PowerSwitch {
     }
 
     private void answer() {
-      int exitCode = call.actionName().equals("status") && !cluster.machine(target).isOn() ? 2 : 0;
+      int exitCode =
+          call.actionName().equals("status") && (reportsOff || !cluster.machine(target).isOn())
+              ? 2
+              : 0;
       if (behaviour == Behaviour.WORKS) {
         time.after(
             time.between(0, 1_000).plus(isFencing ? resultDelay : Duration.ZERO),

@@ -70,6 +70,7 @@ public final class SimulatedMachine implements Closeable {
   public final PeerIdentity identity;
   public final SimulatedServices services;
   public final SimulatedUnits units;
+  public final SimulatedExaminations examinations = new SimulatedExaminations();
   public final SimulatedSigner signer;
   final SimulatedWatchdog watchdog;
   int boot;

@@ -223,7 +223,7 @@ public final class ClusterFileCompatibilityCheck {
    */
   private void checkHealthChecks(String name, Configuration configuration, Configuration present) {
     List<CheckMistake> mistakes =
-        CheckConfig.in(configuration).map(CheckMistake::findAll).flatMap(List::stream).toList();
+        CheckConfig.allIn(configuration).map(CheckMistake::findAll).flatMap(List::stream).toList();
     if (!mistakes.isEmpty()) {
       CheckMistake mistake = mistakes.get(0);
       throw new IllegalArgumentException(

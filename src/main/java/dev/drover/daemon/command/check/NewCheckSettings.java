@@ -41,13 +41,15 @@ enum NewCheckSettings {
     return switch (this) {
       case DETAILS -> DETAIL_KEYS.contains(key);
       case BLOCK_TIMES ->
-          CheckConfig.BLOCK_TIME_KEYS.contains(key) || key.equals(CheckConfig.MAX_BEHIND);
+          CheckConfig.BLOCK_TIME_KEYS.contains(key)
+              || key.equals(CheckConfig.MAX_BEHIND)
+              || key.equals(CheckConfig.AFFECTS);
     };
   }
 
   /** Describes the first such setting in a configuration. */
   Optional<String> findIn(Configuration configuration) {
-    return CheckConfig.in(configuration)
+    return CheckConfig.allIn(configuration)
         .filter(check -> CheckMistake.findAll(check).isEmpty())
         .flatMap(
             check ->
@@ -60,7 +62,10 @@ enum NewCheckSettings {
   private Optional<String> findIn(CheckConfig check) {
     Optional<String> key =
         check.settings().keySet().stream().filter(this::hasKey).map("`%s`"::formatted).findFirst();
-    return this == DETAILS ? findDetailInValues(check).or(() -> key) : key;
+    if (this == DETAILS) {
+      return findDetailInValues(check).or(() -> key);
+    }
+    return key.isEmpty() && check.isExamination() ? Optional.of("`role: Stopped`") : key;
   }
 
   private static Optional<String> findDetailInValues(CheckConfig check) {

@@ -1,0 +1,92 @@
+package dev.drover.daemon.command;
+
+import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
+import dev.drover.daemon.command.CommandTable.Handler;
+import dev.drover.daemon.examination.ExaminationCoordinator;
+import dev.drover.daemon.leader.LeadershipManager;
+import dev.drover.model.status.ExaminationFault;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.OperatorRequest.FenceNode;
+import dev.drover.protocol.OperatorRequest.PredictOutages;
+import dev.drover.protocol.OperatorRequest.ShowReadiness;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Has the nodes run their examinations before the commands that rely on them. On the event loop
+ * only.
+ */
+final class ExaminationHandler {
+  private final ExaminationCoordinator examinations;
+  private final LeadershipManager leadership;
+  private final QueryThread thread;
+
+  ExaminationHandler(CommandDependencies dependencies, QueryThread thread) {
+    this.examinations = dependencies.examinations();
+    this.leadership = dependencies.leadershipManager();
+    this.thread = thread;
+  }
+
+  /** Returns a handler that examines all resources first. */
+  <C> Handler<C> beforeMove(Handler<C> handler) {
+    return (command, request) ->
+        examinations.refreshResources(() -> resume(handler, command, request));
+  }
+
+  /** Does the same, except before a fencing, which waits for no examination. */
+  Handler<PredictOutages> beforePrediction(Handler<PredictOutages> handler) {
+    return (prediction, request) -> {
+      boolean isFencing =
+          prediction.command().verb().equals(OperatorRequest.verbOf(FenceNode.class));
+      (isFencing ? handler : beforeMove(handler)).handle(prediction, request);
+    };
+  }
+
+  /** Returns a handler that runs all examinations first, if the request asks for that. */
+  Handler<ShowReadiness> beforeReadiness(Handler<ShowReadiness> handler) {
+    return (command, request) -> {
+      if (!command.examine()) {
+        handler.handle(command, request);
+        return;
+      }
+      examinations.refreshAll(
+          isComplete -> {
+            if (isComplete) {
+              resume(handler, command, request);
+            } else {
+              request.reject(
+                  "Readiness for a failover is unknown: the examinations have not ended.");
+            }
+          });
+    };
+  }
+
+  private <C> void resume(Handler<C> handler, C command, LeaderCommandContext request) {
+    if (leadership.activeLeader() == request.leader()) {
+      thread.passOn(command, same -> handler.handle(same, request), request.respond());
+    } else {
+      request.respond(
+          CommandResponse.unavailable(
+              "nothing was changed: the leader has changed meanwhile\nhint: run the command again"));
+    }
+  }
+
+  /** Records a member's test of a device, and responds with the faults that remain. */
+  void recordDeviceTest(CommandRequest request, Consumer<CommandResponse> respond) {
+    Map<String, String> arguments = request.arguments();
+    examinations.deviceTested(
+        arguments.getOrDefault(FencingDeviceTester.MEMBER, ""),
+        arguments.getOrDefault(FencingDeviceTester.DEVICE, ""),
+        arguments.get(FencingDeviceTester.FAILURE),
+        faults ->
+            respond.accept(
+                CommandResponse.ok(
+                    faults.stream()
+                        .map(ExaminationFault::reason)
+                        .distinct()
+                        .collect(Collectors.joining("; ")))));
+  }
+}

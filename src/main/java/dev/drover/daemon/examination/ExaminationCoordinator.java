@@ -1,0 +1,271 @@
+package dev.drover.daemon.examination;
+
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.execution.ExaminationService;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.leader.LeadershipManager;
+import dev.drover.daemon.messaging.Messaging;
+import dev.drover.model.config.Secrets;
+import dev.drover.model.fact.ExaminationKind;
+import dev.drover.model.plan.ExaminationResult;
+import dev.drover.model.status.ExaminationFault;
+import dev.drover.model.status.ExaminationState;
+import dev.drover.model.status.ExaminationSubject;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.JsonResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the nodes for the examinations that are due, while this member leads. On the event loop
+ * only.
+ */
+public final class ExaminationCoordinator {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  /** Examinations leave the machines to a transition for this long. */
+  private static final Duration MAX_DEFERRAL = Duration.ofSeconds(20);
+
+  /** Longer than a built-in examination of a unit or agent can take. */
+  private static final Duration WAIT_BEFORE_MOVE = Duration.ofSeconds(13);
+
+  /** Longer than any examination, and shorter than a client waits. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(40);
+
+  private static final int MAX_RUNNING_PER_NODE = 4;
+
+  private final NodeContext context;
+  private final LeadershipManager leadership;
+  private final Messaging messaging;
+  private final Predicate<String> isReachable;
+  private boolean isStarted;
+  private @Nullable ExaminedNodes examined;
+  private Instant deferralEnd = Instant.MIN;
+
+  public ExaminationCoordinator(
+      NodeContext context,
+      LeadershipManager leadership,
+      Messaging messaging,
+      Predicate<String> isReachable) {
+    this.context = context;
+    this.leadership = leadership;
+    this.messaging = messaging;
+    this.isReachable = isReachable;
+  }
+
+  public void start() {
+    isStarted = true;
+    context.loop().repeat(POLL_INTERVAL, this::poll);
+  }
+
+  /** Returns what was examined and when, and what is assumed; nothing unless this member leads. */
+  public List<ExaminationState> states() {
+    return current().map(ExaminedNodes::states).orElse(List.of());
+  }
+
+  /** Examines all resources now, and then runs a task. Of a slow one, the last result counts. */
+  public void refreshResources(Runnable then) {
+    refresh(
+        (node, subject) -> subject.kind().concernsService(),
+        WAIT_BEFORE_MOVE,
+        isComplete -> then.run());
+  }
+
+  /** Runs all examinations now, and reports whether they have ended in time. */
+  public void refreshAll(Consumer<Boolean> then) {
+    refresh((node, subject) -> true, MAX_WAIT, then);
+  }
+
+  /**
+   * Records an operator's test of a device. If it has passed, the device is examined again.
+   *
+   * @param failure null if the test has passed
+   * @param then receives the faults of the device on that member
+   */
+  public void deviceTested(
+      String member,
+      String device,
+      @Nullable String failure,
+      Consumer<List<ExaminationFault>> then) {
+    BiPredicate<String, ExaminationSubject> isTested =
+        (node, subject) ->
+            node.equals(member)
+                && subject.kind() == ExaminationKind.FENCING
+                && subject.resource().equals(device);
+    Runnable respond =
+        () ->
+            then.accept(
+                current().stream()
+                    .flatMap(nodes -> select(nodes, isTested))
+                    .flatMap(each -> each.faults().stream())
+                    .toList());
+    if (failure == null) {
+      refresh(isTested, WAIT_BEFORE_MOVE, isComplete -> respond.run());
+      return;
+    }
+    current()
+        .ifPresent(
+            nodes -> {
+              nodes.update();
+              select(nodes, isTested)
+                  .forEach(
+                      each -> each.record(ExaminationResult.failed(failure), true, maskOf(nodes)));
+              nodes.recordFaults();
+            });
+    respond.run();
+  }
+
+  private void refresh(
+      BiPredicate<String, ExaminationSubject> isWanted, Duration limit, Consumer<Boolean> then) {
+    ExaminedNodes nodes = current().orElse(null);
+    if (nodes == null) {
+      then.accept(!isStarted);
+      return;
+    }
+    nodes.update();
+    select(nodes, isWanted).forEach(RecurringExamination::request);
+    sendDue(nodes);
+    Instant end = now().plus(limit);
+    BooleanSupplier hasEnded =
+        () -> select(nodes, isWanted).noneMatch(RecurringExamination::isAwaited);
+    NodeEventLoop loop = context.loop();
+    loop.whenComplete(
+        loop.waitUntil(() -> !isCurrent(nodes) || hasEnded.getAsBoolean() || now().isAfter(end)),
+        ignored -> {
+          if (isCurrent(nodes)) {
+            nodes.update();
+            nodes.recordFaults();
+          }
+          then.accept(isCurrent(nodes) && hasEnded.getAsBoolean());
+        });
+  }
+
+  private static Stream<RecurringExamination> select(
+      ExaminedNodes nodes, BiPredicate<String, ExaminationSubject> isWanted) {
+    return nodes.all().stream()
+        .flatMap(
+            node -> node.runnable().filter(each -> isWanted.test(node.node(), each.subject())));
+  }
+
+  /** Returns the nodes of the present leadership; empty before its first decision. */
+  private Optional<ExaminedNodes> current() {
+    ActiveLeader leader = leadership.activeLeader();
+    if (!isStarted || leader == null || leader.clusterController().executionPolicy().isEmpty()) {
+      examined = null;
+    } else if (examined == null || examined.leader() != leader) {
+      examined = new ExaminedNodes(context, leader, isReachable, messaging.protocolVersions());
+      deferralEnd = now().plus(MAX_DEFERRAL);
+    }
+    return Optional.ofNullable(examined);
+  }
+
+  private boolean isCurrent(ExaminedNodes nodes) {
+    return nodes.leader() == leadership.activeLeader();
+  }
+
+  private void poll() {
+    current()
+        .filter(this::mayExamine)
+        .ifPresent(
+            nodes -> {
+              nodes.update();
+              nodes.recordFaults();
+              sendDue(nodes);
+            });
+  }
+
+  private boolean mayExamine(ExaminedNodes nodes) {
+    if (!nodes.leader().clusterController().isBusy()) {
+      deferralEnd = now().plus(MAX_DEFERRAL);
+      return true;
+    }
+    return now().isAfter(deferralEnd)
+        || select(nodes, (node, subject) -> true).anyMatch(RecurringExamination::isAwaited);
+  }
+
+  private void sendDue(ExaminedNodes nodes) {
+    nodes.all().forEach(node -> sendDue(nodes, node));
+  }
+
+  private void sendDue(ExaminedNodes nodes, NodeExaminations node) {
+    Instant now = now();
+    List<RecurringExamination> due =
+        node.runnable()
+            .filter(each -> !each.isRunning() && !each.due().isAfter(now))
+            .sorted(Comparator.comparing(RecurringExamination::due))
+            .toList();
+    long free = MAX_RUNNING_PER_NODE - node.all().filter(RecurringExamination::isRunning).count();
+    for (RecurringExamination each : due) {
+      if (free > 0 && (each.subject().kind() != ExaminationKind.FENCING || mayAskDevice(nodes))) {
+        free--;
+        send(nodes, node, each);
+      }
+    }
+  }
+
+  /** Some devices accept only one session, and several resources may stand for one device. */
+  private static boolean mayAskDevice(ExaminedNodes nodes) {
+    return nodes.leader().runningFencing().isEmpty()
+        && select(nodes, (node, subject) -> subject.kind() == ExaminationKind.FENCING)
+            .noneMatch(RecurringExamination::isRunning);
+  }
+
+  private void send(ExaminedNodes nodes, NodeExaminations node, RecurringExamination examination) {
+    examination.begin();
+    Map<String, String> arguments =
+        ExaminationService.toArguments(
+            node.node(), examination.examination(), examination.isAwaited());
+    messaging
+        .pendingRequests()
+        .send(
+            node.node(),
+            new CommandRequest(0, context.node(), ExaminationService.COMMAND, arguments),
+            // A request that cannot be sent is answered at once.
+            response ->
+                context.loop().execute(() -> responseReceived(nodes, examination, response)));
+  }
+
+  private void responseReceived(
+      ExaminedNodes nodes, RecurringExamination examination, CommandResponse response) {
+    if (!isCurrent(nodes)) {
+      return;
+    }
+    ExaminationResult result = JsonResponse.read(response, ExaminationResult.class).orElse(null);
+    if (result == null) {
+      examination.endWithoutResult("the node has not answered");
+    } else if (result.gaveWay()
+        || nodes.changingPrimitives().contains(examination.subject().resource())) {
+      examination.endWithoutResult("it has given way to other operations");
+    } else {
+      examination.end(result, maskOf(nodes));
+    }
+    if (mayExamine(nodes)) {
+      nodes.update();
+      sendDue(nodes);
+    }
+  }
+
+  /** A node masks only the secrets that the examination itself contains. */
+  private static UnaryOperator<String> maskOf(ExaminedNodes nodes) {
+    return text ->
+        Secrets.of(nodes.leader().state().configuration(), List.of(), Secrets.WITHOUT_METADATA)
+            .maskText(text);
+  }
+
+  private Instant now() {
+    return context.monotonicClock().instant();
+  }
+}

@@ -1,0 +1,213 @@
+package dev.drover.daemon.examination;
+
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.format.PrintableText;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.plan.Examination;
+import dev.drover.model.plan.ExaminationResult;
+import dev.drover.model.plan.JudgedExaminations;
+import dev.drover.model.plan.JudgedExaminations.JudgedFault;
+import dev.drover.model.status.ExaminationFault;
+import dev.drover.model.status.ExaminationState;
+import dev.drover.model.status.ExaminationState.Verdict;
+import dev.drover.model.status.ExaminationSubject;
+import dev.drover.scheduler.AbsentProviders;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One examination of one node: when it is due, and what it has found. */
+final class RecurringExamination {
+  private static final Duration CONFIRMATION_DELAY = Duration.ofSeconds(2);
+
+  /** The longest time until a repair is noticed, unless a check sets its own interval. */
+  private static final Duration REPAIR_INTERVAL = Duration.ofMinutes(1);
+
+  private static final int DEFAULT_FAILURES = 2;
+  private static final int MAX_ATTEMPTS = 3;
+  private static final int MAX_FAULTS = 6;
+  private static final int MAX_TEXT_LENGTH = 500;
+
+  private final NodeContext context;
+  private final Examination examination;
+  private final AbsentProviders providers;
+  private final FaultDamper damper;
+
+  private Instant due = Instant.MIN;
+  private @Nullable Instant endedAt;
+  private String assumption = "";
+  private int vainAttempts;
+  private boolean isRunning;
+
+  /** Whether an operator waits for a run that has not begun. */
+  private boolean isRequested;
+
+  private boolean isRunRequested;
+
+  RecurringExamination(
+      NodeContext context,
+      Examination examination,
+      AbsentProviders providers,
+      List<ExaminationFault> known) {
+    this.context = context;
+    this.examination = examination;
+    this.providers = providers;
+    this.damper = new FaultDamper(known);
+  }
+
+  Examination examination() {
+    return examination;
+  }
+
+  ExaminationSubject subject() {
+    return examination.subject();
+  }
+
+  List<ExaminationFault> faults() {
+    return damper.recorded();
+  }
+
+  boolean isSameAs(Examination other, AbsentProviders otherProviders) {
+    return examination.equals(other) && providers.equals(otherProviders);
+  }
+
+  boolean isRunning() {
+    return isRunning;
+  }
+
+  boolean isAwaited() {
+    return isRequested || isRunRequested;
+  }
+
+  Instant due() {
+    return due;
+  }
+
+  void makeDue() {
+    due = Instant.MIN;
+  }
+
+  void request() {
+    isRequested = true;
+    makeDue();
+  }
+
+  void begin() {
+    isRunning = true;
+    isRunRequested = isRequested;
+    isRequested = false;
+    due = now().plus(examination.interval());
+  }
+
+  /** Ends a run that says nothing. The faults that are known stay. */
+  void endWithoutResult(String reason) {
+    if (++vainAttempts < MAX_ATTEMPTS) {
+      isRequested |= isRunRequested;
+      repeatWithin(CONFIRMATION_DELAY);
+    } else {
+      assumption = reason;
+      repeatWithin(REPAIR_INTERVAL);
+    }
+    isRunning = false;
+    isRunRequested = false;
+  }
+
+  void end(ExaminationResult result, UnaryOperator<String> mask) {
+    record(result, isRunRequested || (isRequested && !result.defects().isEmpty()), mask);
+    isRunning = false;
+    isRunRequested = false;
+  }
+
+  void record(ExaminationResult result, boolean countsAtOnce, UnaryOperator<String> mask) {
+    List<ExaminationFault> found = toFaults(result, mask);
+    Optional<CheckConfig> check = examination.check();
+    if (countsAtOnce) {
+      damper.accept(found);
+    } else {
+      damper.offer(
+          found,
+          check.map(CheckConfig::failures).orElse(DEFAULT_FAILURES),
+          check.map(CheckConfig::passes).orElse(1),
+          now());
+    }
+    vainAttempts = 0;
+    if (damper.awaitsConfirmation()) {
+      repeatWithin(CONFIRMATION_DELAY);
+      return;
+    }
+    endedAt = context.clock().instant();
+    assumption = toLine(result.assumption());
+    if (!faults().isEmpty() && check.isEmpty()) {
+      repeatWithin(REPAIR_INTERVAL);
+    }
+  }
+
+  private List<ExaminationFault> toFaults(ExaminationResult result, UnaryOperator<String> mask) {
+    boolean affectsOnlyStatus =
+        examination.check().filter(CheckConfig::affectsOnlyStatus).isPresent();
+    return result.defects().stream()
+        .map(
+            defect ->
+                new ExaminationFault(
+                    subject(),
+                    toLine(mask.apply(defect.reason())),
+                    defect.notice() || affectsOnlyStatus,
+                    providers.findFor(examination, defect)))
+        .distinct()
+        // The limit must not drop a real fault for one that a disk would remove.
+        .sorted(Comparator.comparing(ExaminationFault::provider))
+        .limit(MAX_FAULTS)
+        .toList();
+  }
+
+  private static String toLine(String text) {
+    String line = PrintableText.inLine(text.strip().replaceAll("\\s+", " "));
+    return line.codePointCount(0, line.length()) <= MAX_TEXT_LENGTH
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, MAX_TEXT_LENGTH)) + "…";
+  }
+
+  private void repeatWithin(Duration time) {
+    due = Collections.min(List.of(due, now().plus(time)));
+  }
+
+  private Instant now() {
+    return context.monotonicClock().instant();
+  }
+
+  /** Returns one state for each fault, or else one for the examination. */
+  Stream<ExaminationState> states(String node, JudgedExaminations judged) {
+    if (!faults().isEmpty()) {
+      return faults().stream()
+          .map(
+              fault ->
+                  judged
+                      .find(node, fault)
+                      .map(this::stateOf)
+                      .orElseGet(() -> state(node, Verdict.PENDING, "")));
+    } else if (!assumption.isEmpty()) {
+      return Stream.of(state(node, Verdict.ASSUMED, assumption));
+    }
+    return Stream.of(state(node, endedAt == null ? Verdict.PENDING : Verdict.PASSED, ""));
+  }
+
+  private ExaminationState stateOf(JudgedFault judged) {
+    String reason = judged.fault().reason();
+    if (judged.isObstacle() || judged.isProblem()) {
+      return state(judged.node(), Verdict.FAILED, reason);
+    }
+    return judged.excuse() == null
+        ? state(judged.node(), Verdict.UNJUDGED, reason)
+        : state(judged.node(), Verdict.ASSUMED, reason + ", but " + judged.excuse());
+  }
+
+  private ExaminationState state(String node, Verdict verdict, String detail) {
+    return new ExaminationState(node, subject(), verdict, endedAt, detail);
+  }
+}

@@ -1,0 +1,106 @@
+package dev.drover.executor;
+
+import dev.drover.model.plan.ExaminationResult.Defect;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds out whether the files that a service needs are there. Blocks if a file system hangs. */
+public final class RequiredFiles {
+  private static final int MAX_LINKS = 20;
+  private static final int MAX_NAMED_PATHS = 20;
+  private static final int MAX_FIRST_LINE = 256;
+  private static final Pattern INTERPRETER = Pattern.compile("#! *(/[!-~]+)\\s");
+  private static final Pattern ABSOLUTE_PATH =
+      Pattern.compile("(?<![\\w/.])(/[\\w.@+-]{1,255}){1,30}");
+
+  private RequiredFiles() {}
+
+  /**
+   * Examines a file or directory.
+   *
+   * @param purpose names the file in a sentence, such as {@code the program}
+   */
+  public static Optional<Defect> examine(String purpose, Path file) {
+    // A daemon without privileges cannot tell in every directory.
+    return Files.notExists(file)
+        ? Optional.of(
+            new Defect(
+                "%s `%s` does not exist".formatted(purpose, file), withLinkTargets(file), false))
+        : Optional.empty();
+  }
+
+  /** Examines a program, and its interpreter if it is a script. */
+  public static Optional<Defect> examineProgram(String purpose, Path file) {
+    if (Files.exists(file) && !(Files.isRegularFile(file) && Files.isExecutable(file))) {
+      return Optional.of(Defect.of("%s `%s` is not executable".formatted(purpose, file)));
+    }
+    return examine(purpose, file)
+        .or(
+            () ->
+                findInterpreter(file)
+                    .flatMap(interpreter -> examine("the interpreter", interpreter)));
+  }
+
+  private static Optional<Path> findInterpreter(Path program) {
+    try (InputStream content = Files.newInputStream(program)) {
+      Matcher line =
+          INTERPRETER.matcher(
+              new String(content.readNBytes(MAX_FIRST_LINE), StandardCharsets.ISO_8859_1));
+      return line.lookingAt() ? Optional.of(Path.of(line.group(1))) : Optional.empty();
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the paths in another program's error output that do not exist. */
+  public static List<String> findMissingIn(String text) {
+    return ABSOLUTE_PATH
+        .matcher(text)
+        .results()
+        .limit(MAX_NAMED_PATHS)
+        .map(found -> Path.of(found.group()))
+        .filter(Files::notExists)
+        .flatMap(path -> withLinkTargets(path).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns a path and those to which it leads, even if the last one does not exist. */
+  public static List<String> withLinkTargets(Path path) {
+    return Stream.iterate(
+            Optional.of(path),
+            Optional::isPresent,
+            each -> each.flatMap(RequiredFiles::followFirstLink))
+        .limit(MAX_LINKS)
+        .flatMap(Optional::stream)
+        .map(each -> each.normalize().toString())
+        .toList();
+  }
+
+  private static Optional<Path> followFirstLink(Path path) {
+    Path start = Path.of("/");
+    for (Path name : path) {
+      start = start.resolve(name);
+      if (Files.isSymbolicLink(start)) {
+        try {
+          return Optional.of(
+              start
+                  .resolveSibling(Files.readSymbolicLink(start))
+                  .resolve(start.relativize(path))
+                  .normalize());
+        } catch (IOException removed) {
+          return Optional.empty();
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}

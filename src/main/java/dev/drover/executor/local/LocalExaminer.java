@@ -1,0 +1,242 @@
+package dev.drover.executor.local;
+
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
+import dev.drover.executor.Examiner;
+import dev.drover.executor.OcfAgent;
+import dev.drover.executor.PacemakerToolCheck;
+import dev.drover.executor.RequiredFiles;
+import dev.drover.executor.SecretFiles;
+import dev.drover.executor.UnitName;
+import dev.drover.executor.check.CheckReading;
+import dev.drover.executor.check.RequestAgent;
+import dev.drover.executor.compose.ComposeAgent;
+import dev.drover.executor.compose.ComposeExaminer;
+import dev.drover.executor.process.LocalProgramRunner;
+import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
+import dev.drover.executor.process.ProgramRunner;
+import dev.drover.executor.process.ProgramRunner.ProgramResult;
+import dev.drover.executor.systemd.UnitExaminer;
+import dev.drover.format.DaemonThreads;
+import dev.drover.model.AgentId;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.Secrets;
+import dev.drover.model.plan.Examination;
+import dev.drover.model.plan.ExaminationResult;
+import dev.drover.model.plan.ExaminationResult.Defect;
+import dev.drover.model.status.ExaminationSubject;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.transport.http.EndpointClient;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Runs examinations on threads and processes of their own, so that no operation waits for one. */
+public final class LocalExaminer implements Examiner, AutoCloseable {
+  private static final int MAX_PROGRAMS = 8;
+
+  /** Begins a line of an agent's output that an operator should see. */
+  private static final String NOTICE_PREFIX = "drover-notice:";
+
+  private final Path ocfRoot;
+  private final @Nullable PacemakerToolCheck toolCheck;
+  private final Path initScriptFolder;
+  private final ComposeExaminer projects;
+  private final LocalProgramRunner runner =
+      new LocalProgramRunner(ProcessLimits.defaults(MAX_PROGRAMS));
+  private final EndpointClient endpoints = new EndpointClient();
+
+  /** Each subject has at most one thread, even if its file system hangs. */
+  private final Set<ExaminationSubject> running = ConcurrentHashMap.newKeySet();
+
+  private final ThreadFactory threads = DaemonThreads.named("examination");
+
+  /** Creates an examiner for the same directories as those of a {@link LocalAgentRunner}. */
+  public LocalExaminer(
+      Path ocfRoot,
+      @Nullable Path toolFolder,
+      Path initScriptFolder,
+      InstantSource monotonicClock) {
+    this.ocfRoot = ocfRoot;
+    this.toolCheck = toolFolder == null ? null : new PacemakerToolCheck(toolFolder);
+    this.initScriptFolder = initScriptFolder;
+    this.projects = new ComposeExaminer(ComposeAgent.DEFAULT_FOLDERS, monotonicClock);
+  }
+
+  @Override
+  public CompletableFuture<ExaminationResult> examine(
+      Examination examination, boolean isRequested) {
+    if (!running.add(examination.subject())) {
+      return CompletableFuture.completedFuture(
+          ExaminationResult.failed(
+              "the previous examination has not ended; a file system may hang"));
+    }
+    CompletableFuture<ExaminationResult> result = new CompletableFuture<>();
+    ProgramRunner programs =
+        (program, whenEnded) -> {
+          if (result.isDone()) {
+            whenEnded.accept(
+                new ProgramResult(ProgramResult.EndKind.CANCELLED, -1, "", "", Duration.ZERO));
+            return () -> {};
+          }
+          ProgramRunner.RunningProgram started = runner.start(program, whenEnded);
+          var unused = result.thenRun(started::cancel);
+          return started;
+        };
+    threads.newThread(() -> result.complete(run(examination, programs, isRequested))).start();
+    return result;
+  }
+
+  private ExaminationResult run(
+      Examination examination, ProgramRunner programs, boolean isRequested) {
+    try {
+      return switch (examination.subject().kind()) {
+        case UNIT -> examineService(agentOf(examination), programs);
+        case AGENT -> toResult(examineAgent(agentOf(examination)));
+        case VALIDATION -> validate(callOf(examination), programs);
+        case COMPOSE -> toResult(projects.examine(callOf(examination), programs, isRequested));
+        case SECRETS -> examineSecrets(examination.parameters());
+        case CHECK -> runCheck(examination, programs);
+        case FENCING, REACH -> throw new IllegalArgumentException(examination.toString());
+      };
+    } catch (InvalidPathException unusable) {
+      return ExaminationResult.assumed("it names a path that the daemon's locale cannot encode");
+    } finally {
+      running.remove(examination.subject());
+    }
+  }
+
+  private static AgentId agentOf(Examination examination) {
+    return Objects.requireNonNull(examination.agent());
+  }
+
+  private static AgentCall callOf(Examination examination) {
+    return new AgentCall(
+        agentOf(examination),
+        examination.subject().resource(),
+        Task.VALIDATE_ALL,
+        Duration.ZERO,
+        examination.timeout(),
+        examination.parameters(),
+        examination.options());
+  }
+
+  private static ExaminationResult toResult(Optional<Defect> defect) {
+    return ExaminationResult.of(defect.stream().toList());
+  }
+
+  private ExaminationResult examineService(AgentId agent, ProgramRunner programs) {
+    if (agent.standard().equals("service") && Files.isRegularFile(fileOf(agent))) {
+      return toResult(examineAgent(agent));
+    }
+    return new UnitExaminer(programs).examine(UnitName.complete(agent.type()));
+  }
+
+  private Optional<Defect> examineAgent(AgentId agent) {
+    return RequiredFiles.examineProgram("the agent", fileOf(agent));
+  }
+
+  private Path fileOf(AgentId agent) {
+    String provider = agent.provider();
+    return (provider == null ? initScriptFolder : ocfRoot.resolve("resource.d").resolve(provider))
+        .resolve(agent.type());
+  }
+
+  private ExaminationResult validate(AgentCall call, ProgramRunner programs) {
+    SecretFiles secretFiles = SecretFiles.read(call.parameters());
+    if (secretFiles.problem() != null || examineAgent(call.agent()).isPresent()) {
+      // Another examination reports that.
+      return ExaminationResult.assumed("the agent cannot run");
+    }
+    CompletableFuture<AgentResult> end = new CompletableFuture<>();
+    new OcfAgent(ocfRoot, toolCheck, programs, null).start(call, end::complete);
+    AgentResult answer = end.join();
+    OperationResult result = answer.operationResult();
+    if (result.exitCode() == OcfExitCode.NOT_SUPPORTED) {
+      return ExaminationResult.assumed("the agent lacks that action");
+    }
+    List<Defect> defects = new ArrayList<>();
+    if (result.exitCode() != OcfExitCode.OK) {
+      String reason =
+          result.reason().isEmpty() ? OcfExitCode.describe(result.exitCode()) : result.reason();
+      defects.add(
+          new Defect(
+              reason + describeMissingInterface(call), RequiredFiles.findMissingIn(reason), false));
+    }
+    Secrets secrets = Secrets.of(secretFiles.parameters());
+    answer
+        .output()
+        .lines()
+        .filter(line -> line.startsWith(NOTICE_PREFIX))
+        .map(line -> secrets.maskText(line.substring(NOTICE_PREFIX.length())))
+        .forEach(notice -> defects.add(new Defect(notice, List.of(), true)));
+    return ExaminationResult.of(defects);
+  }
+
+  /** The agents of addresses only say that their helper has failed. */
+  private static String describeMissingInterface(AgentCall call) {
+    String nic = call.parameters().getOrDefault("nic", "");
+    boolean isMissing =
+        nic.matches("[\\w.-]+")
+            && !call.parameters().containsKey("network_namespace")
+            && Files.notExists(Path.of("/proc/sys/net/ipv4/conf", nic));
+    return isMissing ? "; there is no interface `%s`".formatted(nic) : "";
+  }
+
+  private static ExaminationResult examineSecrets(Map<String, String> references) {
+    return ExaminationResult.of(
+        references.entrySet().stream()
+            .filter(each -> !SecretFiles.isReadable(each.getValue()))
+            .map(
+                each ->
+                    new Defect(
+                        "the secret file for `%s` is missing, or does not contain exactly one line"
+                            .formatted(each.getKey()),
+                        RequiredFiles.findMissingIn(each.getValue()),
+                        false))
+            .toList());
+  }
+
+  private ExaminationResult runCheck(Examination examination, ProgramRunner programs) {
+    CheckConfig check = examination.check().orElseThrow();
+    CompletableFuture<CheckReading> end = new CompletableFuture<>();
+    CheckReading.take(
+        new RequestAgent(programs, endpoints),
+        examination.subject().resource(),
+        check.with("timeout", examination.timeout().toMillis() + "ms"),
+        end::complete);
+    CheckReading reading = end.join();
+    String problem = reading.problem();
+    if (problem == null) {
+      return ExaminationResult.PASSED;
+    }
+    String reason =
+        reading.detail().isEmpty() ? problem : "%s (%s)".formatted(reading.detail(), problem);
+    // A command such as `test -r FILE` fails without a word.
+    String evidence =
+        reading.detail().isEmpty() ? check.settings().getOrDefault("command", problem) : reason;
+    return ExaminationResult.of(
+        List.of(new Defect(reason, RequiredFiles.findMissingIn(evidence), false)));
+  }
+
+  @Override
+  public void close() {
+    runner.cancelAll();
+    runner.close();
+    endpoints.close();
+  }
+}

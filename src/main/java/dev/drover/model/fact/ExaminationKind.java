@@ -1,0 +1,26 @@
+package dev.drover.model.fact;
+
+/** Lists what a node examines before it has to take over. */
+public enum ExaminationKind {
+  /** A systemd unit, with its programs and required files. */
+  UNIT,
+  /** The file of an OCF agent or init script. */
+  AGENT,
+  /** The action {@code validate-all} of an OCF agent. */
+  VALIDATION,
+  /** The engine and the file of a Compose project. */
+  COMPOSE,
+  /** The secret files that a resource's parameters and checks name. */
+  SECRETS,
+  /** A configured check that belongs to no monitor. */
+  CHECK,
+  /** A fencing device's answer about the power of another node. */
+  FENCING,
+  /** The {@code reach} addresses of a member of a pair. */
+  REACH;
+
+  /** Whether this concerns a service, and not the way to fencing. */
+  public boolean concernsService() {
+    return this != FENCING && this != REACH;
+  }
+}

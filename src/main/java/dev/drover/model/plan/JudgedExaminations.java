@@ -1,0 +1,67 @@
+package dev.drover.model.plan;
+
+import dev.drover.model.status.ExaminationFault;
+import dev.drover.model.status.ExaminationSubject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the faults that examinations have found, with what the rules conclude from each. */
+public record JudgedExaminations(List<JudgedFault> faults) {
+  public static final JudgedExaminations NONE = new JudgedExaminations(List.of());
+
+  /**
+   * A fault on a node. Rules of a release without examinations conclude nothing from it.
+   *
+   * @param node the node's name
+   * @param isObstacle whether it counts against readiness and planned moves
+   * @param isProblem whether the status lists it
+   * @param excuse why it is no fault; null if no rule says so
+   */
+  public record JudgedFault(
+      String node,
+      ExaminationFault fault,
+      boolean isObstacle,
+      boolean isProblem,
+      @Nullable String excuse) {
+    public ExaminationSubject subject() {
+      return fault.subject();
+    }
+
+    /** Describes the fault in a sentence without a full stop. */
+    public String describe() {
+      ExaminationSubject subject = subject();
+      if (fault.isNotice()) {
+        return "%s on %s needs attention: %s".formatted(subject.resource(), node, fault.describe());
+      }
+      String consequence =
+          switch (subject.kind()) {
+            case FENCING ->
+                "could not fence %s with %s".formatted(subject.name(), subject.resource());
+            case REACH -> "would not take over";
+            default -> "is not ready for " + subject.resource();
+          };
+      return "%s %s: %s".formatted(node, consequence, fault.describe());
+    }
+  }
+
+  /** Finds the conclusions about a fault; empty if the decision did not know it. */
+  public Optional<JudgedFault> find(String node, ExaminationFault fault) {
+    return faults.stream()
+        .filter(each -> each.node.equals(node) && each.fault.equals(fault))
+        .findFirst();
+  }
+
+  /** Returns the faults on a node that count against readiness. */
+  public Stream<JudgedFault> obstaclesOn(String node) {
+    return faults.stream().filter(each -> each.isObstacle && each.node.equals(node));
+  }
+
+  /** Returns why a primitive would not start, or not be promoted, on a node. */
+  public Stream<JudgedFault> obstaclesOf(String primitive, String node) {
+    return obstaclesOn(node)
+        .filter(each -> each.subject().kind().concernsService())
+        .filter(each -> each.subject().resource().equals(primitive));
+  }
+}

@@ -1,0 +1,77 @@
+package dev.drover.model.status;
+
+import dev.drover.model.fact.ExaminationKind;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A fault that an examination has found, as the state of its node records it.
+ *
+ * @param reason one line without secrets
+ * @param isNotice whether the check or agent only wants an operator to know of it
+ * @param provider the inactive resource that would provide what is missing; otherwise empty
+ */
+public record ExaminationFault(
+    ExaminationSubject subject, String reason, boolean isNotice, String provider) {
+  private static final int FIELDS = 6;
+
+  /** Returns the faults that are recorded for a node. */
+  public static List<ExaminationFault> of(NodeFlags node) {
+    return node.get(NodeFlag.FAILED_EXAMINATIONS, List.of());
+  }
+
+  /** Reads a flag. Entries and fields that only a later release knows are skipped. */
+  static List<ExaminationFault> parse(String flag) {
+    return Stream.of(flag.split(";", -1)).flatMap(entry -> parseEntry(entry).stream()).toList();
+  }
+
+  private static Optional<ExaminationFault> parseEntry(String entry) {
+    try {
+      List<String> fields =
+          Stream.of(entry.split(",", -1))
+              .map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8))
+              .toList();
+      if (fields.size() < FIELDS) {
+        return Optional.empty();
+      }
+      var subject =
+          new ExaminationSubject(
+              ExaminationKind.valueOf(fields.get(0)), fields.get(1), fields.get(2));
+      return Optional.of(
+          new ExaminationFault(
+              subject, fields.get(3), Boolean.parseBoolean(fields.get(4)), fields.get(5)));
+    } catch (IllegalArgumentException unknown) {
+      return Optional.empty();
+    }
+  }
+
+  static String toFlag(List<ExaminationFault> faults) {
+    return faults.stream().map(ExaminationFault::toEntry).collect(Collectors.joining(";"));
+  }
+
+  private String toEntry() {
+    return Stream.of(
+            subject.kind().name(),
+            subject.resource(),
+            subject.name(),
+            reason,
+            Boolean.toString(isNotice),
+            provider)
+        .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Returns what was found, with the name of the check that has found it. */
+  public String describe() {
+    return switch (subject.kind()) {
+      case CHECK -> "the check `%s` fails: %s".formatted(subject.name(), reason);
+      case VALIDATION -> isNotice ? reason : "`validate-all` fails: " + reason;
+      default -> reason;
+    };
+  }
+}
