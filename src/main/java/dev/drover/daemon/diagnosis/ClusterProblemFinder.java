@@ -39,6 +39,7 @@ public final class ClusterProblemFinder {
             concluded.ofResources(),
             new HoldProblems(observation).find(),
             new ProtectionProblems(observation).find(),
+            observation.decision().assessment().examinations().problems(),
             Instability.findAll(observation.state().status(), observation.now()).stream()
                 .map(ClusterProblemFinder::toProblem)
                 .toList(),

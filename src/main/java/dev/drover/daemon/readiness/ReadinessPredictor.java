@@ -97,7 +97,7 @@ public final class ReadinessPredictor {
     forecaster = cluster.createForecaster(now);
     present = forecaster.run(List.of(), List.of());
     decision = cluster.planner().plan(cluster.state(), now).decision();
-    devices = new DeviceResults(cluster, decision.assessment());
+    devices = new DeviceResults(cluster, decision);
     causes = new OutageCauses(devices);
     intended = new IntendedPlacement(cluster, now);
   }
@@ -221,7 +221,11 @@ public final class ReadinessPredictor {
     List<Service> hosted =
         running.values().stream().filter(each -> each.hosts.contains(node)).toList();
     Optional<ClusterProblem> leaderless =
-        cluster.votes().findObstacleToLoss(node).or(this::findPendingFencing);
+        cluster
+            .votes()
+            .findObstacleToLoss(node)
+            .or(this::findPendingFencing)
+            .or(() -> devices.findMissingReach(node));
     if (leaderless.isPresent()) {
       hosted.forEach(
           service -> record(service, withoutTakeover(service, trigger, node, leaderless.get())));
@@ -327,6 +331,11 @@ public final class ReadinessPredictor {
         .filter(target -> !target.equals(node))
         .flatMap(target -> result.findObstacleOn(target, service.config).stream())
         .findFirst()
+        .or(
+            () ->
+                result
+                    .findFailedExamination(node, service.config)
+                    .filter(found -> effect.nodes().contains(node)))
         .map(obstacle -> staysDown(trigger, node, obstacle))
         .orElseGet(
             () ->

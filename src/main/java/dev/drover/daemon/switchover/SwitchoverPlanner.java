@@ -215,7 +215,9 @@ public final class SwitchoverPlanner {
     }
     Forecast prediction = predictor.simulateChange(effective.apply(overrides));
     List<String> warnings = prediction.outages().stream().map(Outage::describe).toList();
-    Optional<String> obstacle = findObstacle(service, target, overrides, prediction);
+    Optional<String> obstacle =
+        findObstacle(service, target, overrides, prediction)
+            .or(() -> findFailedExamination(target, prediction));
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
@@ -241,6 +243,17 @@ public final class SwitchoverPlanner {
             warnings),
         overrides,
         handovers);
+  }
+
+  /** This includes the services that would move along. */
+  private static Optional<String> findFailedExamination(String target, Forecast prediction) {
+    return prediction
+        .failedExaminationsOn(target)
+        .findFirst()
+        .map(
+            fault ->
+                "%s%nhint: repair that on %s, and run the command again"
+                    .formatted(fault.describe(), target));
   }
 
   private static List<HandoverWait> findNewHandovers(Decision before, Decision after) {

@@ -1,5 +1,10 @@
 package dev.drover.model.plan;
 
+import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.fact.ExaminationKind;
+import dev.drover.model.problem.ProblemId;
+import dev.drover.model.problem.Remedy;
+import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ExaminationFault;
 import dev.drover.model.status.ExaminationSubject;
 import java.util.List;
@@ -29,6 +34,21 @@ public record JudgedExaminations(List<JudgedFault> faults) {
       return fault.subject();
     }
 
+    /** Returns the fault as a problem of the status. */
+    public ClusterProblem toProblem() {
+      String cause = describe();
+      String resource = subject().resource();
+      if (fault.isNotice()) {
+        return ClusterProblem.warning(ProblemId.EXAMINATION_NOTICE, resource, cause, Remedy.NONE);
+      }
+      Remedy remedy =
+          subject().kind() == ExaminationKind.FENCING
+              ? RemedyKind.REPAIR_EXAMINED_DEVICE.of(resource)
+              : RemedyKind.REPAIR_EXAMINED.of(node);
+      return ClusterProblem.warning(
+          ProblemId.EXAMINATION_FAILED, resource.isEmpty() ? node : resource, cause, remedy);
+    }
+
     /** Describes the fault in a sentence without a full stop. */
     public String describe() {
       ExaminationSubject subject = subject();
@@ -53,15 +73,13 @@ public record JudgedExaminations(List<JudgedFault> faults) {
         .findFirst();
   }
 
+  /** Returns the faults that the status lists. */
+  public List<ClusterProblem> problems() {
+    return faults.stream().filter(JudgedFault::isProblem).map(JudgedFault::toProblem).toList();
+  }
+
   /** Returns the faults on a node that count against readiness. */
   public Stream<JudgedFault> obstaclesOn(String node) {
     return faults.stream().filter(each -> each.isObstacle && each.node.equals(node));
-  }
-
-  /** Returns why a primitive would not start, or not be promoted, on a node. */
-  public Stream<JudgedFault> obstaclesOf(String primitive, String node) {
-    return obstaclesOn(node)
-        .filter(each -> each.subject().kind().concernsService())
-        .filter(each -> each.subject().resource().equals(primitive));
   }
 }

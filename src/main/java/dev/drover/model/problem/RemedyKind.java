@@ -167,6 +167,12 @@ public enum RemedyKind {
       "if this persists, check whether a firewall blocks the replication port %2$s of %1$s",
       "nc -zv %1$s %2$s"),
   TEST_LINK("", "ping %1$s"),
+  REPAIR_EXAMINED(
+      "repair that on %1$s; the next examination notices the repair",
+      "drover cluster wait --ready 30s"),
+  REPAIR_EXAMINED_DEVICE(
+      "repair the device, its settings or the way to it, and then test it",
+      "drover stonith test %1$s"),
   REPAIR_REACH(
       "repair the network; or, if you have checked that %2$s is powered off, run `drover stonith confirm --it-is-off %2$s`",
       "ping %1$s"),

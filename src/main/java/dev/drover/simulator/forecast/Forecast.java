@@ -7,6 +7,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.plan.JudgedExaminations.JudgedFault;
 import dev.drover.model.plan.Outage;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
@@ -137,7 +138,38 @@ public final class Forecast {
 
   /** Returns why a service would not work on a node, although its simulated start succeeds. */
   public Optional<ClusterProblem> findObstacleOn(String node, ResourceConfig service) {
-    return new FailingChecks(before.status()).findObstacle(service, node);
+    return new FailingChecks(before.status())
+        .findObstacle(service, node)
+        .or(() -> findFailedExamination(node, service));
+  }
+
+  /** Returns what an examination has found against a start or promotion of a service on a node. */
+  public Optional<ClusterProblem> findFailedExamination(String node, ResourceConfig service) {
+    return failedExaminationsOn(node)
+        .filter(
+            each ->
+                service
+                    .selfAndDescendants()
+                    .anyMatch(part -> part.id().equals(each.subject().resource())))
+        .findFirst()
+        .map(JudgedFault::toProblem);
+  }
+
+  /** Returns what examinations have found against any of the starts and promotions on a node. */
+  public Stream<JudgedFault> failedExaminationsOn(String node) {
+    return finalView().stream()
+        .flatMap(view -> view.assessment().examinations().obstaclesOn(node))
+        .filter(
+            each ->
+                each.subject().kind().concernsService()
+                    && activates(each.subject().resource(), node));
+  }
+
+  private boolean activates(String primitive, String node) {
+    return actions.stream()
+        .filter(
+            each -> each.action().task().isStartOrPromote() && node.equals(each.action().node()))
+        .anyMatch(each -> isPartOf(each.service(), List.of(primitive)));
   }
 
   /** Returns the configuration at the end. */

@@ -171,7 +171,9 @@ class ReadinessTest {
       assertThat(before.verdict()).isEqualTo(ClusterReadiness.Verdict.READY);
       for (int i = 0; i < 180; i++) {
         cluster.runFor(Duration.ofSeconds(1));
-        assertThat(readiness(cluster)).isSameAs(before);
+        ClusterReadiness present = readiness(cluster);
+        assertThat(present.services()).isSameAs(before.services());
+        assertThat(present.limitation()).isNull();
       }
     }
   }
