@@ -1,69 +1,114 @@
 package dev.drover.change;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.DurationFormat;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.plan.HandoverWait;
+import dev.drover.model.plan.Outage;
 import dev.drover.model.plan.PlannedChange;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
 import dev.drover.model.plan.PlannedChange.ResourceChangeKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.ResponseData.ChangePreview;
-import dev.drover.rules.source.InvalidRulesException;
-import dev.drover.simulator.preview.DecisionFunction;
+import dev.drover.simulator.forecast.ChangeForecast;
+import dev.drover.simulator.forecast.Forecast;
 import dev.drover.simulator.preview.HandoverPreview;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Objects;
 import java.util.stream.Stream;
 
-/** What the cluster does about a changed state, including what follows the handover of a signer. */
-public final class ChangeEffect {
+/**
+ * What a command shows of a forecast.
+ *
+ * @param summary the changes and waits, for people
+ * @param preview the same for programs
+ * @param warnings those that follow the summary
+ */
+public record ChangeEffect(String summary, ChangePreview preview, List<String> warnings) {
+  private static final String UNSETTLED = "the simulated cluster does not settle";
 
-  private final Decision first;
-  private final Decision complete;
-  private final List<String> obstacles;
-  private final Instant now;
-
-  private ChangeEffect(Decision first, Decision complete, List<String> obstacles, Instant now) {
-    this.first = first;
-    this.complete = complete;
-    this.obstacles = obstacles;
-    this.now = now;
+  /** Describes a forecast. */
+  public static ChangeEffect of(ChangeForecast forecast) {
+    return of(forecast, () -> {});
   }
 
-  /** Decides about a state, and once more if a signer has to wait. */
-  public static ChangeEffect of(DecisionFunction scheduler, ClusterState changed, Instant now) {
-    ClusterState state = HandoverPreview.withRecords(changed, now);
-    Decision first = scheduler.decide(state, now);
-    Decision complete =
-        HandoverPreview.waitsOf(first).isEmpty()
-            ? first
-            : scheduler.decide(HandoverPreview.afterWaits(state, first), now);
-    List<String> obstacles =
-        HandoverPreview.findObstacles(state, first, now).stream().map("warning: "::concat).toList();
-    return new ChangeEffect(first, complete, obstacles, now);
+  /** Does the same, and calls a check of the time limit before each service. */
+  public static ChangeEffect of(ChangeForecast forecast, Runnable checkLimit) {
+    Forecast complete = forecast.complete();
+    List<Decision> decisions = complete.decisions();
+    List<PlannedChange> changes = complete.changes();
+    List<String> problems = decisions.stream().limit(1).flatMap(ChangeReport::warnings).toList();
+    List<HandoverWait> waits =
+        decisions.stream().flatMap(each -> HandoverPreview.waitsOf(each).stream()).toList();
+    List<String> warnings = new ArrayList<>();
+    waits.stream()
+        .map(HandoverWait::resource)
+        .distinct()
+        .flatMap(signer -> forecast.expected().findStalledHandover(signer).stream())
+        .forEach(stalled -> warnings.add("warning: " + stalled.cause()));
+    forecast.explainIneffectiveEnabling().forEach(cause -> warnings.add("warning: " + cause));
+    ForecastSummary end;
+    if (decisions.isEmpty()) {
+      end = new ForecastSummary(List.of(), "no member is online", null);
+    } else if (complete.hasSettled()) {
+      end = new ForecastSummary(forecast.expected().outages(checkLimit), null, null);
+    } else {
+      end = new ForecastSummary(List.of(), UNSETTLED, null);
+    }
+    if (end.uncertainty() != null) {
+      warnings.add("warning: " + end.uncertainty());
+    }
+    ChangePreview all = ChangePreview.of(changes, problems);
+    return new ChangeEffect(
+        ChangeReport.withWarnings(changes, problems) + describe(waits),
+        new ChangePreview(all.hasActions(), all.disturbed(), problems, forecast.newDefeats(), end),
+        warnings);
   }
 
-  /** Returns the decision that the cluster would make if no signer had to wait. */
-  public Decision decision() {
-    return complete;
-  }
-
-  /** Lists the changes and the waits for people. */
-  public String text() {
-    List<String> waits =
-        HandoverPreview.waitsOf(first).stream()
-            .map(
-                wait ->
-                    "%s first waits on %s for its handover: a margin of %s, and a new block"
-                        .formatted(
-                            wait.resource(), wait.node(), DurationFormat.format(wait.margin())))
+  /**
+   * Describes what a cluster is about to do, which waiting commands poll. A handover counts as an
+   * action until it is overdue.
+   */
+  public static ChangeEffect ofPendingActions(
+      TransitionPlanner planner, ClusterState present, Instant now) {
+    ClusterState state = HandoverPreview.withRecords(present, now);
+    Decision next = planner.plan(state, now).decision();
+    List<HandoverWait> waits = HandoverPreview.waitsOf(next);
+    Decision unblocked =
+        waits.isEmpty()
+            ? next
+            : planner.plan(HandoverPreview.afterWaits(state, next), now).decision();
+    ChangePreview all = ChangePreview.of(unblocked, List.of());
+    boolean isOverdue = !waits.isEmpty() && waits.stream().allMatch(wait -> wait.isOverdue(now));
+    boolean hasActions =
+        (all.hasActions() && !isOverdue)
+            || !ChangeSummary.of(next).stream().allMatch(ChangeEffect::isBlockedGain);
+    List<String> disturbed =
+        Stream.concat(
+                ChangePreview.of(next, List.of()).disturbed().stream(), all.disturbed().stream())
+            .distinct()
             .toList();
-    return ChangeReport.withWarnings(complete) + paragraph(waits) + paragraph(obstacles);
+    List<DefeatedRequest> defeated =
+        Stream.concat(
+                waits.stream().filter(wait -> wait.isOverdue(now)).map(DefeatedRequest::of),
+                unblocked.explanation().defeatedRequests().stream())
+            .toList();
+    return new ChangeEffect(
+        ChangeReport.withWarnings(unblocked) + describe(waits),
+        new ChangePreview(
+            hasActions,
+            disturbed,
+            all.warnings(),
+            defeated,
+            new ForecastSummary(List.of(), null, null)),
+        HandoverPreview.findObstacles(state, next, now).stream().map("warning: "::concat).toList());
   }
 
   /** The start or promotion of a waiting signer is such a change. */
@@ -74,55 +119,74 @@ public final class ChangeEffect {
             || resource.kind() == ResourceChangeKind.PROMOTE);
   }
 
+  private static String describe(List<HandoverWait> waits) {
+    return paragraph(
+        waits.stream()
+            .map(
+                wait ->
+                    "%s first waits on %s for its handover: a margin of %s, and a new block"
+                        .formatted(
+                            wait.resource(), wait.node(), DurationFormat.format(wait.margin())))
+            .distinct()
+            .toList());
+  }
+
   private static String paragraph(List<String> lines) {
     return lines.isEmpty() ? "" : "\n\n" + String.join("\n", lines);
   }
 
-  /** Returns the data for programs. A handover counts as an action until it is overdue. */
-  public ChangePreview toPreview(List<String> otherWarnings) {
-    ChangePreview all =
-        ChangePreview.of(
-            complete, Stream.concat(obstacles.stream(), otherWarnings.stream()).toList());
-    List<HandoverWait> waits = HandoverPreview.waitsOf(first);
-    if (waits.isEmpty()) {
-      return all;
-    }
-    ChangePreview atOnce = ChangePreview.of(first, List.of());
-    return new ChangePreview(
-        !ChangeSummary.of(first).stream().allMatch(ChangeEffect::isBlockedGain)
-            || (all.hasActions() && waits.stream().anyMatch(wait -> !wait.isOverdue(now))),
-        Stream.concat(atOnce.disturbed().stream(), all.disturbed().stream()).distinct().toList(),
-        all.warnings(),
-        waits.stream().filter(wait -> wait.isOverdue(now)).map(DefeatedRequest::of).toList());
+  public ForecastSummary forecast() {
+    return Objects.requireNonNull(preview.forecast());
   }
 
-  /**
-   * Returns the requests that a change makes, and that holds prevent.
-   *
-   * @param before decides about the state before the change; called only if a request is defeated
-   */
-  public static List<DefeatedRequest> findNewDefeats(Supplier<Decision> before, Decision after) {
-    List<DefeatedRequest> all = after.explanation().defeatedRequests();
-    if (all.isEmpty()) {
-      return all;
-    }
-    try {
-      List<DefeatedRequest> known = before.get().explanation().defeatedRequests();
-      return all.stream().filter(each -> !each.isAmong(known)).toList();
-    } catch (InvalidRulesException repairedByChange) {
-      return all;
-    }
+  public ChangeEffect withForecast(ForecastSummary forecast) {
+    return new ChangeEffect(
+        summary,
+        new ChangePreview(
+            preview.hasActions(),
+            preview.disturbed(),
+            preview.warnings(),
+            preview.defeated(),
+            forecast),
+        warnings);
+  }
+
+  public ChangeEffect withWarnings(List<String> more) {
+    return new ChangeEffect(
+        summary, preview, Stream.concat(warnings.stream(), more.stream()).toList());
+  }
+
+  /** Returns a warning for each request that a hold prevents. */
+  public List<String> describeDefeats() {
+    return preview.knownDefeats().stream()
+        .filter(request -> !request.isSigning())
+        .map(DefeatedRequest::toWarning)
+        .toList();
+  }
+
+  /** Returns a warning for each service that moves to a node where it is not expected to work. */
+  public List<String> describeUnfitTargets() {
+    return forecast().outages().stream()
+        .filter(Outage::isTargetUnfit)
+        .map(outage -> "warning: " + outage.describe())
+        .toList();
+  }
+
+  /** Lists the changes, waits and warnings for people. */
+  public String text() {
+    return summary + paragraph(warnings);
+  }
+
+  /** Returns the data for programs, with further warnings. */
+  public ChangePreview toPreview(List<String> otherWarnings) {
+    List<String> all =
+        Stream.of(preview.warnings(), warnings, otherWarnings).flatMap(List::stream).toList();
+    return new ChangePreview(
+        preview.hasActions(), preview.disturbed(), all, preview.defeated(), preview.forecast());
   }
 
   /** Returns the response that shows the effect, followed by further warnings. */
   public CommandResponse toResponse(List<String> otherWarnings) {
-    return toResponse(otherWarnings, List.of());
-  }
-
-  /** Returns the same, and tells programs which requests are defeated. */
-  public CommandResponse toResponse(List<String> otherWarnings, List<DefeatedRequest> defeated) {
-    return toPreview(otherWarnings)
-        .withDefeats(defeated)
-        .toResponse(text() + paragraph(otherWarnings));
+    return toPreview(otherWarnings).toResponse(withWarnings(otherWarnings).text());
   }
 }

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +21,11 @@ import org.jspecify.annotations.Nullable;
  * The results of one run of each health check that a change adds or alters.
  *
  * @param problem why none was tried; null if that is not so
+ * @param isAnyRunning whether, in that case, the resource of one of the checks runs
  */
-public record ChangedChecks(List<CheckTrial> trials, @Nullable String problem) {
-  static final ChangedChecks NONE = new ChangedChecks(List.of(), null);
+public record ChangedChecks(
+    List<CheckTrial> trials, @Nullable String problem, boolean isAnyRunning) {
+  static final ChangedChecks NONE = new ChangedChecks(List.of(), null, false);
 
   private static final int MAX_LINES = 10;
 
@@ -29,11 +33,16 @@ public record ChangedChecks(List<CheckTrial> trials, @Nullable String problem) {
   static ChangedChecks tryIn(ClusterStore store, ConfigurationText after)
       throws IOException, InputException {
     ShownConfiguration before = store.shown();
-    if (after.text().equals(before.text())
-        || !after.text().contains("check")
-        || ResourceCheck.changedBetween(
+    if (after.text().equals(before.text()) || !after.text().contains("check")) {
+      return NONE;
+    }
+    Set<String> resources =
+        ResourceCheck.changedBetween(
                 store.configurationIn(before.text()), store.configurationIn(after.text()))
-            .isEmpty()) {
+            .stream()
+            .map(ResourceCheck::resource)
+            .collect(Collectors.toSet());
+    if (resources.isEmpty()) {
       return NONE;
     }
     CommandResponse response = store.request(new TryChangedChecks(after.name(), after.text()));
@@ -41,9 +50,12 @@ public record ChangedChecks(List<CheckTrial> trials, @Nullable String problem) {
         response.result().isUnknownCommand()
             ? "the leader runs an older release"
             : response.text().lines().findFirst().orElse("no response");
-    return JsonResponse.read(response, CheckTrial.Batch.class)
-        .map(batch -> new ChangedChecks(batch.trials(), null))
-        .orElse(new ChangedChecks(List.of(), refusal));
+    Optional<CheckTrial.Batch> batch = JsonResponse.read(response, CheckTrial.Batch.class);
+    if (batch.isPresent()) {
+      return new ChangedChecks(batch.get().trials(), null, false);
+    }
+    boolean isAnyRunning = !new ClusterWait(store).outcome(resources).roles().isEmpty();
+    return new ChangedChecks(List.of(), refusal, isAnyRunning);
   }
 
   /** Adds warnings to a successful preview. */
@@ -58,7 +70,8 @@ public record ChangedChecks(List<CheckTrial> trials, @Nullable String problem) {
       return preview.withText(text);
     }
     List<String> all = Stream.concat(data.warnings().stream(), warnings.stream()).toList();
-    return new ChangePreview(data.hasActions(), data.disturbed(), all, data.defeated())
+    return new ChangePreview(
+            data.hasActions(), data.disturbed(), all, data.defeated(), data.forecast())
         .toResponse(text);
   }
 
@@ -81,15 +94,32 @@ public record ChangedChecks(List<CheckTrial> trials, @Nullable String problem) {
     return lines;
   }
 
-  /** Returns the rejection for {@code --safe}; empty unless a check has failed. */
-  Optional<CommandResponse> findRejection() {
-    List<String> failures = describeFailures();
-    return failures.isEmpty()
+  /** Returns the rejection if a check has failed, or that of a running service was not tried. */
+  Optional<CommandResponse> findRejection(String option) {
+    return reject(describeFailures(), "correct the check", option)
+        .or(() -> reject(describeUntried(), "remove that cause", option));
+  }
+
+  private static Optional<CommandResponse> reject(
+      List<String> causes, String remedy, String option) {
+    return causes.isEmpty()
         ? Optional.empty()
         : Optional.of(
             CommandResponse.rejected(
-                "nothing was changed, because the %s\nhint: correct the check, or omit `--safe` to accept that"
-                    .formatted(String.join("\nand the ", failures))));
+                "nothing was changed, because the %s\nhint: %s, or omit `%s` to accept that"
+                    .formatted(String.join("\nand the ", causes), remedy, option)));
+  }
+
+  /** A trial has a node only if its resource runs there. */
+  private List<String> describeUntried() {
+    if (isAnyRunning) {
+      return List.of("health checks of a running resource were not tried: " + problem);
+    }
+    return trials.stream()
+        .filter(trial -> trial.result() == CheckTrial.Result.SKIPPED && trial.node() != null)
+        .limit(MAX_LINES)
+        .map(trial -> "%s was not tried: %s".formatted(trial.subject(), trial.reason()))
+        .toList();
   }
 
   private List<String> describeFailures() {

@@ -73,9 +73,10 @@ public final class ClusterRestoration {
     }
     if (plan.hasNewRules()) {
       PolicySupport.require(new StoredRules(backup.rules()), store::request);
-      if (mode.isSafe()) {
+      if (mode.isGuarded()) {
         throw new FailedCommandException(
-            "nothing was changed: the backup has other rules, so `--safe` cannot tell what would stop or move\nhint: omit `--safe`");
+            "nothing was changed: the backup has other rules, so `%s` cannot tell what would stop or move%nhint: omit `%1$s`"
+                .formatted(mode.guardOption()));
       }
     }
     var file = new ConfigurationFile(text.name(), text.text(), store.isForced(), true);
@@ -83,7 +84,7 @@ public final class ClusterRestoration {
     changes.removeIf(each -> each.removalIfEnded(Instant.now()).isPresent());
     // A backup must be able to replace rules that fail, and they say nothing about its effect.
     boolean isPreviewed =
-        plan.hasNewConfiguration() || mode.isSafe() || !(plan.hasNewRules() || plan.isEmpty());
+        plan.hasNewConfiguration() || mode.isGuarded() || !(plan.hasNewRules() || plan.isEmpty());
     Result result =
         new ConfigurationChange(store, mode)
             .carryOut(

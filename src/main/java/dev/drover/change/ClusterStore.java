@@ -8,6 +8,8 @@ import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ForecastScope;
+import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.LocationRequest;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
@@ -22,21 +24,28 @@ import dev.drover.protocol.ResponseData.CommittedChange;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the configuration of a running cluster. Uses commands that leaders of all releases know.
  */
 public final class ClusterStore implements ConfigurationStore {
+  /** Lets a concurrent change be committed before the next forecast. */
+  private static final Duration FORECAST_RETRY_DELAY = Duration.ofMillis(200);
+
   private final SiteConfiguration site;
   private final ClusterSession session;
   private final boolean isForced;
   private final Map<String, Configuration> configurationsByText = new HashMap<>();
 
   private ShownConfiguration shown = new ShownConfiguration(0, "");
+  private ForecastScope forecastScope = ForecastScope.FULL;
+  private @Nullable String requiredBasis;
 
   /**
    * Creates a store that closes the session when it is closed.
@@ -151,7 +160,31 @@ public final class ClusterStore implements ConfigurationStore {
 
   /** Sends a command, and returns the response even if it is a rejection. */
   public CommandResponse request(OperatorRequest request) throws IOException {
-    return session.send(request);
+    if (request instanceof PreviewConfiguration preview) {
+      return session.send(preview.withScope(forecastScope));
+    }
+    String basis = requiredBasis;
+    if (basis == null || !request.changesCluster()) {
+      return session.send(request);
+    }
+    requiredBasis = null;
+    CommandResponse response =
+        session.send(new OperatorRequest.ConditionalChange(request.encode(), basis));
+    if (!response.succeeded() && ForecastSummary.in(response).isPresent()) {
+      timer().pause(FORECAST_RETRY_DELAY);
+      throw new OutdatedForecastException(response.text());
+    }
+    return response;
+  }
+
+  @Override
+  public void setForecastScope(ForecastScope scope) {
+    forecastScope = scope;
+  }
+
+  @Override
+  public void requireBasis(String basis) {
+    requiredBasis = basis;
   }
 
   /** Reads the cluster's status. Its JSON is also YAML. */

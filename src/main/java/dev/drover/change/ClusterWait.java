@@ -192,10 +192,20 @@ public final class ClusterWait {
 
   /** Returns where some resources run now. */
   public Outcome outcome(Set<String> names) throws IOException, InputException {
-    return outcome(readStatus(), names);
+    YamlNode.Mapping report = store.readStatus();
+    return outcome(
+        YamlNodes.asMap(YamlNodes.get(report, "status")),
+        YamlNodes.mapItems(YamlNodes.get(report, "failures")),
+        names);
   }
 
   static Outcome outcome(YamlNode.Mapping status, Set<String> names) {
+    return outcome(status, List.of(), names);
+  }
+
+  private static Outcome outcome(
+      YamlNode.Mapping status, List<YamlNode.Mapping> failures, Set<String> names) {
+    Set<String> runningClones = findRunningWherePossible(status, failures);
     List<String> lines = new ArrayList<>();
     Map<String, Role> roles = new HashMap<>();
     boolean isAsConfigured = true;
@@ -229,12 +239,53 @@ public final class ClusterWait {
             problem.map(text -> name + " " + text + ": see `drover status`").orElse(activity));
       } else if (isDisabled) {
         lines.add(name + " is stopped");
+      } else if (runningClones.contains(InstanceName.primitiveOf(name))) {
+        lines.add(name + " has no node to run on");
       } else {
         isAsConfigured = false;
         lines.add(name + " does not run: see `drover status`");
       }
     }
     return new Outcome(lines, isAsConfigured, isCertain, roles);
+  }
+
+  /**
+   * Returns the primitives that have an active instance, and have failed on no available node that
+   * lacks one. Unique instances do not replace each other, and are left out.
+   */
+  private static Set<String> findRunningWherePossible(
+      YamlNode.Mapping status, List<YamlNode.Mapping> failures) {
+    Map<String, Set<String>> hosts = new HashMap<>();
+    for (YamlNode.Mapping resource : primitives(status)) {
+      if (YamlNodes.get(resource, "activeOn") instanceof YamlNode.Mapping nodes
+          && !hasFlag(resource, "unique")) {
+        hosts
+            .computeIfAbsent(primitiveIn(resource, "name"), first -> new HashSet<>())
+            .addAll(nodes.entries().keySet());
+      }
+    }
+    List<String> available =
+        YamlNodes.mapItems(YamlNodes.get(status, "nodes")).stream()
+            .filter(node -> "true".equals(YamlNodes.getText(node, "online")))
+            .filter(node -> !hasFlag(node, "standby") || hasFlag(node, "standby-on-fail"))
+            .map(node -> String.valueOf(YamlNodes.getText(node, "name")))
+            .toList();
+    for (YamlNode.Mapping failure : failures) {
+      String primitive = primitiveIn(failure, "resource");
+      String node = String.valueOf(YamlNodes.getText(failure, "node"));
+      if (available.contains(node) && !hosts.getOrDefault(primitive, Set.of()).contains(node)) {
+        hosts.remove(primitive);
+      }
+    }
+    return hosts.keySet();
+  }
+
+  private static String primitiveIn(YamlNode.Mapping item, String key) {
+    return InstanceName.primitiveOf(String.valueOf(YamlNodes.getText(item, key)));
+  }
+
+  private static boolean hasFlag(YamlNode.Mapping item, String flag) {
+    return YamlNodes.textItems(YamlNodes.get(item, "flags")).contains(flag);
   }
 
   /** Returns why a resource that counts as active on some nodes is not known to run properly. */

@@ -9,6 +9,8 @@ import dev.drover.format.yaml.YamlEditor;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ForecastScope;
+import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.state.ConfigurationOverride;
 import java.io.IOException;
@@ -27,8 +29,14 @@ public final class ConfigurationChange {
 
   private final ConfigurationStore store;
   private final Mode mode;
+  private final ForecastScope scope;
 
   public ConfigurationChange(ConfigurationStore store, Mode mode) {
+    this(store, mode, ForecastScope.FULL);
+  }
+
+  public ConfigurationChange(ConfigurationStore store, Mode mode, ForecastScope scope) {
+    this.scope = scope;
     this.store = store;
     this.mode = mode;
   }
@@ -40,8 +48,23 @@ public final class ConfigurationChange {
    * @param isSafe whether to reject a change that stops or moves other resources
    * @param showsEffect whether to find out what the cluster would do
    */
-  public record Mode(boolean isSimulation, boolean isSafe, boolean showsEffect) {
+  public record Mode(
+      boolean isSimulation, boolean isSafe, boolean showsEffect, OutageLimit outages) {
     public static final Mode PLAIN = new Mode(false, false, false);
+
+    public Mode(boolean isSimulation, boolean isSafe, boolean showsEffect) {
+      this(isSimulation, isSafe, showsEffect, OutageLimit.NONE);
+    }
+
+    /** Whether the forecast can reject the change. */
+    boolean isGuarded() {
+      return isSafe || outages.isRequested();
+    }
+
+    /** Returns the option that a rejection names. */
+    String guardOption() {
+      return isSafe ? "--safe" : "--no-outage";
+    }
   }
 
   /** Lists how a change can end. */
@@ -185,7 +208,7 @@ public final class ConfigurationChange {
         () -> {
           CommandResponse response =
               store.preview(after, overrides, edited.isForAdministrators && !mode.isSimulation);
-          return response.result().isUnknownCommand() && !mode.isSafe
+          return response.result().isUnknownCommand() && !mode.isGuarded()
               ? store.preview(after)
               : response;
         };
@@ -216,16 +239,36 @@ public final class ConfigurationChange {
    */
   Result carryOut(Target target, Step preview, @Nullable Step commit)
       throws IOException, InputException {
-    boolean needsPreview = mode.showsEffect || mode.isSimulation || mode.isSafe;
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return judgeAndCommit(target, preview, commit);
+      } catch (OutdatedForecastException outdated) {
+        if (attempt == MAX_ATTEMPTS) {
+          return rejected(target, CommandResponse.rejected(String.valueOf(outdated.getMessage())));
+        }
+      }
+    }
+  }
+
+  private Result judgeAndCommit(Target target, Step preview, @Nullable Step commit)
+      throws IOException, InputException {
+    boolean needsForecast = mode.isSimulation || mode.isGuarded();
+    boolean needsPreview = mode.showsEffect || needsForecast;
+    store.setForecastScope(needsForecast ? scope : ForecastScope.BRIEF);
     CommandResponse effect = needsPreview ? preview.run() : CommandResponse.ok("");
     CommandResponse verdict = effect;
-    if (mode.isSafe && (effect.succeeded() || effect.result().isUnknownCommand())) {
-      verdict = store.checkSafety(target.configuration, effect, target.subjects).orElse(effect);
+    if (mode.isGuarded() && (effect.succeeded() || effect.result().isUnknownCommand())) {
+      verdict =
+          new ForecastJudge(mode, target.subjects)
+              .judge(effect.result().preview(), store.findUnpredictable(target.subjects))
+              .orElse(effect);
     }
     if (needsPreview && verdict.succeeded()) {
       ChangedChecks checks = store.tryChangedChecks(target.configuration);
       effect = checks.addTo(effect);
-      verdict = checks.findRejection().filter(rejection -> mode.isSafe).orElse(verdict);
+      if (mode.isGuarded()) {
+        verdict = checks.findRejection(mode.guardOption()).orElse(verdict);
+      }
     }
     if (!verdict.succeeded()) {
       return target.toResult(verdict, Status.FAILED, effect);
@@ -233,6 +276,9 @@ public final class ConfigurationChange {
       return unchanged(target, effect);
     } else if (mode.isSimulation) {
       return target.toResult(CommandResponse.ok(SIMULATED), Status.SIMULATED, effect);
+    }
+    if (mode.isGuarded()) {
+      ForecastSummary.in(effect).map(ForecastSummary::basis).ifPresent(store::requireBasis);
     }
     CommandResponse response = commit.run();
     return target.toResult(response, response.succeeded() ? Status.APPLIED : Status.FAILED, effect);

@@ -10,11 +10,11 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ForecastScope;
 import dev.drover.state.ConfigurationOverride;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -83,17 +83,16 @@ public interface ConfigurationStore extends AutoCloseable {
     return preview(configuration, List.of(), false);
   }
 
-  /**
-   * Checks that a configuration would stop or move nothing but the subjects of the command.
-   *
-   * @param preview the preview of this configuration
-   * @return the rejection; empty if the change is safe
-   */
-  default Optional<CommandResponse> checkSafety(
-      ConfigurationText configuration, CommandResponse preview, Set<String> subjects)
-      throws IOException, InputException {
-    return new DisturbanceCheck(subjects).check(preview);
+  /** Returns the resources that the last previewed change may affect in an unknown way. */
+  default List<String> findUnpredictable(Set<String> subjects) {
+    return List.of();
   }
+
+  /** Sets how far the forecasts of later previews reach. */
+  default void setForecastScope(ForecastScope scope) {}
+
+  /** Lets the next change fail unless the cluster is still in the state of a forecast. */
+  default void requireBasis(String basis) {}
 
   /** Runs the health checks that a configuration adds or changes. Nothing runs in a file. */
   default ChangedChecks tryChangedChecks(ConfigurationText configuration)

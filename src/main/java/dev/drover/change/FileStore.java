@@ -9,7 +9,6 @@ import dev.drover.format.foreign.ForeignFormat;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.Decision;
-import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.scheduler.Scheduler;
@@ -27,10 +26,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a configuration in a file. */
@@ -42,6 +40,7 @@ public final class FileStore implements ConfigurationStore {
   private final Supplier<Scheduler> rules;
   private String text = "";
   private @Nullable Scheduler scheduler;
+  private @Nullable FileForecast lastForecast;
 
   /**
    * Creates a store.
@@ -92,12 +91,19 @@ public final class FileStore implements ConfigurationStore {
     if (!check.error().isEmpty()) {
       return CommandResponse.invalid(check.error());
     }
-    ClusterState state = configuration.readState();
-    ChangeEffect effect = ChangeEffect.of(this::decide, state, timeOf(state));
-    Stream<String> defeats =
-        effect.decision().explanation().defeatedRequests().stream().map(DefeatedRequest::toWarning);
-    return effect.toResponse(
-        Stream.concat(defeats, describeNewIneffectiveSettings(configuration).stream()).toList());
+    ClusterState before = new ConfigurationText(configuration.name(), text).readState();
+    FileForecast forecast =
+        new FileForecast(
+            scheduler()::decideWithAgentCalls, before, configuration.readState(), timeOf(before));
+    lastForecast = forecast;
+    List<String> warnings = new ArrayList<>(describeNewIneffectiveSettings(configuration));
+    List<String> unknown = forecast.findUnpredictable(Set.of());
+    if (!unknown.isEmpty()) {
+      warnings.add(
+          "warning: simulating the file leaves `%s` stopped or unpromoted, so a running cluster may do more"
+              .formatted(String.join("`, `", unknown)));
+    }
+    return forecast.effect().toResponse(warnings);
   }
 
   private List<String> describeNewIneffectiveSettings(ConfigurationText configuration)
@@ -128,19 +134,19 @@ public final class FileStore implements ConfigurationStore {
   }
 
   @Override
-  public Optional<CommandResponse> checkSafety(
-      ConfigurationText configuration, CommandResponse preview, Set<String> subjects)
-      throws IOException, InputException {
-    ClusterState before = new ConfigurationText(configuration.name(), text).readState();
-    return new DisturbanceCheck(subjects)
-        .check(this::decide, before, configuration.readState(), timeOf(before));
+  public List<String> findUnpredictable(Set<String> subjects) {
+    return Objects.requireNonNull(lastForecast).findUnpredictable(subjects);
   }
 
   private Decision decide(ClusterState state, Instant now) {
+    return scheduler().decide(state, now);
+  }
+
+  private Scheduler scheduler() {
     if (scheduler == null) {
       scheduler = rules.get();
     }
-    return scheduler.decide(state, now);
+    return scheduler;
   }
 
   /** Returns the time that a state was recorded at, or else the present time. */

@@ -11,6 +11,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.status.InstanceName;
 import dev.drover.protocol.NameCheck;
+import dev.drover.protocol.OperatorRequest.PreviewTicket;
 import dev.drover.protocol.OperatorRequest.SetTicket;
 import dev.drover.scheduler.constraints.ConstraintNameResolver;
 import dev.drover.scheduler.constraints.TicketFacts;
@@ -62,9 +63,17 @@ public final class TicketChange {
   }
 
   /** Sends the change, and returns when the cluster has stored it. */
-  public Result send() throws IOException, InputException {
+  public Result send(ConfigurationChange.Mode mode) throws IOException, InputException {
     Set<String> subjects =
         dependents.stream().flatMap(each -> each.names().stream()).collect(Collectors.toSet());
+    if (mode.isSimulation() || mode.isGuarded()) {
+      return new ConfigurationChange(store, mode)
+          .carryOut(
+              new ConfigurationChange.Target(text, Set.of(), List.of()),
+              () -> store.request(new PreviewTicket(request.ticket(), request.state())),
+              () -> store.request(request))
+          .with(subjects, text);
+    }
     String message = store.send(request);
     return new Result(0, Status.APPLIED, message, "", null, findWarnings(), subjects, text);
   }

@@ -227,7 +227,8 @@ public sealed interface OperatorRequest {
       ConfigurationFile file,
       List<ConfigurationOverride> overrideChanges,
       boolean isForAdministrators,
-      boolean runsOwnChecks)
+      boolean runsOwnChecks,
+      ForecastScope scope)
       implements OperatorRequest {
     public static final String VERB = "config-plan";
 
@@ -236,12 +237,25 @@ public sealed interface OperatorRequest {
 
     public static final String FOR_ADMINISTRATORS = "for-administrators";
 
-    /** Creates a request for a preview that runs only the built-in checks. */
+    public PreviewConfiguration(
+        ConfigurationFile file,
+        List<ConfigurationOverride> overrideChanges,
+        boolean isForAdministrators,
+        boolean runsOwnChecks) {
+      this(file, overrideChanges, isForAdministrators, runsOwnChecks, ForecastScope.FULL);
+    }
+
+    /** Creates a request that runs the policy's checks only if one of them can block a change. */
     public PreviewConfiguration(
         ConfigurationFile file,
         List<ConfigurationOverride> overrideChanges,
         boolean isForAdministrators) {
       this(file, overrideChanges, isForAdministrators, false);
+    }
+
+    public PreviewConfiguration withScope(ForecastScope other) {
+      return new PreviewConfiguration(
+          file, overrideChanges, isForAdministrators, runsOwnChecks, other);
     }
 
     @Override
@@ -250,7 +264,8 @@ public sealed interface OperatorRequest {
           ArgumentBinding.write(file)
               .with("removed", writeRemovals(overrideChanges))
               .withFlag(FOR_ADMINISTRATORS, isForAdministrators)
-              .withFlag("own-checks", runsOwnChecks);
+              .withFlag("own-checks", runsOwnChecks)
+              .with("forecast", scope.toArgument());
       List<ConfigurationOverride> added =
           overrideChanges.stream().filter(change -> change.value() != null).toList();
       for (int i = 0; i < added.size(); i++) {
@@ -273,7 +288,8 @@ public sealed interface OperatorRequest {
           ArgumentBinding.read(ConfigurationFile.class, arguments),
           changes,
           arguments.has(FOR_ADMINISTRATORS),
-          arguments.has("own-checks"));
+          arguments.has("own-checks"),
+          ForecastScope.read(arguments.get("forecast")));
     }
   }
 
@@ -670,6 +686,24 @@ public sealed interface OperatorRequest {
   /** Shows the metadata of an agent, as it prints them. */
   @Verb("agent-metadata")
   record ShowAgentMetadata(String agent) implements OperatorRequest {}
+
+  /**
+   * A change that the leader rejects if its forecast is outdated. Leaders up to 0.5.0 ignore that.
+   *
+   * @param basis from the {@link ForecastSummary}
+   */
+  record ConditionalChange(Encoded change, String basis) implements OperatorRequest, Change {
+    public static final String BASIS = "forecast-basis";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(change.verb(), change.arguments().with(BASIS, basis));
+    }
+  }
+
+  /** Shows what a {@link SetTicket} would change. */
+  @Verb("ticket-plan")
+  record PreviewTicket(String ticket, String state) implements OperatorRequest {}
 
   /**
    * Changes the state of a ticket.

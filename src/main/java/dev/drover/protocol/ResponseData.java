@@ -73,18 +73,20 @@ public record ResponseData(
    * @param warnings for people
    * @param defeated the overdue handovers, and the requests that the change makes and a hold
    *     prevents; without a change, all such requests. A leader of release 0.5.0 omits them
+   * @param forecast null if the leader has judged only its next decision
    */
   public record ChangePreview(
       boolean hasActions,
       List<String> disturbed,
       List<String> warnings,
-      @Nullable List<DefeatedRequest> defeated) {
+      @Nullable List<DefeatedRequest> defeated,
+      @Nullable ForecastSummary forecast) {
     public ChangePreview {
       defeated = Objects.requireNonNullElse(defeated, List.of());
     }
 
     public ChangePreview(boolean hasActions, List<String> disturbed, List<String> warnings) {
-      this(hasActions, disturbed, warnings, List.of());
+      this(hasActions, disturbed, warnings, List.of(), null);
     }
 
     /** Returns the requests that are known to be defeated. */
@@ -92,22 +94,19 @@ public record ResponseData(
       return Objects.requireNonNull(defeated);
     }
 
-    /** Returns a copy with further defeated requests. */
-    public ChangePreview withDefeats(List<DefeatedRequest> requests) {
-      return new ChangePreview(
-          hasActions,
-          disturbed,
-          warnings,
-          Stream.concat(knownDefeats().stream(), requests.stream()).toList());
-    }
-
     /** Returns the preview of a decision, with further warnings. */
     public static ChangePreview of(Decision decision, List<String> otherWarnings) {
-      List<PlannedChange> changes = ChangeSummary.of(decision);
+      return of(
+          ChangeSummary.of(decision),
+          Stream.concat(ChangeReport.warnings(decision), otherWarnings.stream()).toList());
+    }
+
+    /** Returns the preview of some changes. */
+    public static ChangePreview of(List<PlannedChange> changes, List<String> warnings) {
       return new ChangePreview(
           !changes.stream().allMatch(ChangePreview::isBlockedStart),
           changes.stream().flatMap(ChangePreview::disturbedBy).distinct().toList(),
-          Stream.concat(ChangeReport.warnings(decision), otherWarnings.stream()).toList());
+          warnings);
     }
 
     private static boolean isBlockedStart(PlannedChange change) {

@@ -102,6 +102,11 @@ final class EventApplier {
     return applied;
   }
 
+  void replaceConfiguration(Configuration next) {
+    configuration = next;
+    membership.setConfiguration(next);
+  }
+
   private void runTogether(List<Runnable> events) {
     world.runTogether(() -> events.forEach(Runnable::run));
     events.clear();
@@ -140,8 +145,7 @@ final class EventApplier {
     } else if (event instanceof AgentEvent agentEvent) {
       applyAgentEvent(agentEvent);
     } else if (event instanceof ConfigurationChange change) {
-      configuration = change.applyTo(configuration);
-      membership.setConfiguration(configuration);
+      replaceConfiguration(change.applyTo(configuration));
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
       world.checks().setResult(result);
     } else if (event instanceof ScenarioEvent.HandoverSkipped skipped) {

@@ -10,6 +10,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.ExpectationResult;
@@ -145,6 +146,14 @@ public final class ScenarioSimulator {
     Instant startTime = machines.clock();
     Map<String, Map<String, Role>> servicesBefore = machines.runningServices();
     return createReport(step, startTime, eventApplier.runStep(step.events()), servicesBefore);
+  }
+
+  /** Replaces the configuration and the tickets, as a command does. */
+  public void applyChange(ClusterState changed) {
+    eventApplier.replaceConfiguration(changed.configuration());
+    for (TicketState ticket : changed.status().tickets()) {
+      world.membership().updateStatus(status -> status.updateTicket(ticket.id(), old -> ticket));
+    }
   }
 
   /** Returns the present state of the machines. */

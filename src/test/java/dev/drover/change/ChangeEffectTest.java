@@ -4,14 +4,19 @@ import static dev.drover.simulator.TestValidators.SCHEDULER;
 import static dev.drover.simulator.TestValidators.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.TestValidators.Form;
+import dev.drover.simulator.forecast.Forecaster;
+import dev.drover.simulator.scenario.InitialStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -27,9 +32,25 @@ class ChangeEffectTest {
 
   private static ChangePreview preview(String file, String events) throws InputException {
     StepReport step = run(PAIR, events);
-    ClusterState changed =
-        new ClusterState(read(file).configuration(), step.views().get(0).state().status());
-    return ChangeEffect.of(SCHEDULER::decide, changed, step.endTime()).toPreview(List.of());
+    Forecaster forecaster =
+        new Forecaster(
+            SCHEDULER::decideWithAgentCalls, step.views().get(0).state(), step.endTime(), 2);
+    return ChangeEffect.of(forecaster.afterChange(read(file).configuration())).toPreview(List.of());
+  }
+
+  private static ChangePreview pending(String events) throws InputException {
+    StepReport step = run(PAIR, events);
+    return ChangeEffect.ofPendingActions(
+            SCHEDULER::decideWithAgentCalls, step.views().get(0).state(), step.endTime())
+        .preview();
+  }
+
+  private static Optional<CommandResponse> judgeFile(Set<String> subjects, ClusterState edited)
+      throws InputException {
+    FileForecast forecast =
+        new FileForecast(SCHEDULER::decideWithAgentCalls, read(PAIR), edited, Instant.EPOCH);
+    return new ForecastJudge(new ConfigurationChange.Mode(false, true, true), subjects)
+        .judge(forecast.effect().preview(), forecast.findUnpredictable(subjects));
   }
 
   @Test
@@ -37,21 +58,14 @@ class ChangeEffectTest {
     ChangePreview preview = preview(MOVED, "time-passes: 5s");
     assertThat(preview.disturbed()).containsExactlyInAnyOrder("address", "signer", "citizen");
     assertThat(preview.warnings()).isEmpty();
-    assertThat(
-            new DisturbanceCheck(Set.of("Peer", "address", "signer"))
-                .check(SCHEDULER::decide, read(PAIR), read(MOVED), Instant.EPOCH)
-                .orElseThrow()
-                .text())
+    assertThat(judgeFile(Set.of("Peer", "address", "signer"), read(MOVED)).orElseThrow().text())
         .contains("`citizen` would stop or move");
   }
 
   @Test
   void harmlessEditOfAFileIsSafe() throws InputException {
     ClusterState edited = read(PAIR.replace("score: 50", "score: 60"));
-    assertThat(
-            new DisturbanceCheck(Set.of())
-                .check(SCHEDULER::decide, read(PAIR), edited, Instant.EPOCH))
-        .isEmpty();
+    assertThat(judgeFile(Set.of(), edited)).isEmpty();
   }
 
   @Test
@@ -60,13 +74,44 @@ class ChangeEffectTest {
     assertThat(preview(MOVED, halt).warnings())
         .containsExactly(
             "warning: the chain is halted, and signer may sign on b only after a new block");
+    assertThat(preview(MOVED, halt).disturbed()).contains("citizen");
     assertThat(preview(PAIR, halt).warnings()).isEmpty();
   }
 
   @Test
   void clusterIsBusyUntilTheWaitIsOverdue() throws InputException {
-    assertThat(preview(PAIR, "chain: halts, loses-power: a").hasActions()).isTrue();
-    assertThat(preview(PAIR, "chain: halts, loses-power: a, time-passes: 2min").hasActions())
-        .isFalse();
+    assertThat(pending("chain: halts, loses-power: a").hasActions()).isTrue();
+    assertThat(pending("chain: halts, loses-power: a, time-passes: 2min").hasActions()).isFalse();
+  }
+
+  @Test
+  void clusterThatNeverSettlesIsNotSafe() throws InputException {
+    String file =
+        "{nodes: [a], options: {fencing-enabled: false}, resources: [{primitive: web, agent: 'ocf:test:service', options: {target-role: %s}}]}";
+    ClusterState started = InitialStatus.allOnline(read(file.formatted("Started")));
+    ClusterState stopped = read(file.formatted("Stopped"));
+    TransitionPlanner restless =
+        (state, now) -> {
+          boolean runs = !state.status().nodes().get(0).activeResources().isEmpty();
+          return SCHEDULER.decideWithAgentCalls(
+              new ClusterState((runs ? stopped : started).configuration(), state.status()), now);
+        };
+    ChangeEffect effect =
+        ChangeEffect.of(new Forecaster(restless, started, Instant.EPOCH, 1).afterChange(started));
+    ForecastJudge judge =
+        new ForecastJudge(new ConfigurationChange.Mode(false, true, true), Set.of("web"));
+    assertThat(judge.judge(effect.preview(), List.of()).orElseThrow().text())
+        .contains("does not settle");
+  }
+
+  @Test
+  void previewOfAnOlderLeaderSufficesOnlyForSafe() {
+    ChangePreview older = new ChangePreview(true, List.of(), List.of());
+    var safe = new ConfigurationChange.Mode(false, true, true);
+    var noOutage =
+        new ConfigurationChange.Mode(
+            false, false, true, new OutageLimit(OutageLimit.Source.OPTION, Set.of()));
+    assertThat(new ForecastJudge(safe, Set.of()).judge(older, List.of())).isEmpty();
+    assertThat(new ForecastJudge(noOutage, Set.of()).judge(older, List.of())).isPresent();
   }
 }

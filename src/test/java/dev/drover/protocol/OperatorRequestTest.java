@@ -109,6 +109,12 @@ class OperatorRequestTest {
           entry("attribute-list {node=a}", new ListAttributes("a")),
           entry("agent-list {}", new ListAgents()),
           entry("agent-metadata {agent=lsb:web}", new ShowAgentMetadata("lsb:web")),
+          entry(
+              "ticket-plan {state=granted, ticket=t}",
+              new OperatorRequest.PreviewTicket("t", "granted")),
+          entry(
+              "ticket-set {forecast-basis=1f, state=granted, ticket=t}",
+              new OperatorRequest.ConditionalChange(new SetTicket("t", "granted").encode(), "1f")),
           entry("ticket-set {state=granted, ticket=t}", new SetTicket("t", "granted")),
           entry("policy-apply {expected=3}", new ApplyRules(Map.of(), 3, false)),
           entry("policy-plan {}", new PreviewRules(Map.of(), false)),

@@ -1,6 +1,7 @@
 package dev.drover.cli.common;
 
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.PredictOutages;
 import java.io.IOException;
@@ -26,20 +27,22 @@ public final class OutageGuard {
     CommandResponse send(OperatorRequest request) throws IOException;
   }
 
-  /**
-   * Checks a command that has no other test for {@code --safe}.
-   *
-   * @return the rejection; empty if the command may be sent
-   */
-  public Optional<CommandResponse> check(OperatorRequest command, Sender sender)
-      throws IOException {
+  /** Sends a command that has no other test for {@code --safe}, unless its forecast rejects it. */
+  public CommandResponse send(OperatorRequest command, Sender sender) throws IOException {
     CommandResponse response = sender.send(new PredictOutages(command.encode()));
     if (isSafe && response.result().isUnknownCommand()) {
-      return Optional.of(
-          CommandResponse.rejected(
-              "nothing was changed: the leader runs an older release, which cannot tell whether a service would be down\nhint: upgrade it first, or omit `--safe`"));
+      return CommandResponse.rejected(
+          "nothing was changed: the leader runs an older release, which cannot tell whether a service would be down\nhint: upgrade it first, or omit `--safe`");
     }
-    return judge(response);
+    Optional<CommandResponse> rejection = judge(response);
+    if (rejection.isPresent()) {
+      return rejection.get();
+    }
+    String basis = ForecastSummary.in(response).map(ForecastSummary::basis).orElse(null);
+    return sender.send(
+        isSafe && basis != null
+            ? new OperatorRequest.ConditionalChange(command.encode(), basis)
+            : command);
   }
 
   /**

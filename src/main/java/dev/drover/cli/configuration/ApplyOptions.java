@@ -5,6 +5,7 @@ import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.FileApplication;
 import dev.drover.change.FileApplication.Outcome;
+import dev.drover.change.OutageLimit;
 import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
@@ -40,6 +41,8 @@ public final class ApplyOptions {
       description =
           "Reject the file if any resource would stop or move, or a new or changed health check fails.")
   private boolean isSafe;
+
+  @Mixin private OutageOptions outages = new OutageOptions();
 
   @Option(
       names = "--force",
@@ -85,7 +88,9 @@ public final class ApplyOptions {
     CommandClient client = site.createClient();
     try (ClusterStore store =
         new ClusterStore(client.site(), progress.follow(client.open(), err), isForced)) {
-      Outcome outcome = application.send(store, new Mode(isDryRun, isSafe, true));
+      Outcome outcome =
+          application.send(
+              store, new Mode(isDryRun, isSafe, true, outages.limitOr(OutageLimit.NONE)));
       PrintWriter text = output.isJson() ? err : out;
       if (!outcome.isChanged()) {
         text.println("The configuration does not change.");

@@ -12,6 +12,7 @@ import dev.drover.change.LocalParameterCheck;
 import dev.drover.change.LocationChange;
 import dev.drover.change.NodeMode;
 import dev.drover.change.NodeModeChange;
+import dev.drover.change.OutageLimit;
 import dev.drover.change.TicketChange;
 import dev.drover.change.edit.ConfigurationEdit;
 import dev.drover.cli.common.DefaultScheduler;
@@ -51,6 +52,8 @@ public final class ChangeOptions {
           "Reject the change if any other resource would stop or move, or if a move or ban would leave its resource down.")
   private boolean isSafe;
 
+  @Mixin private OutageOptions outages = new OutageOptions();
+
   @Mixin private WaitOption wait = new WaitOption();
 
   @Option(
@@ -63,6 +66,7 @@ public final class ChangeOptions {
   private CommandSpec spec;
 
   private final AgentCatalogue agents;
+  private OutageLimit impliedLimit = OutageLimit.NONE;
 
   public ChangeOptions() {
     this(LocalAgents.inUsualFolders());
@@ -175,6 +179,9 @@ public final class ChangeOptions {
    */
   int relocate(LocationRequest request) throws IOException, InputException {
     LocationChange change = new LocationChange(request);
+    if (isSafe && request.score() != null) {
+      impliedLimit = OutageLimit.OF_SAFE_MOVE;
+    }
     if (!isForCluster()) {
       return apply(change.toEdit(source.read().readState(), DefaultScheduler::create));
     }
@@ -207,12 +214,19 @@ public final class ChangeOptions {
   }
 
   private CommandGuard guard(ClusterStore store, boolean rejects) {
+    if (outages.limitOr(impliedLimit).isRequested()) {
+      return CommandGuard.NONE; // the preview is judged instead
+    }
     OutageGuard guard = new OutageGuard(spec.commandLine().getErr(), rejects);
     return command -> guard.checkChange(command, store::request);
   }
 
   private Mode mode(boolean showsEffect) {
-    return new Mode(isSimulation, isSafe, showsEffect || (source.isJson() && isForCluster()));
+    return new Mode(
+        isSimulation,
+        isSafe,
+        showsEffect || (source.isJson() && isForCluster()),
+        outages.limitOr(impliedLimit));
   }
 
   private ResultPrinter printer() {
@@ -231,21 +245,18 @@ public final class ChangeOptions {
    * @return the exit code
    */
   int setTicket(String ticket, String state) throws IOException, InputException {
-    if (isSimulation || isSafe) {
-      throw new UsageException("this command supports `--dry-run` and `--safe` only with `--file`");
-    }
     Duration timeout = wait.timeout();
     try (ClusterStore store = source.openCluster(false)) {
       TicketChange change = new TicketChange(store, new SetTicket(ticket, state));
-      if (timeout == null) {
-        return printer().print(change.send());
+      if (isSimulation || timeout == null) {
+        return printer().print(change.send(mode(false)));
       }
       ClusterWait clusterWait = new ClusterWait(store);
       int exitCode =
           printer()
               .waitAndPrint(
                   clusterWait,
-                  change.send(),
+                  change.send(mode(false)),
                   timeout,
                   ClusterWait.Outcome::isCertain,
                   change::makes);

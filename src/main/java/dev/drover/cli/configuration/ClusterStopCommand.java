@@ -13,7 +13,6 @@ import dev.drover.client.CommandClient;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
-import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.StopNodes;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteConfiguration.Member;
@@ -21,7 +20,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -80,10 +78,7 @@ public final class ClusterStopCommand implements Callable<Integer> {
     }
     CommandSender sender = site.createSender();
     StopNodes command = new StopNodes(List.copyOf(stopping), isAll, isForced);
-    Optional<CommandResponse> rejection =
-        new OutageGuard(sender.err(), isSafe).check(command, sender::send);
-    int exitCode =
-        rejection.isPresent() ? sender.print(rejection.get()) : sender.sendAndPrint(command);
+    int exitCode = sender.print(new OutageGuard(sender.err(), isSafe).send(command, sender::send));
     if (exitCode != ExitCode.OK.number()) {
       return exitCode;
     }

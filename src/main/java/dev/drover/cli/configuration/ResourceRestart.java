@@ -13,6 +13,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ForecastScope;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -58,7 +59,7 @@ final class ResourceRestart {
     boolean isStopped;
     try {
       stop =
-          new ConfigurationChange(store, mode)
+          new ConfigurationChange(store, mode, ForecastScope.UNDONE)
               .run(
                   document -> {
                     stop(document);

@@ -13,7 +13,6 @@ import dev.drover.protocol.OperatorRequest.FenceNode;
 import dev.drover.protocol.OperatorRequest.ShowFencingResult;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,9 +51,7 @@ final class StonithFenceCommand implements Callable<Integer> {
   public Integer call() throws IOException, InputException {
     CommandSender sender = site.createSender();
     FenceNode command = new FenceNode(node, isForced);
-    Optional<CommandResponse> rejection =
-        new OutageGuard(sender.err(), isSafe).check(command, sender::send);
-    response = rejection.isPresent() ? rejection.get() : sender.send(command);
+    response = new OutageGuard(sender.err(), isSafe).send(command, sender::send);
     if (response.succeeded()
         && !Polling.await(
             site.access().timer(), Duration.ofSeconds(timeoutSeconds), () -> fetchResult(sender))) {

@@ -42,6 +42,7 @@ final class CommandHandlers {
   final MigrationHandler migration;
   final AttributeCommandHandler attributes;
   final TicketCommandHandler tickets;
+  final CommandForecasts forecasts;
   final NodeStopHandler nodeStops;
   final FencingRequestHandler fencingRequests;
   final NodeChangeHandler nodeChanges;
@@ -70,6 +71,8 @@ final class CommandHandlers {
     status = new StatusReporter(dependencies, observer, queryThread);
     explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
     QueryThread outageThread = new QueryThread("outages", context);
+    forecasts =
+        new CommandForecasts(context, dependencies.readiness().reader(), stored, outageThread);
     readiness = new ReadinessHandler(context, dependencies.readiness(), stored, outageThread);
     SwitchoverFinisher finisher = new SwitchoverFinisher(context, stored, rules, leadership);
     switchovers =
@@ -80,8 +83,8 @@ final class CommandHandlers {
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
     recordings =
         new RecordingHandler(context, replicatedState, rules.recorder(), privateParameters);
-    verification = new VerificationHandler(context, stored, rules, survey);
-    locations = new LocationCommandHandler(context, stored, rules, verification);
+    verification = new VerificationHandler(context, stored, rules, survey, forecasts);
+    locations = new LocationCommandHandler(context, stored, rules, verification, forecasts);
     configuration =
         new ConfigurationCommandHandler(
             context,
@@ -109,7 +112,7 @@ final class CommandHandlers {
     checkTrials = new CheckTrialHandler(context, stored, rules, survey, queryThread);
     waits = new SkipWaitHandler(context.clock(), rules);
     attributes = new AttributeCommandHandler(context, leadership);
-    tickets = new TicketCommandHandler(context);
+    tickets = new TicketCommandHandler(context, forecasts);
     nodeStops = new NodeStopHandler(dependencies);
     fencingRequests = new FencingRequestHandler(dependencies, versions, nodeStops);
     nodeChanges = new NodeChangeHandler(dependencies);

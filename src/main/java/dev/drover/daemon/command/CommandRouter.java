@@ -27,6 +27,7 @@ import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -275,6 +276,12 @@ public final class CommandRouter {
     } else if (activeLeader == null || needsNewLog(command)) {
       routeToLeader(command, respond, finishedLeaderPolls);
     } else if (known instanceof CommandTable.LeaderCommand forLeader) {
+      Optional<CommandResponse> outdated =
+          handlers.forecasts.checkBasis(command, activeLeader.clusterController().state());
+      if (outdated.isPresent()) {
+        respond.accept(outdated.get());
+        return;
+      }
       forLeader
           .handler()
           .apply(handlers)

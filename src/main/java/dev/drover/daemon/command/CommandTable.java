@@ -31,6 +31,7 @@ import dev.drover.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.protocol.OperatorRequest.PredictOutages;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
+import dev.drover.protocol.OperatorRequest.PreviewTicket;
 import dev.drover.protocol.OperatorRequest.RunChecks;
 import dev.drover.protocol.OperatorRequest.SetAttribute;
 import dev.drover.protocol.OperatorRequest.SetTicket;
@@ -180,6 +181,7 @@ final class CommandTable {
     onLeader(ChangeNodes.VERB, ADMINISTER, ChangeNodes::read, all -> all.nodeChanges::change);
     onLeader(CancelNodeChange.class, ADMINISTER, all -> all.nodeChanges::cancel);
     onLeader(SkipWaits.class, ADMINISTER, all -> all.waits::skip);
+    onLeader(PreviewTicket.class, ADMINISTER, all -> all.tickets::preview);
     onLeader(SetTicket.class, ADMINISTER, all -> all.tickets::set);
     onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
     onLeader(ApplyRules.VERB, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);

@@ -133,7 +133,7 @@ final class ConfigurationCommandHandler {
   void preview(PreviewConfiguration command, LeaderCommandContext request) {
     Configuration next = read(command.file());
     checkSafetyOptions(stored.effective(next, List.of()), request);
-    verification.preview(command, next, decision -> checkLevels(command.file(), next), request);
+    verification.preview(command, next, checkLevels(command.file(), next), request);
   }
 
   /** Applies a file for an operator who may change only the {@link OperatingSettings}. */
@@ -249,10 +249,8 @@ final class ConfigurationCommandHandler {
     }
     Runnable commit =
         () -> stored.changeOverrides(changes, request.requestedBy(), request.respond());
-    if (override.kind() == ConfigurationOverride.Kind.LOCATION && !isRemoval(override)) {
+    if (mayMoveResources(override)) {
       locations.set(changes, request);
-    } else if (mayEvict(override)) {
-      locations.evict(changes, request);
     } else if (override.name().equals(MigrationPhase.OPTION)) {
       migration.guard(stored.effective(stored.file(), changes), request, commit);
     } else {
@@ -260,10 +258,12 @@ final class ConfigurationCommandHandler {
     }
   }
 
-  private static boolean mayEvict(ConfigurationOverride override) {
-    return override.value() != null
-        && (override.kind() == ConfigurationOverride.Kind.RESOURCE_OPTION
-            || override.name().equals(NodeMode.STANDBY.attribute()));
+  private static boolean mayMoveResources(ConfigurationOverride override) {
+    return switch (override.kind()) {
+      case LOCATION, RESOURCE_OPTION -> true;
+      case NODE_ATTRIBUTE -> override.name().equals(NodeMode.STANDBY.attribute());
+      case CLUSTER_OPTION -> false;
+    };
   }
 
   private static void check(ConfigurationOverride override, LeaderCommandContext request) {

@@ -5,26 +5,18 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.cib.PacemakerMoves;
-import dev.drover.format.report.StateReferenceCommands;
-import dev.drover.model.Role;
-import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ClusterAssessment;
-import dev.drover.model.plan.Decision;
-import dev.drover.model.plan.DefeatedRequest;
-import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.LocationRequest;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.protocol.ResponseData.CommittedChange;
-import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Moves resources to a node, bans them from one, and ends that again. The response is the index of
@@ -34,6 +26,7 @@ import java.util.stream.Collectors;
 final class LocationCommandHandler {
 
   private final NodeContext context;
+  private final CommandForecasts forecasts;
   private final StoredConfiguration stored;
   private final ClusterRules rules;
   private final VerificationHandler verification;
@@ -42,8 +35,10 @@ final class LocationCommandHandler {
       NodeContext context,
       StoredConfiguration stored,
       ClusterRules rules,
-      VerificationHandler verification) {
+      VerificationHandler verification,
+      CommandForecasts forecasts) {
     this.context = context;
+    this.forecasts = forecasts;
     this.stored = stored;
     this.rules = rules;
     this.verification = verification;
@@ -67,56 +62,22 @@ final class LocationCommandHandler {
           new PreviewConfiguration(
               fileWith(stored.snapshot().configurationText()), List.of(override), false),
           stored.file(),
-          decision -> explain(override, decision).map(text -> "warning: " + text).stream().toList(),
+          List.of(),
           request);
     } else {
       set(List.of(override), request);
     }
   }
 
-  /** Stores moves or bans whose names were checked, and explains the first. */
-  void set(List<ConfigurationOverride> overrides, LeaderCommandContext request) {
-    Decision decision = decide(stored.effective(stored.file(), overrides), request);
-    append(
-        overrides,
-        request,
-        explain(overrides.get(0), decision).orElseGet(() -> describeDefeats(decision, request)));
-  }
-
   /**
-   * Stores overrides that may ask resources to stop or leave, and names the holds that prevent it.
+   * Stores overrides whose names were checked, and responds with the warnings of their forecast.
    */
-  void evict(List<ConfigurationOverride> overrides, LeaderCommandContext request) {
-    ClusterState after =
-        new ClusterState(stored.effective(stored.file(), overrides), request.state().status());
-    String explanation;
-    try {
-      explanation =
-          describeDefeats(
-              rules.plannerForReports().plan(after, context.clock().instant()).decision(), request);
-    } catch (InvalidRulesException failure) {
-      // Failing rules must not keep an operator from stopping a service. The leader reports them.
-      explanation = "";
-    }
-    append(overrides, request, explanation);
-  }
-
-  private String describeDefeats(Decision decision, LeaderCommandContext request) {
-    return verification.findNewDefeats(request.state(), decision).stream()
-        .map(DefeatedRequest::toWarning)
-        .collect(Collectors.joining("\n"));
-  }
-
-  /** Returns why a move or ban has no effect; empty if it has. */
-  private static Optional<String> explain(ConfigurationOverride override, Decision decision) {
-    return decision
-        .explanation()
-        .explainMove(
-            override.target(),
-            override.name(),
-            Score.parse(String.valueOf(override.value()), Score.ZERO),
-            override.role() == Role.PROMOTED)
-        .map(StateReferenceCommands::describe);
+  void set(List<ConfigurationOverride> overrides, LeaderCommandContext request) {
+    Configuration after = stored.effective(stored.file(), overrides);
+    stored.changeOverrides(
+        overrides,
+        request.requestedBy(),
+        forecasts.explaining(after, OverrideAdvice.forCommit(overrides), request));
   }
 
   /** The file counts as forced, because no finding may prevent a move. */
@@ -124,15 +85,8 @@ final class LocationCommandHandler {
     return new ConfigurationFile(stored.snapshot().configurationName(), text, true, false);
   }
 
-  private Decision decide(Configuration configuration, LeaderCommandContext request) {
-    return rules
-        .planner()
-        .plan(new ClusterState(configuration, request.state().status()), context.clock().instant())
-        .decision();
-  }
-
   private ClusterAssessment assess(LeaderCommandContext request) {
-    return decide(request.state().configuration(), request).assessment();
+    return rules.planner().plan(request.state(), context.clock().instant()).decision().assessment();
   }
 
   /** Ends moves and bans of a resource, also those that Pacemaker's tools left in a CIB. */
@@ -171,11 +125,13 @@ final class LocationCommandHandler {
       verification.preview(
           new PreviewConfiguration(file, removals, false),
           stored.read(name, file.text()),
-          decision -> remaining.isEmpty() ? List.of() : List.of("warning: " + remaining),
+          remaining.isEmpty() ? List.of() : List.of("warning: " + remaining),
           request);
     } else if (cleared.isPresent()) {
       var change = new ApplyConfiguration(file, snapshot.configurationIndex(), removals);
       stored.replace(change, request.requestedBy(), request.respond());
+    } else if (remaining.isEmpty() && !removals.isEmpty()) {
+      set(removals, request);
     } else {
       append(removals, request, remaining);
     }

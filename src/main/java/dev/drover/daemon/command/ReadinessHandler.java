@@ -13,6 +13,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ArgumentBinding;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
+import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.protocol.OperatorRequest.FenceNode;
@@ -75,10 +76,12 @@ final class ReadinessHandler {
         predictionOf(command.command(), cluster, now);
     OutagePredictor predictor =
         new OutagePredictor(cluster, now, () -> context.monotonicClock().instant().isAfter(end));
+    String basis = stored.forecastBasis(cluster.state());
     thread.answer(
         () -> {
           try {
-            return CommandResponse.ok(describe(prediction.apply(predictor)));
+            return CommandResponse.ok(describe(prediction.apply(predictor)))
+                .withData(ForecastSummary.ofBasis(basis));
           } catch (CancellationException timeIsUp) {
             return CommandResponse.ok(
                 "a service may be down afterwards: the simulation took longer than %d s"

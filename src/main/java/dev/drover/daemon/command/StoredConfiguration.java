@@ -4,6 +4,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.state.ClusterStateSnapshot;
@@ -26,6 +27,7 @@ final class StoredConfiguration {
   private final ReplicatedState replicatedState;
   private final LogEntryAppender appender;
   private final NodeProtocolVersions versions;
+  private int uncommittedChanges;
 
   StoredConfiguration(
       NodeContext context,
@@ -92,7 +94,7 @@ final class StoredConfiguration {
     boolean isCombined =
         !removals.isEmpty()
             && versions.nodesBefore(REMOVALS_VERSION, context.site().memberNames()).isEmpty();
-    appender.append(
+    append(
         new LogEntry.ConfigurationChange(
             change.expectedIndex(),
             change.file().name(),
@@ -111,7 +113,25 @@ final class StoredConfiguration {
 
   void changeOverrides(
       List<ConfigurationOverride> changes, String author, Consumer<CommandResponse> respond) {
+    append(new LogEntry.OverrideChange(changes, author, context.currentTimeMillis()), respond);
+  }
+
+  private void append(LogEntry change, Consumer<CommandResponse> respond) {
+    uncommittedChanges++;
     appender.append(
-        new LogEntry.OverrideChange(changes, author, context.currentTimeMillis()), respond);
+        change,
+        response -> {
+          uncommittedChanges--;
+          respond.accept(response);
+        });
+  }
+
+  boolean hasUncommittedChanges() {
+    return uncommittedChanges > 0;
+  }
+
+  /** Returns the {@link ForecastBasis}. During a change, it matches no later one. */
+  String forecastBasis(ClusterState state) {
+    return hasUncommittedChanges() ? "changing" : ForecastBasis.of(snapshot(), state.status());
   }
 }

@@ -4,7 +4,10 @@ import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.model.config.TicketConstraint;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
+import dev.drover.protocol.ForecastScope;
+import dev.drover.protocol.OperatorRequest.PreviewTicket;
 import dev.drover.protocol.OperatorRequest.SetTicket;
+import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.List;
 
@@ -12,9 +15,11 @@ import java.util.List;
 final class TicketCommandHandler {
 
   private final NodeContext context;
+  private final CommandForecasts forecasts;
 
-  TicketCommandHandler(NodeContext context) {
+  TicketCommandHandler(NodeContext context, CommandForecasts forecasts) {
     this.context = context;
+    this.forecasts = forecasts;
   }
 
   /**
@@ -23,6 +28,30 @@ final class TicketCommandHandler {
    */
   void set(SetTicket command, LeaderCommandContext request) {
     String name = command.ticket();
+    checkName(name, request);
+    Instant now = context.clock().instant();
+    request.changeStatus(
+        status -> status.updateTicket(name, ticket -> changed(ticket, command, now)),
+        "%s: the ticket %s is %s".formatted(request.requestedBy(), name, command.state()),
+        now);
+    request.respondOnceCommitted("the ticket %s is %s".formatted(name, command.state()));
+  }
+
+  void preview(PreviewTicket question, LeaderCommandContext request) {
+    SetTicket command = new SetTicket(question.ticket(), question.state());
+    checkName(command.ticket(), request);
+    StatusDraft after = new StatusDraft(request.state());
+    after.updateTicket(
+        command.ticket(), ticket -> changed(ticket, command, context.clock().instant()));
+    forecasts.predict(
+        after.toState(),
+        ForecastScope.FULL,
+        CommandForecasts.Advice.USUAL,
+        request,
+        effect -> request.respond(effect.toResponse(List.of())));
+  }
+
+  private static void checkName(String name, LeaderCommandContext request) {
     List<String> known =
         request.state().configuration().tickets().stream()
             .map(TicketConstraint::ticket)
@@ -33,12 +62,6 @@ final class TicketCommandHandler {
           "`%s`: expected a ticket that a constraint names%s"
               .formatted(name, known.isEmpty() ? "" : ": " + String.join(", ", known)));
     }
-    Instant now = context.clock().instant();
-    request.changeStatus(
-        status -> status.updateTicket(name, ticket -> changed(ticket, command, now)),
-        "%s: the ticket %s is %s".formatted(request.requestedBy(), name, command.state()),
-        now);
-    request.respondOnceCommitted("the ticket %s is %s".formatted(name, command.state()));
   }
 
   private static TicketState changed(TicketState ticket, SetTicket command, Instant now) {

@@ -18,7 +18,6 @@ import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.ClusterAssessment.NodeProblem;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
-import dev.drover.model.plan.DefeatedRequest;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
@@ -41,11 +40,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,20 +98,13 @@ final class VerificationHandler {
     }
   }
 
-  /** What a preview shows whether or not the checks succeed. */
-  private record Effect(
-      ChangeEffect change, List<String> warnings, List<DefeatedRequest> defeated) {
-    CommandResponse with(Stream<String> lines) {
-      return change.toResponse(Stream.concat(warnings.stream(), lines).toList(), defeated);
-    }
-  }
-
   /** What the nodes have answered, as facts about the state before or after a change. */
   private interface Answers {
     Observations about(ClusterState state);
   }
 
   private final NodeContext context;
+  private final CommandForecasts forecasts;
   private final StoredConfiguration stored;
   private final ClusterRules rules;
   private final NodeSurvey survey;
@@ -129,8 +119,13 @@ final class VerificationHandler {
   private @Nullable ConfigurationFile acceptedFile;
 
   VerificationHandler(
-      NodeContext context, StoredConfiguration stored, ClusterRules rules, NodeSurvey survey) {
+      NodeContext context,
+      StoredConfiguration stored,
+      ClusterRules rules,
+      NodeSurvey survey,
+      CommandForecasts forecasts) {
     this.context = context;
+    this.forecasts = forecasts;
     this.stored = stored;
     this.rules = rules;
     this.survey = survey;
@@ -304,38 +299,46 @@ final class VerificationHandler {
    * fail or are slow, it says so instead.
    *
    * @param configuration the content of the command's file
-   * @param warnings returns further ones about the decision after the change
+   * @param warnings further ones to show
    */
   void preview(
       PreviewConfiguration command,
       Configuration configuration,
-      Function<Decision, List<String>> warnings,
+      List<String> warnings,
       LeaderCommandContext request) {
     List<ConfigurationOverride> overrides = stored.overridesWith(command.overrideChanges());
     Configuration effective = stored.effective(configuration, command.overrideChanges());
     ClusterState after = new ClusterState(effective, request.state().status());
-    ChangeEffect change =
-        ChangeEffect.of((state, now) -> decide(state), after, context.clock().instant());
-    Decision decision = change.decision();
-    Configuration before = request.state().configuration();
-    List<DefeatedRequest> defeated =
-        before.equals(effective)
-            ? decision.explanation().defeatedRequests()
-            : findNewDefeats(request.state(), decision);
-    List<String> own = warnings.apply(decision);
-    // The warning of a move or ban already names its hold.
-    Effect effect =
-        new Effect(
-            change,
-            own.isEmpty() ? defeated.stream().map(DefeatedRequest::toWarning).toList() : own,
-            defeated);
+    ConfigurationFile file = command.file();
+    boolean runsOwnChecks = command.runsOwnChecks() || (!file.isForced() && hasBlockingChecks());
+    Input current = currentInput(request.state(), runsOwnChecks);
+    Input changed = input(after, file.name(), file.text(), overrides, runsOwnChecks);
+    forecasts.predict(
+        after,
+        command.scope(),
+        OverrideAdvice.forPreview(command.overrideChanges()),
+        request,
+        effect -> addFindings(file, current, changed, effect.withWarnings(warnings), request));
+  }
+
+  /** The checks of a policy take seconds, which a small change spends only if they can block it. */
+  private boolean hasBlockingChecks() {
+    return rules.filesForReports().values().stream()
+        .anyMatch(text -> text.contains(Finding.Severity.BLOCKS_CHANGE.name()));
+  }
+
+  private void addFindings(
+      ConfigurationFile file,
+      Input current,
+      Input changed,
+      ChangeEffect effect,
+      LeaderCommandContext request) {
+    Configuration before = current.state().configuration();
+    ClusterState after = changed.state();
     if (before.equals(after.configuration())) {
-      request.respond(effect.with(Stream.empty()));
+      request.respond(effect.toResponse(List.of()));
       return;
     }
-    ConfigurationFile file = command.file();
-    Input current = currentInput(request.state(), command.runsOwnChecks());
-    Input changed = input(after, file.name(), file.text(), overrides, command.runsOwnChecks());
     observeChange(
         file,
         after,
@@ -344,26 +347,14 @@ final class VerificationHandler {
         answers -> {
           acceptedFile = file;
           Supplier<CommandResponse> checks =
-              () -> describe(findAdded(current, changed, decision, answers), file, effect);
+              () -> {
+                Decision decision =
+                    changed.planner().plan(after, context.clock().instant()).decision();
+                return describe(
+                    findAdded(current, changed, decision, answers), decision, file, effect);
+              };
           runWithTimeout(changed, checks, result -> request.respond(toPreview(result, effect)));
         });
-  }
-
-  /** Returns the requests that a change of a state makes, and that holds prevent. */
-  List<DefeatedRequest> findNewDefeats(ClusterState before, Decision after) {
-    return ChangeEffect.findNewDefeats(
-        () -> rules.plannerForReports().plan(before, context.clock().instant()).decision(), after);
-  }
-
-  private Decision decide(ClusterState state) {
-    try {
-      return rules.plannerForReports().plan(state, context.clock().instant()).decision();
-    } catch (InvalidRulesException failure) {
-      throw new IllegalArgumentException(
-          "the cluster's rules fail with this configuration: %s%nhint: replace the rules with `drover policy apply` first"
-              .formatted(failure.getMessage()),
-          failure);
-    }
   }
 
   private void runWithTimeout(
@@ -393,31 +384,29 @@ final class VerificationHandler {
 
   /** Leaves out the warnings of the decision, which a preview shows anyway. */
   private static CommandResponse describe(
-      List<Finding> added, ConfigurationFile file, Effect effect) {
+      List<Finding> added, Decision decision, ConfigurationFile file, ChangeEffect effect) {
     List<String> shown =
-        effect.change().decision().assessment().nodeProblems().stream()
-            .map(NodeProblem::text)
-            .toList();
+        decision.assessment().nodeProblems().stream().map(NodeProblem::text).toList();
     List<Finding> findings = added.stream().filter(each -> !shown.contains(each.text())).toList();
     if (findings.isEmpty()) {
-      return effect.with(Stream.empty());
+      return effect.toResponse(List.of());
     }
     StatePositionFinder positions = ConfigurationTextReader.positions(file.name(), file.text());
     List<String> texts = VerificationReport.describe(findings, positions, MAX_NEW_FINDINGS);
     return VerificationReport.rejection(file.isForced() ? List.of() : findings, positions)
         .map(CommandResponse::rejected)
-        .orElse(effect.with(texts.stream().flatMap(String::lines)));
+        .orElse(effect.toResponse(texts.stream().flatMap(String::lines).toList()));
   }
 
   /** A finding can reject a change, but a check that fails cannot. */
-  private static CommandResponse toPreview(CommandResponse result, Effect effect) {
+  private static CommandResponse toPreview(CommandResponse result, ChangeEffect effect) {
     if (result.exitCode() == CommandResponse.REJECTED) {
       return CommandResponse.invalid(result.text());
     }
     String warning =
         "warning: the change was not checked for dangers: %s\nhint: run `drover cluster verify` afterwards"
             .formatted(result.text());
-    return result.succeeded() ? result : effect.with(warning.lines());
+    return result.succeeded() ? result : effect.toResponse(warning.lines().toList());
   }
 
   /** Returns the agents of the resources that a change can affect. */

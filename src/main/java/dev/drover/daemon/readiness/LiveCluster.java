@@ -24,7 +24,7 @@ public record LiveCluster(
     MemberVotes votes,
     List<FencingRecord> fencings) {
   /** Returns a check that throws a {@link CancellationException} once a condition holds. */
-  static Runnable endingIf(BooleanSupplier mustEnd) {
+  public static Runnable endingIf(BooleanSupplier mustEnd) {
     return () -> {
       if (mustEnd.getAsBoolean()) {
         throw new CancellationException();
@@ -33,7 +33,7 @@ public record LiveCluster(
   }
 
   /** Returns a copy whose planners call a check before each decision. */
-  LiveCluster withCheck(Runnable check) {
+  public LiveCluster withCheck(Runnable check) {
     return new LiveCluster(
         state, checked(planner, check), checked(builtInPlanner, check), votes, fencings);
   }
@@ -50,7 +50,7 @@ public record LiveCluster(
         new ClusterState(configuration, state.status()), planner, builtInPlanner, votes, fencings);
   }
 
-  Forecaster createForecaster(Instant now) {
+  public Forecaster createForecaster(Instant now) {
     return new Forecaster(planner, state, now, votes.voters().size());
   }
 }

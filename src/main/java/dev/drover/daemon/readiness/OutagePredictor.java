@@ -3,6 +3,7 @@ package dev.drover.daemon.readiness;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.plan.Outage;
+import dev.drover.simulator.forecast.ChangeForecast;
 import dev.drover.simulator.forecast.Forecast;
 import dev.drover.simulator.forecast.Forecaster;
 import dev.drover.simulator.scenario.ScenarioEvent;
@@ -31,12 +32,17 @@ public final class OutagePredictor {
 
   /** Predicts the outages that another configuration causes. */
   public List<Outage> afterChange(Configuration configuration) {
-    return simulateChange(configuration).outages();
+    return simulateChange(configuration).outages(checkLimit);
   }
 
   /** Simulates until the cluster has carried out another configuration. */
   public Forecast simulateChange(Configuration configuration) {
-    return cluster.withConfiguration(configuration).createForecaster(now).run(List.of(), List.of());
+    return forecast(configuration).expected();
+  }
+
+  /** Does the same, and also returns what a preview needs. */
+  public ChangeForecast forecast(Configuration configuration) {
+    return cluster.createForecaster(now).afterChange(configuration);
   }
 
   /**
@@ -59,6 +65,6 @@ public final class OutagePredictor {
     }
     return forecaster
         .run(nodes.stream().filter(present::isAnswering).map(departure).toList(), List.of())
-        .outages();
+        .outages(checkLimit);
   }
 }

@@ -1,7 +1,6 @@
 package dev.drover.daemon.rules;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.transition.FencingEffects;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
@@ -13,10 +12,14 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
+import dev.drover.simulator.forecast.Forecast;
+import dev.drover.simulator.forecast.Forecaster;
 import dev.drover.simulator.preview.HandoverPreview;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,13 +46,15 @@ public final class RulesComparison {
   private static final String NOW = "now";
 
   private final Set<String> fencingDevices;
+  private final int votes;
   private final List<String> lines = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final Set<String> changesNow = new HashSet<>();
   private final Set<String> unknownDevices = new TreeSet<>();
   private boolean isHarmful;
 
-  private RulesComparison(Set<String> fencingDevices) {
+  private RulesComparison(Set<String> fencingDevices, int votes) {
+    this.votes = votes;
     this.fencingDevices = fencingDevices;
   }
 
@@ -64,7 +69,8 @@ public final class RulesComparison {
         new RulesComparison(
             FencingTopologyBuilder.devices(state.configuration(), now)
                 .map(parsed -> parsed.device().id())
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toSet()),
+            losses.members().size());
     comparison.compare(NOW, presentRules, newRules, state, now);
     int omittedNodes =
         losses.forEachLoss(
@@ -95,11 +101,14 @@ public final class RulesComparison {
       TransitionPlanner newRules,
       ClusterState state,
       Instant now) {
-    SettledOutcome present = SettledOutcome.of(presentRules, state, now);
-    SettledOutcome proposed = SettledOutcome.of(newRules, state, now);
-    compare(situation, present, proposed);
-    List<String> known = HandoverPreview.findObstacles(state, present.first(), now);
-    for (String obstacle : HandoverPreview.findObstacles(state, proposed.first(), now)) {
+    Forecaster presentForecaster = new Forecaster(presentRules, state, now, votes);
+    Forecaster newForecaster = new Forecaster(newRules, state, now, votes);
+    Decision present = presentForecaster.presentDecision();
+    Decision proposed = newForecaster.presentDecision();
+    Set<String> reported = compare(situation, present, proposed);
+    compare(situation, presentForecaster.withoutObstacles(), newForecaster, reported);
+    List<String> known = HandoverPreview.findObstacles(state, present, now);
+    for (String obstacle : HandoverPreview.findObstacles(state, proposed, now)) {
       if (known.isEmpty()) {
         isHarmful = true;
         add(situation, obstacle);
@@ -109,37 +118,58 @@ public final class RulesComparison {
     }
   }
 
-  private void compare(String situation, SettledOutcome present, SettledOutcome proposed) {
-    Set<String> reported = compare(situation, present.first(), proposed.first());
+  private void compare(
+      String situation, Forecast present, Forecaster newRules, Set<String> reported) {
+    Forecast proposed = newRules.withoutObstacles();
     addWaits(situation, proposed, present, "waits");
     addWaits(situation, present, proposed, "no longer waits");
-    if (!proposed.isSettled()) {
-      if (present.isSettled()) {
+    if (!proposed.hasSettled()) {
+      if (present.hasSettled()) {
         isHarmful = true;
         add(situation, "the cluster does not settle");
       }
       return;
     }
     Map<String, Map<String, Role>> formerRoles = present.roles();
+    // A wait excuses only the services that run once it is over.
+    Map<String, Map<String, Role>> rolesAfterWaits = newRules.afterLongWaits(proposed).roles();
     for (Map.Entry<String, Map<String, Role>> each : proposed.roles().entrySet()) {
       Map<String, Role> roles = each.getValue();
       Map<String, Role> former = formerRoles.getOrDefault(each.getKey(), Map.of());
-      if (!roles.equals(former) && !reported.contains(each.getKey())) {
-        boolean losesRole =
-            roles.size() < former.size()
-                || (former.containsValue(Role.PROMOTED) && !roles.containsValue(Role.PROMOTED));
-        isHarmful |= losesRole && proposed.waits().isEmpty();
+      boolean isLost =
+          losesRole(former, roles)
+              && losesRole(former, rolesAfterWaits.getOrDefault(each.getKey(), Map.of()));
+      boolean isUnreported = !reported.contains(each.getKey()) || (isLost && !isHarmful);
+      if (!roles.equals(former) && isUnreported) {
         add(
             situation,
             "%s is %s instead of %s".formatted(each.getKey(), describe(roles), describe(former)));
       }
+      isHarmful |= isLost;
     }
   }
 
-  private void addWaits(
-      String situation, SettledOutcome with, SettledOutcome without, String verb) {
-    for (Wait wait : with.waits()) {
-      if (!without.waits().contains(wait)) {
+  private static boolean losesRole(Map<String, Role> former, Map<String, Role> roles) {
+    return roles.size() < former.size()
+        || (former.containsValue(Role.PROMOTED) && !roles.containsValue(Role.PROMOTED));
+  }
+
+  /** Returns each wait as the first decision has it, because later ones may move its end. */
+  private static Collection<Wait> waitsOf(Forecast forecast) {
+    Map<Wait, Wait> waits = new LinkedHashMap<>();
+    forecast.decisions().stream()
+        .flatMap(decision -> decision.executionPolicy().timedWaits().waits().stream())
+        .forEach(
+            wait ->
+                waits.putIfAbsent(
+                    new Wait(wait.resource(), wait.node(), Instant.EPOCH, wait.reason()), wait));
+    return waits.values();
+  }
+
+  private void addWaits(String situation, Forecast with, Forecast without, String verb) {
+    Collection<Wait> common = waitsOf(without);
+    for (Wait wait : waitsOf(with)) {
+      if (!common.contains(wait)) {
         String what =
             wait.resource() + " " + verb + (wait.node() == null ? "" : " for " + wait.node());
         add(situation, "%s until %s: %s".formatted(what, wait.until(), wait.reason()));
@@ -266,10 +296,9 @@ public final class RulesComparison {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  static Set<String> fencedNodes(Decision decision) {
+  private static Set<String> fencedNodes(Decision decision) {
     return decision.transition().executedActions().stream()
-        .filter(action -> action.kind() == ExecutorKind.FENCE)
-        .filter(action -> !FencingEffects.isUnfencing(action))
+        .filter(Forecast::isFencing)
         .map(Action::node)
         .filter(Objects::nonNull)
         .collect(Collectors.toCollection(TreeSet::new));

@@ -21,6 +21,7 @@ import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.protocol.SwitchoverReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.chain.HandoverForecast;
+import dev.drover.simulator.forecast.ChangeForecast;
 import dev.drover.simulator.forecast.Forecast;
 import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.state.ConfigurationOverride;
@@ -213,7 +214,8 @@ public final class SwitchoverPlanner {
     if (tooLong.isPresent()) {
       return new Rejected(tooLong.get());
     }
-    Forecast prediction = predictor.simulateChange(effective.apply(overrides));
+    ChangeForecast forecast = predictor.forecast(effective.apply(overrides));
+    Forecast prediction = forecast.expected();
     List<String> warnings = prediction.outages().stream().map(Outage::describe).toList();
     Optional<String> obstacle = findObstacle(service, target, overrides, prediction);
     if (obstacle.isPresent()) {
@@ -222,11 +224,7 @@ public final class SwitchoverPlanner {
     if (request.isSafe() && !warnings.isEmpty()) {
       return new Rejected(warnings.get(0) + "\nhint: omit `--safe` to accept that");
     }
-    ChangeEffect effect =
-        ChangeEffect.of(
-            (state, time) -> cluster.planner().plan(state, time).decision(),
-            cluster.withConfiguration(effective.apply(overrides)).state(),
-            now);
+    ChangeEffect effect = ChangeEffect.of(forecast);
     String subject = (service.isPromotable() ? "the promoted role of " : "") + service.name();
     return new Accepted(
         new SwitchoverReport(

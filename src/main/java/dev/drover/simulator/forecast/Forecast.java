@@ -1,38 +1,50 @@
 package dev.drover.simulator.forecast;
 
 import dev.drover.controller.transition.FencingEffects;
+import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.ClusterProblem;
+import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.Outage;
+import dev.drover.model.plan.PlannedChange;
+import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.task.Task;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.exploration.Effect;
 import dev.drover.simulator.exploration.EffectFinder;
+import dev.drover.simulator.exploration.FaultTable;
 import dev.drover.simulator.exploration.StalledHandover;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what a {@link Forecaster} has done to the services. */
+/** What a cluster would do until it is idle, and what would become of its services. */
 public final class Forecast {
   private final ClusterState before;
   private final Instant startTime;
+  private final List<DecisionRound> rounds;
   private final List<PerformedAction> actions;
   private final List<String> answeringNodes;
   private final Set<String> lostNodes;
@@ -56,6 +68,7 @@ public final class Forecast {
     this.answeringNodes = answeringNodes;
     this.lostNodes = Set.copyOf(lostNodes);
     startTime = first.startTime();
+    rounds = steps.stream().flatMap(step -> step.rounds().stream()).toList();
     hasSettled = steps.stream().allMatch(step -> step.errors().isEmpty());
     actions =
         steps.stream()
@@ -132,7 +145,77 @@ public final class Forecast {
 
   /** Returns the running services that would be down afterwards. */
   public List<Outage> outages() {
-    return OutageFinder.findAll(this);
+    return outages(() -> {});
+  }
+
+  /** Does the same, and calls a check of the time limit before each service. */
+  public List<Outage> outages(Runnable checkLimit) {
+    return OutageFinder.findAll(this, checkLimit);
+  }
+
+  /** Whether the cluster becomes idle. Otherwise its plans repeat for ever, or are deadlocked. */
+  public boolean hasSettled() {
+    return hasSettled;
+  }
+
+  /** Returns the changes that are carried out, and then those that stay blocked. */
+  public List<PlannedChange> changes() {
+    List<PlannedChange> changes = PerformedChanges.of(rounds);
+    finalView().ifPresent(view -> changes.addAll(ChangeReport.changesOf(view.decision())));
+    return changes.stream().distinct().toList();
+  }
+
+  /** Returns all decisions, in order. */
+  public List<Decision> decisions() {
+    return rounds.stream().map(DecisionRound::decision).toList();
+  }
+
+  /** Returns the timed waits that have not ended. */
+  public List<TimedWaits.Wait> remainingWaits() {
+    return finalView()
+        .map(view -> view.decision().executionPolicy().timedWaits().waits())
+        .orElse(List.of());
+  }
+
+  /** Returns the final role of each primitive by node. Instances count together. */
+  public Map<String, Map<String, Role>> roles() {
+    Map<String, Map<String, Role>> roles = new TreeMap<>();
+    finalView().stream()
+        .flatMap(view -> view.assessment().primitives())
+        .forEach(
+            each ->
+                roles
+                    .computeIfAbsent(each.baseName(), name -> new TreeMap<>())
+                    .putAll(each.roles()));
+    return roles;
+  }
+
+  /** Returns the state at the end; the initial one if no node is left. */
+  public ClusterState finalState() {
+    return finalView().map(PartitionView::state).orElse(before);
+  }
+
+  /** Returns the primitives of services that ran at the beginning, and run nowhere at the end. */
+  List<String> stoppedPrimitives() {
+    Set<String> stopped = primitivesIn(summary.servicesBefore());
+    stopped.removeAll(primitivesIn(summary.servicesAfter()));
+    return FaultTable.findServices(before.configuration())
+        .flatMap(ResourceConfig::selfAndDescendants)
+        .map(ResourceConfig::id)
+        .filter(stopped::contains)
+        .toList();
+  }
+
+  private static Set<String> primitivesIn(Map<String, Map<String, Role>> servicesByNode) {
+    return servicesByNode.values().stream()
+        .flatMap(services -> services.keySet().stream())
+        .map(InstanceName::primitiveOf)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Whether an action fences a node, as opposed to unfencing it. */
+  public static boolean isFencing(Action action) {
+    return action.kind() == ExecutorKind.FENCE && !FencingEffects.isUnfencing(action);
   }
 
   /** Returns why a service would not work on a node, although its simulated start succeeds. */
@@ -158,8 +241,7 @@ public final class Forecast {
   public List<String> fencedNodes() {
     return actions.stream()
         .map(PerformedAction::action)
-        .filter(
-            action -> action.kind() == ExecutorKind.FENCE && !FencingEffects.isUnfencing(action))
+        .filter(Forecast::isFencing)
         .flatMap(action -> Stream.ofNullable(action.node()))
         .distinct()
         .toList();

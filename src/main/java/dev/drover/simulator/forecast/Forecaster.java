@@ -1,33 +1,43 @@
 package dev.drover.simulator.forecast;
 
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
+import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.exploration.DecisionCache;
 import dev.drover.simulator.exploration.FaultCatalogue;
 import dev.drover.simulator.exploration.FaultTable;
+import dev.drover.simulator.preview.HandoverPreview;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Simulates single faults, each from the same state of a running cluster. The remaining nodes
- * always keep their quorum: the caller knows the real votes. It is not thread-safe.
+ * Runs the real controller on simulated machines until it is idle, to predict a change or a fault.
+ * Each forecast begins with the same state. The remaining nodes always keep their quorum: the
+ * caller knows the real votes. It is not thread-safe.
  */
 public final class Forecaster {
   /** A service that rules hold back for longer counts as down. */
@@ -81,20 +91,127 @@ public final class Forecaster {
    * @param lostNodes the nodes whose services no client reaches afterwards
    */
   public Forecast run(List<ScenarioEvent> events, Collection<String> lostNodes) {
+    ScenarioSimulator simulator = createSimulator();
+    List<StepReport> steps = settle(simulator, events);
+    return new Forecast(start.cluster(), steps, lostNodes, simulator.machines().answering());
+  }
+
+  /** Returns the decision about the state with which each forecast begins. */
+  public Decision presentDecision() {
+    Instant now = start.startTime();
+    return planner.plan(HandoverPreview.withRecords(start.cluster(), now), now).decision();
+  }
+
+  /** Predicts what follows when a command replaces the configuration. */
+  public ChangeForecast afterChange(Configuration configuration) {
+    return afterChange(new ClusterState(configuration, start.cluster().status()));
+  }
+
+  /** Predicts what follows when the cluster gets the configuration and tickets of a state. */
+  public ChangeForecast afterChange(ClusterState changed) {
+    Instant now = start.startTime();
+    Decision before;
+    ScenarioSimulator simulator;
+    try {
+      before = presentDecision();
+      simulator = createSimulator();
+      simulator.applyChange(changed);
+    } catch (InvalidRulesException repairedByChange) {
+      before = null;
+      simulator = new Forecaster(planner, changed, now, votes).createSimulator();
+    }
+    List<StepReport> steps = settle(simulator, List.of());
+    Forecast expected = toForecast(simulator, steps);
+    endStalledHandovers(simulator, steps);
+    Forecast complete = toForecast(simulator, steps);
+    return new ChangeForecast(before, expected, complete, complete.explanation());
+  }
+
+  /** Predicts a change that is undone once it has been carried out, as in a restart. */
+  public ChangeForecast afterUndoneChange(ClusterState changed) {
+    ScenarioSimulator simulator = createSimulator();
+    simulator.applyChange(changed);
+    List<StepReport> steps = settle(simulator, List.of());
+    DecisionExplanation withChange = toForecast(simulator, steps).explanation();
+    simulator.applyChange(start.cluster());
+    steps.addAll(settle(simulator, List.of()));
+    Forecast expected = toForecast(simulator, steps);
+    endStalledHandovers(simulator, steps);
+    return new ChangeForecast(
+        presentDecision(), expected, toForecast(simulator, steps), withChange);
+  }
+
+  /** Predicts what the rules do if each fencing is confirmed and each awaited block arrives. */
+  public Forecast withoutObstacles() {
+    ScenarioSimulator simulator = createSimulator();
+    List<StepReport> steps = settle(simulator, List.of());
+    List<ScenarioEvent> confirmations =
+        lastDecisions(steps)
+            .flatMap(decision -> decision.transition().executedActions().stream())
+            .filter(Forecast::isFencing)
+            .flatMap(action -> Stream.ofNullable(action.node()))
+            .<ScenarioEvent>map(NodeEvent.ConfirmedOff::new)
+            .toList();
+    if (!confirmations.isEmpty()) {
+      steps.addAll(settle(simulator, confirmations));
+    }
+    endStalledHandovers(simulator, steps);
+    return toForecast(simulator, steps);
+  }
+
+  /** Continues a forecast after the waits that were too long for it, by setting the clock. */
+  public Forecast afterLongWaits(Forecast forecast) {
+    Forecast latest = forecast;
+    for (int i = 0; i < MAX_WAITS && !latest.remainingWaits().isEmpty(); i++) {
+      Instant end =
+          Collections.max(latest.remainingWaits().stream().map(TimedWaits.Wait::until).toList());
+      latest =
+          new Forecaster(planner, latest.finalState(), end.plusSeconds(1), votes)
+              .withoutObstacles();
+    }
+    return latest;
+  }
+
+  private ScenarioSimulator createSimulator() {
     ScenarioSimulator simulator = new ScenarioSimulator(planner, start);
     simulator.overrideVotes(votes);
     simulator.decideOnlyAtAwaitedBlocks();
+    return simulator;
+  }
+
+  private Forecast toForecast(ScenarioSimulator simulator, List<StepReport> steps) {
+    return new Forecast(start.cluster(), steps, List.of(), simulator.machines().answering());
+  }
+
+  private List<StepReport> settle(ScenarioSimulator simulator, List<ScenarioEvent> events) {
     List<StepReport> steps = new ArrayList<>();
     steps.add(simulator.runUnchecked(new Step(null, events, List.of())));
     while (steps.size() <= MAX_WAITS) {
-      Optional<Duration> wait = findWait(steps.get(steps.size() - 1));
-      if (wait.isEmpty()) {
+      StepReport last = steps.get(steps.size() - 1);
+      Optional<Duration> wait = findWait(last);
+      if (wait.isEmpty() || !last.errors().isEmpty()) {
         break;
       }
       ScenarioEvent pause = new ScenarioEvent.TimePasses(wait.get());
       steps.add(simulator.runUnchecked(new Step(null, List.of(pause), List.of())));
     }
-    return new Forecast(start.cluster(), steps, lostNodes, simulator.machines().answering());
+    return steps;
+  }
+
+  private void endStalledHandovers(ScenarioSimulator simulator, List<StepReport> steps) {
+    List<ScenarioEvent> ends =
+        lastDecisions(steps)
+            .flatMap(decision -> HandoverPreview.waitsOf(decision).stream())
+            .filter(wait -> wait.endedAt() != null)
+            .<ScenarioEvent>map(wait -> new ScenarioEvent.HandoverSkipped(wait.resource()))
+            .toList();
+    if (!ends.isEmpty()) {
+      steps.addAll(settle(simulator, ends));
+    }
+  }
+
+  private static Stream<Decision> lastDecisions(List<StepReport> steps) {
+    return steps.get(steps.size() - 1).views().stream().map(PartitionView::decision);
   }
 
   private Optional<Duration> findWait(StepReport step) {

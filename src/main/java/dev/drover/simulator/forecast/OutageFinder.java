@@ -8,9 +8,11 @@ import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.simulator.exploration.Effect;
 import dev.drover.simulator.exploration.FaultTable;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds the services that are down at the end of a forecast, and the causes. */
@@ -19,20 +21,38 @@ public final class OutageFinder {
 
   private OutageFinder() {}
 
-  static List<Outage> findAll(Forecast forecast) {
+  static List<Outage> findAll(Forecast forecast, Runnable checkLimit) {
+    Set<String> unreported = new LinkedHashSet<>(forecast.stoppedPrimitives());
     List<Outage> outages = new ArrayList<>();
     for (ResourceConfig service : FaultTable.findServices(forecast.configuration()).toList()) {
+      checkLimit.run();
       Effect effect = forecast.effectOn(service);
       if (effect.kind() == Effect.Kind.STAYS_DOWN) {
         outages.add(new Outage(service.id(), causeOf(effect, forecast)));
+        service.selfAndDescendants().forEach(part -> unreported.remove(part.id()));
       } else if (effect.kind() == Effect.Kind.MOVES) {
         effect.nodes().stream()
             .flatMap(node -> forecast.findObstacleOn(node, service).stream())
             .findFirst()
-            .ifPresent(obstacle -> outages.add(new Outage(service.id(), obstacle.cause())));
+            .ifPresent(obstacle -> outages.add(new Outage(service.id(), obstacle.cause(), true)));
       }
     }
+    // These are removed, or belong to a service that did not run as a whole.
+    for (String primitive : unreported) {
+      checkLimit.run();
+      outages.add(new Outage(primitive, explainStop(primitive, forecast)));
+    }
     return outages;
+  }
+
+  private static String explainStop(String primitive, Forecast forecast) {
+    if (forecast.configuration().findResource(primitive).isEmpty()) {
+      return "it is removed from the configuration";
+    }
+    return forecast.explanation().stoppedPartsOf(primitive).stream()
+        .findFirst()
+        .map(StoppedResource::reason)
+        .orElse("it is stopped");
   }
 
   /** Returns why a service stays down, as a clause. */

@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Shows what follows a handover, for previews in which no time passes. They look past the wait even
- * if the chain is halted, because the rest of the change takes effect when it resumes.
- */
+/** Reads the handovers of a single decision, and what follows them. */
 public final class HandoverPreview {
 
   private HandoverPreview() {}

@@ -330,7 +330,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
     Files.writeString(file, PAIR.replace("cluster: pair", "options: {fencing-enabled: false}"));
     String before = Files.readString(file);
     assertEquals(0, run("resource disable web --simulate"), out::toString);
-    assertTrue(out.toString().contains("Start      ip"), out::toString);
+    assertTrue(out.toString().contains("Stop       web"), out::toString);
     assertEquals(before, Files.readString(file));
   }
 

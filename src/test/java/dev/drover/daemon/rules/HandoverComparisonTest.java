@@ -14,6 +14,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.TestValidators.Form;
+import dev.drover.simulator.forecast.Forecaster;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ class HandoverComparisonTest {
   void outcomeOfALossIncludesTheStartAfterTheWait() throws InputException {
     StepReport step = run(PAIR, ADVANCING);
     ClusterState lost = LostNodeMarker.withMemberLost(step.views().get(0).state(), "a");
-    assertThat(SettledOutcome.of(PLANNER, lost, step.endTime()).roles())
+    assertThat(new Forecaster(PLANNER, lost, step.endTime(), 2).withoutObstacles().roles())
         .containsEntry("signer", Map.of("b", Role.STARTED));
   }
 

@@ -100,6 +100,15 @@ public final class CommandCluster implements AutoCloseable {
     return new CommandCluster(setup, setup.nodeNames().get(0), folder);
   }
 
+  /** Creates the machines of a setup, with simulated agents in place of the scripts. */
+  public static CommandCluster withSimulatedAgents(Setup setup, Path folder) throws Exception {
+    return new CommandCluster(setup, setup.nodeNames().get(0), folder);
+  }
+
+  public SimulatedCluster simulation() {
+    return cluster;
+  }
+
   /** Stops the chain that simulated validators follow. */
   public void haltChain() {
     cluster.chain.halts.add("");
@@ -122,9 +131,13 @@ public final class CommandCluster implements AutoCloseable {
         planners.computeIfAbsent(RuleFolder.read(rules).hash(""), hash -> loader.load(rules));
   }
 
+  /** Returns the virtual time. */
+  public Instant now() {
+    return cluster.startTime.plusNanos(access.nanoTime());
+  }
+
   private CertificateIssuer issuer() {
-    Instant now = cluster.startTime.plusNanos(access.nanoTime());
-    return new CertificateIssuer(Clock.fixed(now, ZoneOffset.UTC), new SecureRandom());
+    return new CertificateIssuer(Clock.fixed(now(), ZoneOffset.UTC), new SecureRandom());
   }
 
   /** Creates the certificate of an operator, and the site file {@code NAME.yaml}. */

@@ -46,6 +46,17 @@ public final class ChangeReport {
 
   /** Writes the changes of a decision and its warnings; says so if there is no change. */
   public static String withWarnings(Decision decision) {
+    return withWarnings(changesOf(decision), warnings(decision).toList());
+  }
+
+  /** Writes changes and warnings; says so if there is no change. */
+  public static String withWarnings(List<PlannedChange> changes, List<String> warnings) {
+    String summary = changes.isEmpty() ? NO_CHANGE : of(changes).stripTrailing();
+    return Stream.concat(Stream.of(summary), warnings.stream()).collect(Collectors.joining("\n"));
+  }
+
+  /** Returns the changes of a decision, with the reasons that operators get. */
+  public static List<PlannedChange> changesOf(Decision decision) {
     List<PlannedChange> changes = new ArrayList<>(ChangeSummary.of(decision));
     changes.replaceAll(new StopReasons(decision.assessment())::explain);
     decision
@@ -53,8 +64,7 @@ public final class ChangeReport {
         .primitives()
         .filter(ResourceAssessment::removed)
         .forEach(removed -> changes.replaceAll(change -> explainRemoval(change, removed)));
-    String text = changes.isEmpty() ? NO_CHANGE : of(changes).stripTrailing();
-    return Stream.concat(Stream.of(text), warnings(decision)).collect(Collectors.joining("\n"));
+    return changes;
   }
 
   /** A removed clone is one resource with a role on each node. */

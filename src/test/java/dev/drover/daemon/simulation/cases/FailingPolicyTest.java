@@ -100,4 +100,15 @@ class FailingPolicyTest {
           .doesNotContain("not checked for dangers");
     }
   }
+
+  @Test
+  void changeOfOneSettingRunsTheChecksOfAPolicyThatCanBlockIt() {
+    try (ScriptedCluster cluster = start()) {
+      cluster.succeed("policy-apply", Map.of(FILE, "// stands for a check with BLOCKS_CHANGE"));
+      trialCommand = List.of("sh", "-c", "echo called with $0; exit 1");
+      String changed = cluster.configuration().replace("priority: 10", "priority: 11");
+      assertThat(cluster.succeed("config-plan", Map.of("name", "c.yaml", "text", changed)))
+          .contains("called with --checks");
+    }
+  }
 }

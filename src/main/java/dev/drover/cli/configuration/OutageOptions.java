@@ -1,0 +1,31 @@
+package dev.drover.cli.configuration;
+
+import dev.drover.change.OutageLimit;
+import dev.drover.cli.common.UsageException;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/** The options that reject a change only if it leaves a service down. */
+final class OutageOptions {
+  @Option(
+      names = "--no-outage",
+      description =
+          "Reject the change if a running service would be down afterwards. Services may move or restart.")
+  private boolean isRequested;
+
+  @Option(
+      names = "--may-stop",
+      paramLabel = "RESOURCE",
+      split = ",",
+      description = "Exempt a service from `--no-outage`.")
+  private List<String> exempt = List.of();
+
+  /** Returns the limit that the options set, or else the given one. */
+  OutageLimit limitOr(OutageLimit implied) {
+    if (!isRequested && !exempt.isEmpty()) {
+      throw new UsageException("`--may-stop` needs `--no-outage`");
+    }
+    return isRequested ? new OutageLimit(OutageLimit.Source.OPTION, Set.copyOf(exempt)) : implied;
+  }
+}

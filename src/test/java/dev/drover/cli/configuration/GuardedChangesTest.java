@@ -1,0 +1,197 @@
+package dev.drover.cli.configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.change.ClusterSession;
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationChange.Mode;
+import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.NodeMode;
+import dev.drover.change.NodeModeChange;
+import dev.drover.change.OutageLimit;
+import dev.drover.change.Polling;
+import dev.drover.daemon.TestScripts;
+import dev.drover.daemon.simulation.CommandCluster;
+import dev.drover.levels.TestLevel;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the options that judge a forecast, against simulated daemons. */
+@Tag(TestLevel.SWEEPS)
+class GuardedChangesTest {
+  private static final String WEB =
+      """
+      cluster: ring
+      options: {fencing-enabled: false}
+      nodes: [a, b]
+      resources:
+        - {primitive: web, agent: "ocf:test:service", operations: {monitor: 10s}}
+      """;
+  private static final String DATABASE =
+      WEB
+          + """
+        - clone: db-clone
+          options: {promotable: true}
+          of: {primitive: db, agent: "ocf:test:roles"}
+      constraints:
+        - {locate: db-clone, on: a, role: Promoted, score: 900}
+        - {locate: db-clone, on: b, role: Promoted, score: 50}
+        - {colocate: web, with: db-clone, with-role: Promoted, score: INFINITY}
+      """;
+  private static final String AGENT_WITH_ROLES =
+      """
+      #!/bin/sh
+      state="%1$s/services/$OCF_RESOURCE_INSTANCE.$OCF_RESKEY_CRM_meta_on_node"
+      case "$1" in
+        monitor) exit "$(cat "$state" 2>/dev/null || echo 7)" ;;
+        start) [ ! -e "$state.broken" ] && echo 0 >"$state" ;;
+        demote) echo 0 >"$state" ;;
+        promote) echo 8 >"$state" ;;
+        stop) echo 7 >"$state" ;;
+        *) exit 3 ;;
+      esac
+      """;
+
+  @TempDir private Path folder;
+  private CommandCluster cluster;
+
+  @BeforeEach
+  void start() throws Exception {
+    cluster = new CommandCluster("ring", folder, "a", "b", CommandCluster.WITNESS);
+    TestScripts.write(folder, "ocf/resource.d/test/roles", AGENT_WITH_ROLES);
+    cluster.start();
+    expect(0, apply(WEB) + " --wait=1min", "web runs on a");
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+    assertThat(cluster.unexpectedErrors()).isEmpty();
+  }
+
+  private String apply(String text) throws IOException {
+    return "config apply " + Files.writeString(folder.resolve("cluster.yaml"), text);
+  }
+
+  private void expect(int exitCode, String command, String... parts) {
+    String output = cluster.run("ann", List.of(command.split(" "))).replaceAll("\\s+", " ");
+    assertThat(output).as(command).startsWith(exitCode + " ");
+    List.of(parts).forEach(part -> assertThat(output).as(command).contains(part));
+  }
+
+  @Test
+  void safeSeesADemotionThatALaterDecisionPlans() throws IOException {
+    expect(0, apply(DATABASE) + " --wait=1min");
+    expect(0, "node standby a --wait=1min");
+    expect(1, "node unstandby a --safe", "`web`", "would stop or move");
+    expect(0, "node unstandby a --dry-run", "Start db", "Demote db", "Move web ( b -> a )");
+    expect(0, "node unstandby a --no-outage");
+  }
+
+  @Test
+  void noOutageAcceptsMovesAndRestartsButNoStop() throws IOException {
+    expect(0, "resource restart web --no-outage");
+    expect(1, "node standby a --safe", "use `--no-outage`");
+    expect(0, "node standby a --no-outage --wait=1min");
+    for (String command :
+        List.of(
+            "node standby b",
+            "resource ban web b",
+            "resource disable web",
+            "resource delete web",
+            apply(WEB.replace("web", "www")))) {
+      expect(1, command + " --no-outage", "web would be down afterwards", "--may-stop web");
+    }
+    expect(0, "node standby b --no-outage --may-stop web");
+  }
+
+  @Test
+  void operationInProgressDisturbsNothing() {
+    cluster.holdStarts("slow");
+    expect(0, "resource create slow ocf:test:service");
+    expect(0, "resource meta web priority=1 --safe");
+    cluster.releaseStarts("slow");
+  }
+
+  @Test
+  void waitAcceptsACloneThatRunsWhereItCan() throws IOException {
+    expect(0, "node standby b");
+    expect(0, apply(DATABASE) + " --wait=1min", "has no node to run on");
+    expect(0, "node unstandby b");
+    Files.createFile(folder.resolve("services/cache.b.broken"));
+    expect(1, "resource create cache ocf:test:roles clone --force --wait=1min", "does not run");
+  }
+
+  @Test
+  void enablingNamesTheHoldThatPreventsTheStart() {
+    expect(0, "resource disable web --wait=1min");
+    expect(0, "resource unmanage web");
+    expect(0, "resource enable web", "warning: web", "is-managed=false");
+  }
+
+  @Test
+  void changeIsJudgedAgainIfAnotherCommandComesFirst() throws Exception {
+    Result result = standbyInterruptedBy(() -> expect(0, "node standby b"));
+    assertThat(result.message()).contains("nothing was changed", "web would be down");
+  }
+
+  @Test
+  void changeIsJudgedAgainIfTheBackupIsLostMeanwhile() throws Exception {
+    Result result =
+        standbyInterruptedBy(
+            () -> {
+              cluster.simulation().machine("b").powerOff();
+              var unused = cluster.simulation().time.runUntil(() -> false, Duration.ofSeconds(30));
+            });
+    assertThat(result.message()).contains("nothing was changed", "web would be down");
+  }
+
+  @Test
+  void harmlessCommandInBetweenDoesNotRejectTheChange() throws Exception {
+    assertThat(standbyInterruptedBy(() -> expect(0, "attribute set b rack r1")).isApplied())
+        .isTrue();
+  }
+
+  /** Lets something happen between the first forecast of a standby and its commit. */
+  private Result standbyInterruptedBy(Runnable event) throws Exception {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    ClusterSession real = cluster.client("ann").open();
+    ClusterSession session =
+        new ClusterSession() {
+          @Override
+          public CommandResponse send(OperatorRequest request) throws IOException {
+            if (request.changesCluster() && isFirst.getAndSet(false)) {
+              event.run();
+            }
+            return real.send(request);
+          }
+
+          @Override
+          public Polling.Timer timer() {
+            return real.timer();
+          }
+
+          @Override
+          public void close() {
+            real.close();
+          }
+        };
+    try (ClusterStore store = new ClusterStore(cluster.site("ann"), session, true)) {
+      OutageLimit limit = new OutageLimit(OutageLimit.Source.OPTION, Set.of());
+      return new NodeModeChange(NodeMode.STANDBY, true, List.of("a"))
+          .send(store, new Mode(false, false, false, limit));
+    }
+  }
+}

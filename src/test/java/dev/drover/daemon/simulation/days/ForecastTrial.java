@@ -1,0 +1,236 @@
+package dev.drover.daemon.simulation.days;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.Drover;
+import dev.drover.daemon.ClusterMember;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.simulation.CommandCluster;
+import dev.drover.daemon.simulation.SimulatedCluster;
+import dev.drover.daemon.simulation.SimulatedServices;
+import dev.drover.format.cib.CibWriter;
+import dev.drover.model.Role;
+import dev.drover.simulator.cluster.ServiceNames;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Compares what {@code --dry-run} prints for files and for daemons with the calls of agents. */
+final class ForecastTrial {
+  private static final Pattern CHANGE =
+      Pattern.compile("(?m)^ *\\* (\\S+) +([^\\s:]+)\\S* +\\((.*?)\\)(.*)$");
+  private static final Pattern ONLY_FOR_CLUSTERS =
+      Pattern.compile("resource (restart|switchover) .*|config apply .*|cluster restore .*");
+
+  /** Longer than a handover, and than the checks of a new instance take. */
+  private static final Duration QUIET_TIME = Duration.ofSeconds(45);
+
+  private static final int MAX_CALLS = 100;
+
+  private final ShippedCluster shipped;
+  private final CommandCluster cluster;
+  private final SimulatedCluster simulation;
+  private final Path folder;
+  private final Path original;
+  private final Map<String, String> placeholders = new HashMap<>();
+
+  /** Their starts and stops call no resource agent. */
+  private final Set<String> devices = new HashSet<>(Set.of("spare"));
+
+  private boolean isUnchanged = true;
+
+  ForecastTrial(ShippedCluster shipped, CommandCluster cluster, Path folder) {
+    this.shipped = shipped;
+    this.cluster = cluster;
+    this.folder = folder;
+    simulation = cluster.simulation();
+    original = folder.resolve("original.yaml");
+  }
+
+  void start() throws IOException {
+    Files.writeString(original, shipped.file().text());
+    cluster.start();
+    onCluster("config apply --force " + original);
+    awaitQuiet();
+    String main = shipped.service.main();
+    String moved = shipped.service.movedResource();
+    List<String> nodes = new ArrayList<>(shipped.file().nodeNames());
+    String host = nodes.stream().filter(this::hostsService).findFirst().orElseThrow();
+    nodes.remove(host);
+    boolean hasRoles =
+        ServiceNames.primitivesOf(shipped.file().configuration(), moved)
+            .anyMatch(part -> shipped.file().maxPromoted(part) > 0);
+    shipped
+        .file()
+        .configuration()
+        .allResources()
+        .filter(each -> each.agent() != null && each.agent().isFenceDevice())
+        .forEach(device -> devices.add(device.id()));
+    placeholders.putAll(
+        Map.of(
+            "HOST",
+            host,
+            "OTHER",
+            nodes.get(0),
+            "SERVICE",
+            moved,
+            "MAIN",
+            main,
+            " ROLE",
+            hasRoles ? " --promoted" : "",
+            "ORIGINAL",
+            original.toString()));
+  }
+
+  private boolean hostsService(String node) {
+    SimulatedServices services = simulation.machine(node).services;
+    return shipped.service.parts().stream()
+        .allMatch(
+            part ->
+                shipped.file().maxPromoted(part) > 0
+                    ? services.mayBePromoted(part)
+                    : services.runs(part));
+  }
+
+  /** Runs a line of the cases. */
+  void compare(String line) throws IOException {
+    String command = expand(line);
+    if (line.startsWith("!")) {
+      onCluster(command.substring(1));
+      return;
+    }
+    String dryRun = command + " --dry-run";
+    Map<String, String> forecasts = new LinkedHashMap<>();
+    forecasts.put("daemons", onCluster(dryRun));
+    // Commands for a file use the built-in rules.
+    if (!ONLY_FOR_CLUSTERS.matcher(command).matches()
+        && shipped.file().scheduler() == SimulatedCluster.SCHEDULER) {
+      forecasts.put("file with the status", onFile(dryRun, saveState()));
+      if (isUnchanged
+          && shipped.service.parts().stream().noneMatch(shipped.file()::setsPromotionScore)) {
+        forecasts.put("shipped file", onFile(dryRun, original));
+      }
+    }
+    int earlier = simulation.agentCalls.size();
+    onCluster(command);
+    awaitQuiet();
+    isUnchanged = false;
+    List<String> calls =
+        simulation.agentCalls.stream()
+            .skip(earlier)
+            .filter(call -> hasAgent(call.split(" ", -1)[1]))
+            .sorted()
+            .toList();
+    forecasts.forEach(
+        (source, text) ->
+            assertThat(callsIn(text))
+                .as("%s, `%s`, forecast for the %s:%n%s", shipped, command, source, text)
+                .isEqualTo(calls));
+  }
+
+  private String expand(String line) {
+    String command = line;
+    for (Map.Entry<String, String> each : placeholders.entrySet()) {
+      command = command.replace(each.getKey(), each.getValue());
+    }
+    if (command.contains("STOPPED_CIB")) {
+      Path cib = folder.resolve("stopped.xml");
+      onFile("cluster cib " + cib, original);
+      onFile("resource disable " + shipped.service.movedResource(), cib);
+      command = command.replace("STOPPED_CIB", cib.toString());
+    }
+    return command.replace("BACKUP", folder.resolve("backup").toString());
+  }
+
+  private boolean hasAgent(String resource) {
+    return !devices.contains(resource) && !shipped.file().isNodeCheck(resource);
+  }
+
+  private Path saveState() throws IOException {
+    StringWriter cib = new StringWriter();
+    ActiveLeader leader =
+        simulation.machines().stream()
+            .flatMap(machine -> machine.member().map(ClusterMember::activeLeader).stream())
+            .findFirst()
+            .orElseThrow();
+    CibWriter.write(leader.clusterController().state(), cib);
+    return Files.writeString(
+        folder.resolve("state.xml"),
+        cib.toString()
+            .replaceFirst(
+                "<cib ", "<cib execution-date=\"%d\" ".formatted(cluster.now().getEpochSecond())));
+  }
+
+  private void awaitQuiet() {
+    for (int i = 0; i < MAX_CALLS; i++) {
+      int count = simulation.agentCalls.size();
+      if (!simulation.time.runUntil(() -> simulation.agentCalls.size() > count, QUIET_TIME)) {
+        return;
+      }
+    }
+    throw new AssertionError("the cluster does not settle: " + simulation.agentCalls);
+  }
+
+  private String onCluster(String command) {
+    String output = cluster.run("ann", List.of(command.split(" ")));
+    assertThat(output).as("%s, `%s`", shipped, command).startsWith("0\n");
+    return output;
+  }
+
+  private String onFile(String command, Path file) {
+    StringWriter output = new StringWriter();
+    PrintWriter writer = new PrintWriter(output);
+    int exitCode = Drover.run(writer, writer, (command + " -f " + file).split(" "));
+    assertThat(exitCode).as("%s, `%s` for %s: %s", shipped, command, file, output).isZero();
+    return output.toString();
+  }
+
+  /** Returns the calls that an operator expects after reading a summary. */
+  private List<String> callsIn(String summary) {
+    return CHANGE
+        .matcher(summary)
+        .results()
+        .filter(line -> !line.group(4).contains("blocked") && hasAgent(line.group(2)))
+        .flatMap(
+            line ->
+                callsOf(line.group(1), line.group(2), List.of(line.group(3).strip().split(" ")))
+                    .stream())
+        .sorted()
+        .toList();
+  }
+
+  private List<String> callsOf(String kind, String resource, List<String> details) {
+    List<String> nodes = details.stream().filter(shipped.file().nodeNames()::contains).toList();
+    List<String> roles = details.stream().filter(word -> Role.parse(word).isPresent()).toList();
+    String from = " " + resource + " " + nodes.get(0);
+    String to = " " + resource + " " + nodes.get(nodes.size() - 1);
+    boolean restarts = List.of("Move", "Restart", "Recover").contains(kind);
+    List<String> calls = new ArrayList<>();
+    if (roles.indexOf("Promoted") == 0) {
+      calls.add("demote" + from);
+    }
+    if (restarts || kind.equals("Stop")) {
+      calls.add("stop" + from);
+    }
+    if (restarts || kind.equals("Start") || roles.indexOf("Stopped") == 0) {
+      calls.add("start" + to);
+    }
+    if (!kind.equals("Stop")
+        && !roles.isEmpty()
+        && roles.get(roles.size() - 1).equals("Promoted")) {
+      calls.add("promote" + to);
+    }
+    return calls;
+  }
+}
