@@ -103,6 +103,11 @@ final class EventApplier {
     return applied;
   }
 
+  void replaceConfiguration(Configuration next) {
+    configuration = next;
+    membership.setConfiguration(next);
+  }
+
   private void runTogether(List<Runnable> events) {
     world.runTogether(() -> events.forEach(Runnable::run));
     events.clear();
@@ -141,8 +146,7 @@ final class EventApplier {
     } else if (event instanceof AgentEvent agentEvent) {
       applyAgentEvent(agentEvent);
     } else if (event instanceof ConfigurationChange change) {
-      configuration = change.applyTo(configuration);
-      membership.setConfiguration(configuration);
+      replaceConfiguration(change.applyTo(configuration));
     } else if (event instanceof ScenarioEvent.CheckReturns result) {
       world.checks().setResult(result);
       new StatedExaminations(world).apply(result, configuration);

@@ -4,6 +4,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.state.ClusterStateSnapshot;
@@ -26,6 +27,7 @@ final class StoredConfiguration {
   private final ReplicatedState replicatedState;
   private final LogEntryAppender appender;
   private final NodeProtocolVersions versions;
+  private int uncommittedChanges;
 
   /** The number of entries with moves or bans that are appended, and not answered yet. */
   private int pendingLocationChanges;
@@ -95,7 +97,7 @@ final class StoredConfiguration {
     boolean isCombined =
         !removals.isEmpty()
             && versions.nodesBefore(REMOVALS_VERSION, context.site().memberNames()).isEmpty();
-    appender.append(
+    append(
         new LogEntry.ConfigurationChange(
             change.expectedIndex(),
             change.file().name(),
@@ -116,10 +118,20 @@ final class StoredConfiguration {
       List<ConfigurationOverride> changes, String author, Consumer<CommandResponse> respond) {
     int count = changes.stream().anyMatch(StoredConfiguration::isLocation) ? 1 : 0;
     pendingLocationChanges += count;
-    appender.append(
+    append(
         new LogEntry.OverrideChange(changes, author, context.currentTimeMillis()),
         response -> {
           pendingLocationChanges -= count;
+          respond.accept(response);
+        });
+  }
+
+  private void append(LogEntry change, Consumer<CommandResponse> respond) {
+    uncommittedChanges++;
+    appender.append(
+        change,
+        response -> {
+          uncommittedChanges--;
           respond.accept(response);
         });
   }
@@ -136,5 +148,14 @@ final class StoredConfiguration {
 
   private static boolean isLocation(ConfigurationOverride override) {
     return override.kind() == ConfigurationOverride.Kind.LOCATION;
+  }
+
+  boolean hasUncommittedChanges() {
+    return uncommittedChanges > 0;
+  }
+
+  /** Returns the {@link ForecastBasis}. During a change, it matches no later one. */
+  String forecastBasis(ClusterState state) {
+    return hasUncommittedChanges() ? "changing" : ForecastBasis.of(snapshot(), state.status());
   }
 }
