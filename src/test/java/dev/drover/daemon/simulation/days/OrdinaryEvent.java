@@ -107,11 +107,6 @@ enum OrdinaryEvent {
   static List<OrdinaryEvent> inPairsOf(ShippedCluster cluster) {
     return of(cluster).stream()
         .filter(event -> cluster.isValidator() || BASIC.contains(event))
-        // The checks know that a failed start rules a machine out, but not that a promotion does.
-        .filter(
-            event ->
-                event != SWITCHOVER_TO_BROKEN_BACKUP
-                    || !cluster.service.parts().stream().allMatch(cluster.file()::isCloned))
         .toList();
   }
 

@@ -51,7 +51,8 @@ enum Wait {
       case BOOTED_ALONE -> state.hasBootedAlone(machine) && state.isAnotherLost(machine);
       case NO_VOTE -> state.mayLackVote(machine) && state.isAnotherLost(machine);
       case FAILED_START ->
-          state.service.parts().stream().anyMatch(machine.services.failedStarts::contains);
+          state.service.parts().stream().anyMatch(machine.services.failedStarts::contains)
+              || machine.services.failingTasks.contains("promote:" + main);
       case STANDBY_OR_MAINTENANCE ->
           state.steps.lasts(Kind.STANDBY, machine)
               || state.steps.lasts(Kind.MAINTENANCE, machine)
