@@ -92,7 +92,7 @@ public record Verification(
         found, Suppression.allOf(state.configuration(), now), state, Observations.NONE, Set.of());
   }
 
-  /** Leaves out a parameter without effect if its agent's metadata have led to a finding too. */
+  /** Keeps one finding where a rule and the check of settings report the same cause. */
   private static List<Finding> combine(List<Finding> ofRules, List<Finding> ofSettings) {
     Set<List<String>> unknown =
         ofRules.stream()
@@ -100,6 +100,10 @@ public record Verification(
             .map(finding -> List.of(finding.subject(), finding.partName()))
             .collect(Collectors.toSet());
     List<Finding> all = new ArrayList<>(ofRules);
+    all.removeIf(
+        finding ->
+            finding.check().equals("signer-without-handover")
+                && hasIneffectiveHandover(finding.subject(), ofSettings));
     ofSettings.stream()
         .filter(
             finding ->
@@ -107,6 +111,15 @@ public record Verification(
                     || !unknown.contains(List.of(finding.subject(), finding.partName())))
         .forEach(all::add);
     return all;
+  }
+
+  private static boolean hasIneffectiveHandover(String resource, List<Finding> ofSettings) {
+    return ofSettings.stream()
+        .filter(finding -> finding.check().equals(IneffectiveSettings.PROTECTION_ABSENT))
+        .anyMatch(
+            finding ->
+                finding.subject().equals(resource)
+                    && finding.partName().matches(".*(handover|margin).*"));
   }
 
   private static Verification summarize(

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Each file in {@link #TRIALS} is named after a directory of scenarios. Its first paragraph has
  * the steps that start the cluster. Each further one names an option, followed by steps that pass
  * only with that option. With {@code NAME: VALUE}, the option gets this other value instead of
- * being removed.
+ * being removed. {@code NAME: OLD => NAME: NEW} replaces only that text.
  */
 class OptionOutcomesTest {
   private static final Path TRIALS = Path.of("src/test/resources/option-outcomes");
@@ -69,6 +69,10 @@ class OptionOutcomesTest {
    */
   private record Trial(String cluster, String option, String replacement, String steps) {
     String withoutOption(String text) {
+      String[] sides = replacement.split(" => ", 2);
+      if (sides.length == 2) {
+        return text.replace(sides[0], sides[1]);
+      }
       String setting = "(?<![\\w-])" + option + ": [^,}\n]+";
       return text.replaceAll(replacement.isEmpty() ? setting + ",?" : setting, replacement);
     }

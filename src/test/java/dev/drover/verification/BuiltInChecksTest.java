@@ -396,6 +396,7 @@ class BuiltInChecksTest {
               .butNot(NO_EXPIRY, NODE_CHECK),
           reports("signer-without-handover", "web", "systemd:web => systemd:icon-validator")
               .unless(WEB_SIGNS)
+              .unless(ofWeb("x-handover-margin: 5s"))
               .butNot("systemd:web => systemd:validator-exporter")
               .butNot("systemd:web => systemd:peertube"),
           reports("signer-without-handover", "web", ofWeb("x-drover-other-signer-exit-codes: 2"))

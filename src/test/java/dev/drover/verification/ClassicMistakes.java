@@ -166,6 +166,31 @@ final class ClassicMistakes {
         reports("address-invalid", "vip", VIP, "2.10 => 2.10, cidr_netmask: /24")
             .fixed()
             .unless("/24 => 255.255.255.0"),
+        reports("address-reserved", "vip", VIP, "2.10 => 2.255, cidr_netmask: 24")
+            .fixed()
+            .unless("mask: 24 => mask: 23")
+            .unless("mask: 24 => mask: 31"),
+        reports("address-reserved", "vip", VIP, "2.10 => 2.64, cidr_netmask: 255.255.255.192")
+            .fixed(),
+        reports("address-of-fencing-device", "vip", VIP, ofA("ip: 192.0.2.10"))
+            .fixed()
+            .unless("fence_apc => fence_vmware_rest"),
+        reports("address-of-fencing-device", "vip", VIP, IPMI, ofA("ip: 192.0.2.10"))
+            .butNot(VIP, IPMI, ADDRESS_A),
+        reports("fencing-address-invalid", "off-a", ofA("ip: 192.0.2.333"))
+            .fixed()
+            .unless("192.0.2.333 => pdu.example.org"),
+        reports("fencing-address-invalid", "off-a", ofA("ipaddr: 192.0.2.9/24")).fixed(),
+        reports("retry-after-expiry", "web", "critical: true => x-drover-retry-after: 3h")
+            .unless("3h => 1h")
+            .unless(", failure-timeout: 2h => "),
+        reports(
+                "retry-prevented",
+                "web",
+                "critical: true => x-drover-retry-after: 10s",
+                "monitor: 30s => monitor: {interval: 30s, on-fail: stop}, start: {on-fail: stop}")
+            .unless("30s, on-fail: stop => 30s")
+            .unless(", start: {on-fail: stop} => "),
         reports("address-duplicate", "copy", VIP, VIP.replace("vip", "copy"))
             .unless("2.10 => 2.10, nic: lo"),
         reports("address-not-colocated", "vip", VIP, APP, "{order: [vip, app]}")

@@ -74,6 +74,10 @@ public final class MapReader {
             if (translated != null && knownKeys.contains(translated)) {
               problems.add(
                   field.keyPosition(), key, expected, SpellingSuggestion.didYouMean(translated));
+            } else if (knownKeys.containsAll(List.of("options", "parameters"))
+                && SettingReader.findResourcePlace(key) != null) {
+              problems.add(
+                  field.keyPosition(), key, expected, SettingReader.findResourcePlace(key));
             } else {
               problems.addUnknownWord(field.keyPosition(), key, expected, knownKeys);
             }

@@ -105,6 +105,10 @@ public final class OperationReader {
   }
 
   private OperationConfig readOperation(YamlNode value, String name, String resource) {
+    if (value instanceof YamlNode.Scalar && !name.isEmpty() && !NAMES.contains(name)) {
+      // The name is already reported, and the intended operation may allow this short form.
+      return new OperationConfig(resource + "-" + name, name, "0", Map.of(), List.of(), List.of());
+    }
     if (value instanceof YamlNode.Scalar written && Task.MONITOR.matches(name)) {
       String interval = readInterval(written.value(), written.position());
       if (DurationParser.parse(interval).filter(Duration::isZero).isPresent()) {

@@ -205,9 +205,17 @@ public final class SettingReader {
     return switch (scope) {
       case CLUSTER ->
           isOfResources ? "set it on a resource, or under `defaults` for all resources" : null;
-      case RESOURCE -> isOfResources ? null : suggestForResource(name);
+      case RESOURCE -> isOfResources ? findResourcePlace(name) : suggestForResource(name);
       default -> null;
     };
+  }
+
+  /** Suggests the place of an option of resources, clones or groups; null for other names. */
+  static @Nullable String findResourcePlace(String name) {
+    return OptionCatalogue.load()
+        .find(name, OptionScope.RESOURCE, OptionScope.CLONE, OptionScope.GROUP)
+        .map(option -> "set it on a %s, under `options`".formatted(option.scope().label()))
+        .orElse(null);
   }
 
   private static String suggestForResource(String name) {

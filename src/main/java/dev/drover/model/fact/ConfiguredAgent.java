@@ -1,5 +1,6 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.Ipv4Subnet;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 import java.util.List;
@@ -70,6 +71,11 @@ public record ConfiguredAgent(
   /** The address that the agent adds to an interface, in lower case; empty if it adds none. */
   public String address() {
     return parameter(addressParameter()).toLowerCase(Locale.ROOT);
+  }
+
+  /** Whether the agent adds the network or broadcast address of an IPv4 subnet. */
+  public boolean addsReservedAddress() {
+    return Ipv4Subnet.isReserved(address(), parameter("cidr_netmask"));
   }
 
   /** The value of a parameter; empty if it is not set. */
