@@ -3,10 +3,11 @@ package dev.drover.scheduler;
 import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.ExaminationScope;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.ExaminationKind;
-import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.Examination;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,22 +29,9 @@ import java.util.stream.Collectors;
 
 /** Lists what a node examines of the resources that it could take over. */
 public final class ExaminationPlanner {
-  /** The resource option that says where an agent's {@code validate-all} runs. */
-  public static final String OPTION = "x-drover-examine";
 
   /** The meta attribute that tells an agent the resource's role on the examining node. */
   private static final String ROLE_VARIABLE = "drover-examination";
-
-  /** The agents whose {@code validate-all} was seen to be harmless and true on an idle node. */
-  private static final Set<String> VALIDATED_AGENTS =
-      Set.of("ocf:heartbeat:IPaddr2", "ocf:heartbeat:IPaddr");
-
-  private enum Scope {
-    NEVER,
-    FILES,
-    IDLE,
-    ALWAYS
-  }
 
   /**
    * The examinations of one node.
@@ -125,31 +112,19 @@ public final class ExaminationPlanner {
 
   private static Optional<String> findReasonToSkip(
       ExaminationSubject subject, PrimitiveDefinition primitive, NodeState node) {
-    Scope scope = scopeOf(primitive);
+    ExaminationScope scope = scopeOf(primitive);
     if (node.isUnmanaged(primitive.name())) {
       return Optional.of("it is unmanaged or in maintenance");
-    } else if (scope == Scope.NEVER && subject.kind() != ExaminationKind.CHECK) {
-      return Optional.of("it has `%s: never`".formatted(OPTION));
-    } else if (scope == Scope.FILES && subject.kind() == ExaminationKind.VALIDATION) {
-      return Optional.of("it runs only with `%s: idle`".formatted(OPTION));
+    } else if (scope == ExaminationScope.NEVER && subject.kind() != ExaminationKind.CHECK) {
+      return Optional.of("it has `%s: never`".formatted(ExaminationScope.OPTION));
+    } else if (scope == ExaminationScope.FILES && subject.kind() == ExaminationKind.VALIDATION) {
+      return Optional.of("it runs only with `%s: idle`".formatted(ExaminationScope.OPTION));
     }
     return Optional.empty();
   }
 
-  private static Scope scopeOf(PrimitiveDefinition primitive) {
-    return switch (primitive.options().getOrDefault(OPTION, "").toLowerCase(Locale.ROOT)) {
-      case "never" -> Scope.NEVER;
-      case "idle" -> Scope.IDLE;
-      case "always" -> Scope.ALWAYS;
-      default -> defaultScopeOf(primitive.agent());
-    };
-  }
-
-  private static Scope defaultScopeOf(AgentId agent) {
-    if ("drover".equals(agent.provider())) {
-      return Scope.ALWAYS;
-    }
-    return VALIDATED_AGENTS.contains(agent.toString()) ? Scope.IDLE : Scope.FILES;
+  private static ExaminationScope scopeOf(PrimitiveDefinition primitive) {
+    return ExaminationScope.of(primitive.agent(), primitive.options());
   }
 
   private static List<Examination> listAll(
@@ -168,7 +143,7 @@ public final class ExaminationPlanner {
                           Map.of())));
     }
     if (primitive.agent().standard().equals("ocf")
-        && (isIdle || scopeOf(primitive) == Scope.ALWAYS)) {
+        && (isIdle || scopeOf(primitive) == ExaminationScope.ALWAYS)) {
       all.add(
           create(
               ExaminationKind.VALIDATION,
@@ -212,8 +187,7 @@ public final class ExaminationPlanner {
   }
 
   private static boolean isUnpromoted(PrimitiveDefinition primitive, Role role) {
-    return role == Role.STARTED
-        && ValueParser.isTrue(primitive.options().getOrDefault("promotable", "false"));
+    return role == Role.STARTED && ResourceConfig.isPromotable(primitive.options());
   }
 
   private static Map<String, String> variablesOf(

@@ -1,9 +1,6 @@
 package dev.drover.model.status;
 
 import dev.drover.model.fact.ExaminationKind;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -34,7 +31,7 @@ public record ExaminationFault(
     try {
       List<String> fields =
           Stream.of(entry.split(",", -1))
-              .map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8))
+              .map(field -> field.replace("%2C", ",").replace("%3B", ";").replace("%25", "%"))
               .toList();
       if (fields.size() < FIELDS) {
         return Optional.empty();
@@ -62,7 +59,7 @@ public record ExaminationFault(
             reason,
             Boolean.toString(isNotice),
             provider)
-        .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8))
+        .map(field -> field.replace("%", "%25").replace(",", "%2C").replace(";", "%3B"))
         .collect(Collectors.joining(","));
   }
 

@@ -110,6 +110,18 @@
   sentence: attribute {string} of node(s) {names} is set to {string}
   example: attribute "rack" of node "node1" is set to "r2"
 
+- event: {examination: {resource: $1, on: $2, fails: true}}
+  sentence: the examination of {string} fails on {names}
+  example: the examination of "web" fails on "node2"
+- event: {examination: {resource: $1, on: $2, reason: $3}}
+  sentence: the examination of {string} fails on {names} with {string}
+  example: the examination of "web" fails on "node2" with "the unit is masked"
+- event: {examination: {resource: $1, on: $2, missing-file: $3}}
+  sentence: the examination of {string} on {names} finds no file {string}
+  example: the examination of "web" on "node2" finds no file "/etc/web.key"
+- event: {examination: {resource: $1, on: $2}}
+  sentence: the examination of {string} passes on {names}
+  example: the examination of "web" passes on "node2"
 - event: {fails: {resource: $1, operation: monitor, on: $2, code: 7}}
   sentence: the monitor of {names} fails on {names}
   example: the monitor of "web" fails on "node1"
@@ -174,18 +186,6 @@
 - event: {agent-sets: {resource: $2, operation: $1, name: $3, value: $4, private: true}}
   sentence: the {word} of {names} privately sets {string} to {string}
   example: the pre-promote of "web" privately sets "position" to "42"
-- event: {examination: {resource: $1, on: $2, fails: true}}
-  sentence: the examination of {string} fails on {names}
-  example: the examination of "web" fails on "node2"
-- event: {examination: {resource: $1, on: $2, reason: $3}}
-  sentence: the examination of {string} fails on {names} with {string}
-  example: the examination of "web" fails on "node2" with "the unit is masked"
-- event: {examination: {resource: $1, on: $2, missing-file: $3}}
-  sentence: the examination of {string} on {names} finds no file {string}
-  example: the examination of "web" on "node2" finds no file "/etc/web.key"
-- event: {examination: {resource: $1, on: $2}}
-  sentence: the examination of {string} passes on {names}
-  example: the examination of "web" passes on "node2"
 - event: {check: {name: $1, on: $2, fails: true}}
   sentence: check {string} fails on {names}
   example: check "up" fails on "node1"
