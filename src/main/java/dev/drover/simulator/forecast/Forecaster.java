@@ -114,7 +114,11 @@ public final class Forecaster {
     ScenarioSimulator simulator;
     try {
       before = presentDecision();
-      simulator = createSimulator();
+      // A simulation cannot gain machines, as a cluster does with its first configuration.
+      simulator =
+          addsNodes(changed)
+              ? new Forecaster(planner, changed, now, votes).createSimulator()
+              : createSimulator();
       simulator.applyChange(changed);
     } catch (InvalidRulesException repairedByChange) {
       before = null;
@@ -125,6 +129,11 @@ public final class Forecaster {
     endStalledHandovers(simulator, steps);
     Forecast complete = toForecast(simulator, steps);
     return new ChangeForecast(before, expected, complete, complete.explanation());
+  }
+
+  private boolean addsNodes(ClusterState changed) {
+    return changed.configuration().nodes().stream()
+        .anyMatch(node -> start.cluster().configuration().findNode(node.name()).isEmpty());
   }
 
   /** Predicts a change that is undone once it has been carried out, as in a restart. */
