@@ -68,7 +68,11 @@ class ExploreCommandTest {
     assertThat(run("test", scenario)).startsWith("1\n").contains("signer runs on a and b");
 
     write("pair.yaml", FENCED);
-    assertThat(run("test", scenario)).startsWith("0\n").doesNotContain("warning");
+    // This pair has no fencing delay, so its split is a race.
+    assertThat(run("test", scenario))
+        .startsWith("0\n")
+        .containsOnlyOnce("warning")
+        .contains("[fencing-timing]");
   }
 
   @Test

@@ -79,7 +79,7 @@ class TimelineOptionTest {
 
   @Test
   void clusterHasNoTimeline() {
-    String cluster = PAIR + "cluster.yaml";
+    String cluster = "--set-datetime 2026-01-05T08:00:00Z " + PAIR + "cluster.yaml";
     assertThat(onTerminal(cluster)).isEqualTo(piped(cluster));
     assertThat(piped("--timeline " + cluster)).contains("`--timeline` has no effect");
   }
