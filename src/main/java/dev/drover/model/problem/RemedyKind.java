@@ -39,7 +39,7 @@ public enum RemedyKind {
       "if this lasts, end the maintenance there if there is one; or stop it there yourself, and then clean it up",
       "drover resource cleanup %1$s"),
   REVIEW_FAILURE_RESPONSE(
-      "if %1$s should recover without an operator, change the settings that prevent it",
+      "if %1$s should recover without an operator, change its `on-fail` or `migration-threshold`",
       "drover resource config %1$s"),
   AWAIT_ATTEMPT("fix the cause; the next attempt to start %1$s is due at %2$s", ""),
   RUN_CHECKS("repair the service, or correct its check", "drover resource check %1$s"),

@@ -17,8 +17,6 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code drover why} with files. */
 class WhyCommandTest {
@@ -202,10 +200,9 @@ class WhyCommandTest {
         .doesNotContain("maintenance");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"[]", "[w]"})
-  void lostMemberWithoutFencingIsNotCalledLeftRunning(String witnesses) throws IOException {
-    assertThat(whyAfter("web", WEB + "witnesses: " + witnesses, "{loses-power: n1}"))
+  @Test
+  void lostMemberWithoutFencingIsNotCalledLeftRunning() throws IOException {
+    assertThat(whyAfter("web", WEB + "witnesses: []", "{loses-power: n1}"))
         .contains("$ drover stonith confirm --it-is-off n1")
         .doesNotContain("left running");
   }

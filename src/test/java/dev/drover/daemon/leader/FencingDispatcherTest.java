@@ -33,6 +33,7 @@ class FencingDispatcherTest {
         "b",
         () -> Set.of(present),
         () -> access,
+        target -> false,
         (node, clusterMessage) -> {
           assignedMembers.add(node);
           messages.add(clusterMessage);

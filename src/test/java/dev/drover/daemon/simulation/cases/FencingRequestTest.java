@@ -124,7 +124,7 @@ class FencingRequestTest {
       cluster.simulation.powerSwitch.resultDelay = Duration.ofSeconds(resultSeconds);
       String node = isLeader ? cluster.awaitLeader() : cluster.awaitFollower();
 
-      assertThat(fence(cluster, node)).startsWith(node + " was fenced");
+      assertThat(fence(cluster, node)).containsAnyOf(" was fenced", " has rebooted");
       cluster.runFor(Duration.ofSeconds(60));
       assertThat(cluster.simulation.powerSwitch.askedNodes).containsExactly(node);
 

@@ -311,7 +311,10 @@ class ReadinessTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"block, '`on-fail: block`, the cluster would leave web'", "stop, on-fail=stop"})
+  @CsvSource({
+    "block, '`on-fail: block`, the cluster would leave web'",
+    "stop, change its `on-fail`"
+  })
   void imaginedFailureIsASuppositionThatNamesItsSetting(String response, String setting) {
     String monitor = "monitor: {interval: 10s, on-fail: " + response + "}";
     try (ScriptedCluster cluster = start(3, file -> file.replaceFirst("monitor: 10s", monitor))) {
