@@ -26,6 +26,7 @@ final class RequestedFencingResults {
   private record Attempt(
       String startId,
       String action,
+      boolean wasRequested,
       CompletableFuture<FencingResult> result,
       CompletableFuture<Instant> end) {}
 
@@ -43,12 +44,15 @@ final class RequestedFencingResults {
       Supplier<CompletableFuture<FencingResult>> start) {
     String node = assignment.target();
     String startId = PreviousLeaderFencing.latestStartId(state, node);
-    if (startId == null || RequestedFencing.operator(state, node).isEmpty()) {
+    if (startId == null) {
       forget(node);
       return start.get();
     }
+    boolean isRequested = RequestedFencing.operator(state, node).isPresent();
+    // Every attempt is kept, because an assignment can arrive before the state with its request.
     Attempt earlier = attempts.get(node);
     if (earlier != null
+        && (isRequested || earlier.wasRequested)
         && earlier.startId.equals(startId)
         && earlier.action.equals(assignment.action())
         && isCurrent(earlier)) {
@@ -60,6 +64,7 @@ final class RequestedFencingResults {
         new Attempt(
             startId,
             assignment.action(),
+            isRequested,
             result,
             result.thenApply(ended -> monotonicClock.instant())));
     return result;
