@@ -255,7 +255,7 @@ class PastMovesTest {
                 "{n1: {utilization: {cpu: 4}}}, options: {placement-strategy: utilization}");
     assertThat(why(after(small), "a"))
         .isEqualTo("a does not run: n1 lacks capacity (1 cpu; in use by b).");
-    assertThat(after(small).explainBriefly("a").orElseThrow().advice().toString())
+    assertThat(after(small).explainBriefly("a").orElseThrow().advice().get(0).advice())
         .contains("a higher `priority`");
     assertThat(why(after(small, "resource-options: {resource: a, values: {priority: 2}}"), "a"))
         .startsWith("a runs on n1");
