@@ -23,6 +23,7 @@ import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.model.Role;
 import dev.drover.protocol.LocationRequest;
+import dev.drover.protocol.OperatorRequest.PredictOutages;
 import dev.drover.protocol.OperatorRequest.SetTicket;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -215,7 +217,11 @@ public final class ChangeOptions {
 
   private CommandGuard guard(ClusterStore store, boolean rejects) {
     if (outages.limitOr(impliedLimit).isRequested()) {
-      return CommandGuard.NONE; // the preview is judged instead
+      // The preview is judged instead, after this request has renewed the examinations.
+      return command -> {
+        store.request(new PredictOutages(command.encode()));
+        return Optional.empty();
+      };
     }
     OutageGuard guard = new OutageGuard(spec.commandLine().getErr(), rejects);
     return command -> guard.checkChange(command, store::request);
