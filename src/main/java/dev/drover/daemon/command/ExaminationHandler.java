@@ -33,15 +33,27 @@ final class ExaminationHandler {
   /** Returns a handler that examines all resources first. */
   <C> Handler<C> beforeMove(Handler<C> handler) {
     return (command, request) ->
-        examinations.refreshResources(() -> resume(handler, command, request));
+        examinations.refreshResources(
+            isComplete -> {
+              if (isComplete) {
+                resume(handler, command, request);
+              } else {
+                request.reject(
+                    "nothing was changed: the examinations have not ended\nhint: see `drover status --full`, and run the command again");
+              }
+            });
   }
 
-  /** Does the same, except before a fencing, which waits for no examination. */
+  /** Does the same, but accepts the last results of slow examinations. A fencing waits for none. */
   Handler<PredictOutages> beforePrediction(Handler<PredictOutages> handler) {
     return (prediction, request) -> {
       boolean isFencing =
           prediction.command().verb().equals(OperatorRequest.verbOf(FenceNode.class));
-      (isFencing ? handler : beforeMove(handler)).handle(prediction, request);
+      if (isFencing) {
+        handler.handle(prediction, request);
+      } else {
+        examinations.refreshResources(isComplete -> resume(handler, prediction, request));
+      }
     };
   }
 

@@ -39,11 +39,11 @@ public final class ExaminationCoordinator {
   /** Examinations leave the machines to a transition for this long. */
   private static final Duration MAX_DEFERRAL = Duration.ofSeconds(20);
 
-  /** Longer than a built-in examination of a unit or agent can take. */
-  private static final Duration WAIT_BEFORE_MOVE = Duration.ofSeconds(13);
+  /** Devices are asked one at a time, so a command cannot wait for more than this many. */
+  private static final int MAX_REQUESTED_DEVICES = 6;
 
   /** Longer than any examination, and shorter than a client waits. */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(40);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(35);
 
   private static final int MAX_RUNNING_PER_NODE = 4;
 
@@ -76,17 +76,17 @@ public final class ExaminationCoordinator {
     return current().map(ExaminedNodes::states).orElse(List.of());
   }
 
-  /** Examines all resources now, and then runs a task. Of a slow one, the last result counts. */
-  public void refreshResources(Runnable then) {
-    refresh(
-        (node, subject) -> subject.kind().concernsService(),
-        WAIT_BEFORE_MOVE,
-        isComplete -> then.run());
+  /** Examines all resources now, and reports whether each has a new result or a known fault. */
+  public void refreshResources(Consumer<Boolean> then) {
+    refresh((node, subject) -> subject.kind().concernsService(), then);
   }
 
-  /** Runs all examinations now, and reports whether they have ended in time. */
+  /** Does the same for the way to fencing too. Of many devices, the last results count. */
   public void refreshAll(Consumer<Boolean> then) {
-    refresh((node, subject) -> true, MAX_WAIT, then);
+    boolean asksDevices =
+        current().stream().flatMap(ExaminationCoordinator::ofDevices).count()
+            <= MAX_REQUESTED_DEVICES;
+    refresh((node, subject) -> asksDevices || subject.kind() != ExaminationKind.FENCING, then);
   }
 
   /**
@@ -113,23 +113,23 @@ public final class ExaminationCoordinator {
                     .flatMap(each -> each.faults().stream())
                     .toList());
     if (failure == null) {
-      refresh(isTested, WAIT_BEFORE_MOVE, isComplete -> respond.run());
+      current().stream()
+          .flatMap(nodes -> select(nodes, isTested))
+          .forEach(RecurringExamination::testPassed);
+      refresh(isTested, isComplete -> respond.run());
       return;
     }
     current()
         .ifPresent(
             nodes -> {
               nodes.update();
-              select(nodes, isTested)
-                  .forEach(
-                      each -> each.record(ExaminationResult.failed(failure), true, maskOf(nodes)));
+              select(nodes, isTested).forEach(each -> each.testFailed(failure, maskOf(nodes)));
               nodes.recordFaults();
             });
     respond.run();
   }
 
-  private void refresh(
-      BiPredicate<String, ExaminationSubject> isWanted, Duration limit, Consumer<Boolean> then) {
+  private void refresh(BiPredicate<String, ExaminationSubject> isWanted, Consumer<Boolean> then) {
     ExaminedNodes nodes = current().orElse(null);
     if (nodes == null) {
       then.accept(!isStarted);
@@ -138,7 +138,7 @@ public final class ExaminationCoordinator {
     nodes.update();
     select(nodes, isWanted).forEach(RecurringExamination::request);
     sendDue(nodes);
-    Instant end = now().plus(limit);
+    Instant end = now().plus(MAX_WAIT);
     BooleanSupplier hasEnded =
         () -> select(nodes, isWanted).noneMatch(RecurringExamination::isAwaited);
     NodeEventLoop loop = context.loop();
@@ -149,7 +149,10 @@ public final class ExaminationCoordinator {
             nodes.update();
             nodes.recordFaults();
           }
-          then.accept(isCurrent(nodes) && hasEnded.getAsBoolean());
+          then.accept(
+              isCurrent(nodes)
+                  && select(nodes, isWanted)
+                      .noneMatch(each -> each.isAwaited() && each.faults().isEmpty()));
         });
   }
 
@@ -176,7 +179,29 @@ public final class ExaminationCoordinator {
     return nodes.leader() == leadership.activeLeader();
   }
 
+  private static Stream<RecurringExamination> ofDevices(ExaminedNodes nodes) {
+    return select(nodes, (node, subject) -> subject.kind() == ExaminationKind.FENCING);
+  }
+
+  /**
+   * Ends the session that one member has with a device which another one may need for a fencing.
+   */
+  private void freeDevices(ExaminedNodes nodes) {
+    for (NodeExaminations node : nodes.all()) {
+      if (node.all()
+          .anyMatch(each -> each.isRunning() && each.subject().kind() == ExaminationKind.FENCING)) {
+        var request =
+            new CommandRequest(
+                0, context.node(), ExaminationService.FREE_DEVICES_COMMAND, Map.of());
+        messaging.pendingRequests().send(node.node(), request, response -> {});
+      }
+    }
+  }
+
   private void poll() {
+    current()
+        .filter(nodes -> !nodes.leader().runningFencing().isEmpty())
+        .ifPresent(this::freeDevices);
     current()
         .filter(this::mayExamine)
         .ifPresent(
@@ -219,8 +244,7 @@ public final class ExaminationCoordinator {
   /** Some devices accept only one session, and several resources may stand for one device. */
   private static boolean mayAskDevice(ExaminedNodes nodes) {
     return nodes.leader().runningFencing().isEmpty()
-        && select(nodes, (node, subject) -> subject.kind() == ExaminationKind.FENCING)
-            .noneMatch(RecurringExamination::isRunning);
+        && ofDevices(nodes).noneMatch(RecurringExamination::isRunning);
   }
 
   private void send(ExaminedNodes nodes, NodeExaminations node, RecurringExamination examination) {

@@ -12,6 +12,7 @@ import dev.drover.model.plan.JudgedExaminations;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ExaminationFault;
 import dev.drover.model.status.ExaminationState;
+import dev.drover.model.status.ExaminationSubject;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
@@ -164,7 +165,7 @@ final class ExaminedNodes {
   }
 
   /** These events are no problems by themselves, because the rules have not judged them yet. */
-  private static List<EventLine> describeChange(
+  private List<EventLine> describeChange(
       String node, List<ExaminationFault> before, List<ExaminationFault> after) {
     Stream<String> found =
         after.stream()
@@ -185,8 +186,16 @@ final class ExaminedNodes {
                             fault -> fault.provider().isEmpty() && fault.subject().equals(subject)))
             .map(
                 subject ->
-                    "%s: examination of %s no longer fails".formatted(node, subject.describe()));
+                    "%s: examination of %s no longer %s"
+                        .formatted(
+                            node, subject.describe(), isPlanned(node, subject) ? "fails" : "runs"));
     return Stream.concat(found, gone).map(EventLine::info).toList();
+  }
+
+  private boolean isPlanned(String node, ExaminationSubject subject) {
+    return Stream.ofNullable(nodes.get(node))
+        .flatMap(NodeExaminations::all)
+        .anyMatch(each -> each.subject().equals(subject));
   }
 
   List<ExaminationState> states() {

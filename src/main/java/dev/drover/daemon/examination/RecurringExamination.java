@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class RecurringExamination {
   private static final Duration CONFIRMATION_DELAY = Duration.ofSeconds(2);
 
-  /** The longest time until a repair is noticed, unless a check sets its own interval. */
-  private static final Duration REPAIR_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
   private static final int DEFAULT_FAILURES = 2;
   private static final int MAX_ATTEMPTS = 3;
@@ -44,6 +43,7 @@ final class RecurringExamination {
   private String assumption = "";
   private int vainAttempts;
   private boolean isRunning;
+  private boolean hasFailedTest;
 
   /** Whether an operator waits for a run that has not begun. */
   private boolean isRequested;
@@ -112,19 +112,31 @@ final class RecurringExamination {
       repeatWithin(CONFIRMATION_DELAY);
     } else {
       assumption = reason;
-      repeatWithin(REPAIR_INTERVAL);
+      repeatWithin(RETRY_INTERVAL);
     }
     isRunning = false;
     isRunRequested = false;
   }
 
   void end(ExaminationResult result, UnaryOperator<String> mask) {
-    record(result, isRunRequested || (isRequested && !result.defects().isEmpty()), mask);
+    // An assumption does not refute a test.
+    if (!hasFailedTest || result.assumption().isEmpty()) {
+      record(result, isRunRequested || (isRequested && !result.defects().isEmpty()), mask);
+    }
     isRunning = false;
     isRunRequested = false;
   }
 
-  void record(ExaminationResult result, boolean countsAtOnce, UnaryOperator<String> mask) {
+  void testPassed() {
+    hasFailedTest = false;
+  }
+
+  void testFailed(String reason, UnaryOperator<String> mask) {
+    hasFailedTest = true;
+    record(ExaminationResult.failed(reason), true, mask);
+  }
+
+  private void record(ExaminationResult result, boolean countsAtOnce, UnaryOperator<String> mask) {
     List<ExaminationFault> found = toFaults(result, mask);
     Optional<CheckConfig> check = examination.check();
     if (countsAtOnce) {
@@ -143,9 +155,6 @@ final class RecurringExamination {
     }
     endedAt = context.clock().instant();
     assumption = toLine(result.assumption());
-    if (!faults().isEmpty() && check.isEmpty()) {
-      repeatWithin(REPAIR_INTERVAL);
-    }
   }
 
   private List<ExaminationFault> toFaults(ExaminationResult result, UnaryOperator<String> mask) {

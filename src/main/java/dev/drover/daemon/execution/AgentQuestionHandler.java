@@ -73,6 +73,7 @@ public final class AgentQuestionHandler {
           CheckQuestionHandler.STATES_COMMAND,
           CheckQuestionHandler.TRIAL_COMMAND,
           ExaminationService.COMMAND,
+          ExaminationService.FREE_DEVICES_COMMAND,
           REACH_COMMAND,
           GUARD_COMMAND);
 
@@ -147,6 +148,7 @@ public final class AgentQuestionHandler {
           runIfAddressed(request, respond, () -> guardUnits(request.arguments(), respond));
       case ExaminationService.COMMAND ->
           runIfAddressed(request, respond, () -> examinations.handle(request.arguments(), respond));
+      case ExaminationService.FREE_DEVICES_COMMAND -> respond.accept(examinations.freeDevices());
       case REACH_COMMAND ->
           runIfAddressed(
               request,

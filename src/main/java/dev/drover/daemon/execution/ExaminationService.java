@@ -3,6 +3,7 @@ package dev.drover.daemon.execution;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.executor.Examiner;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.Examination;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.status.ExaminationSubject;
@@ -27,6 +28,9 @@ import java.util.stream.Collectors;
 public final class ExaminationService {
   /** Asks for an {@link ExaminationResult}; see {@link #toArguments}. */
   public static final String COMMAND = "member-examine";
+
+  /** Asks to end all examinations of fencing devices. */
+  public static final String FREE_DEVICES_COMMAND = "member-free-devices";
 
   private static final String EXAMINATION = "examination";
   private static final String REQUESTED = "requested";
@@ -96,6 +100,11 @@ public final class ExaminationService {
     }
   }
 
+  CommandResponse freeDevices() {
+    fencing.cancelExaminations();
+    return CommandResponse.ok("");
+  }
+
   /** Answers a request. On the event loop only. */
   void handle(Map<String, String> arguments, Consumer<CommandResponse> respond) {
     Examination examination;
@@ -130,15 +139,26 @@ public final class ExaminationService {
             run.result,
             result -> {
               runs.remove(run);
+              if (examination.subject().kind() == ExaminationKind.FENCING) {
+                // The agent still runs after a timeout.
+                fencing.cancelExaminations();
+              }
               respond.accept(JsonResponse.of(result));
             });
   }
 
   private CompletableFuture<ExaminationResult> begin(Examination examination, boolean isRequested) {
     ExaminationSubject subject = examination.subject();
-    // An earlier leader may have asked the same.
-    if (changing.contains(subject.resource())
-        || runs.stream().anyMatch(run -> run.examination.subject().equals(subject))) {
+    // An earlier leader may have asked the same, or the settings may have changed since.
+    for (Run run : runs) {
+      if (run.examination.equals(examination)) {
+        return run.result;
+      } else if (run.examination.subject().equals(subject)) {
+        run.result.complete(ExaminationResult.GAVE_WAY);
+        return CompletableFuture.completedFuture(ExaminationResult.GAVE_WAY);
+      }
+    }
+    if (changing.contains(subject.resource())) {
       return CompletableFuture.completedFuture(ExaminationResult.GAVE_WAY);
     }
     return switch (subject.kind()) {

@@ -247,6 +247,10 @@ public final class FencingService implements AutoCloseable {
         request.node(), request.excludedDevices(), request.timeout());
   }
 
+  void cancelExaminations() {
+    runner.examinations().cancelAll();
+  }
+
   /** Examines a device, unless this member is fencing. Completes on any thread. */
   CompletableFuture<ExaminationResult> examine(Examination examination) {
     if (fencingExecutor.isFencing()) {

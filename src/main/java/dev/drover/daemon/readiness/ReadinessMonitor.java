@@ -89,6 +89,7 @@ public final class ReadinessMonitor {
 
   private Result result = noResult();
   private boolean isOutdated = true;
+  private boolean isUnreported;
 
   /** The latest decision for which the result is known to hold. */
   private LeaderToken confirmedToken = LeaderToken.NONE;
@@ -198,8 +199,20 @@ public final class ReadinessMonitor {
     }
   }
 
+  /** Adds the events of the result, but calls no cluster ready before it has been examined. */
+  private void reportResult(ActiveLeader leader) {
+    ClusterReadiness found = result.readiness;
+    if (found.withExaminations(examinations.get()).verdict() == found.verdict()) {
+      isUnreported = false;
+      events.changesTo(found).forEach(leader::addEvent);
+    }
+  }
+
   private void poll() {
     Basis present = observe();
+    if (present != null && isUnreported && !isOutdated) {
+      reportResult(present.leader);
+    }
     Instant now = now();
     if (present == null
         || cancellation != null
@@ -244,7 +257,8 @@ public final class ReadinessMonitor {
           confirmedToken = basis.token;
           nextPrediction = now().plus(duration.multipliedBy(PREDICTION_PAUSE_FACTOR));
           expiry = now().plus(MAX_AGE).plus(duration.multipliedBy(ROUTINE_PAUSE_FACTOR));
-          events.changesTo(found.readiness).forEach(basis.leader::addEvent);
+          isUnreported = true;
+          reportResult(basis.leader);
         });
   }
 

@@ -224,8 +224,9 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
     if (problem == null) {
       return ExaminationResult.PASSED;
     }
-    String reason =
-        reading.detail().isEmpty() ? problem : "%s (%s)".formatted(reading.detail(), problem);
+    // The leader would not recognize a secret that was cut in half.
+    String detail = reading.detail().replaceFirst("\\S*…$", "…");
+    String reason = detail.isEmpty() ? problem : "%s (%s)".formatted(detail, problem);
     // A command such as `test -r FILE` fails without a word.
     String evidence =
         reading.detail().isEmpty() ? check.settings().getOrDefault("command", problem) : reason;

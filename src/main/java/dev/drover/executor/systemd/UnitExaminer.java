@@ -61,7 +61,8 @@ public final class UnitExaminer {
         other.bindTargets().forEach(provided::add);
         // Such a unit may fetch or decrypt the file that it names.
         defects.removeIf(defect -> defect.missingPaths().stream().anyMatch(other::hasArgument));
-        if (required.contains(other.value("Id"))) {
+        // systemd may skip a unit with a condition, which satisfies Requires=.
+        if (required.contains(other.value("Id")) && !other.hasCondition()) {
           defects.addAll(findDefects(other));
         }
       }

@@ -175,13 +175,7 @@ final class UnitRequirements {
   /** Returns the plain paths of conditions, assertions and credentials. */
   private List<Path> readFileSettings() {
     Map<String, List<Path>> byFamily = new TreeMap<>();
-    List<Matcher> settings =
-        Stream.concat(Stream.of(value("FragmentPath")), words("DropInPaths").stream())
-            .flatMap(file -> readLines(Path.of(file)).stream())
-            .map(FILE_SETTING::matcher)
-            .filter(Matcher::matches)
-            .toList();
-    for (Matcher setting : settings) {
+    for (Matcher setting : readSettings()) {
       List<Path> files = byFamily.computeIfAbsent(setting.group(2), first -> new ArrayList<>());
       String path = setting.group(3).replaceFirst("^[\\w.-]+:", "");
       if (setting.group(3).isEmpty()) {
@@ -191,6 +185,18 @@ final class UnitRequirements {
       }
     }
     return byFamily.values().stream().flatMap(List::stream).toList();
+  }
+
+  boolean hasCondition() {
+    return readSettings().stream().anyMatch(setting -> setting.group(2).equals("Condition"));
+  }
+
+  private List<Matcher> readSettings() {
+    return Stream.concat(Stream.of(value("FragmentPath")), words("DropInPaths").stream())
+        .flatMap(file -> readLines(Path.of(file)).stream())
+        .map(FILE_SETTING::matcher)
+        .filter(Matcher::matches)
+        .toList();
   }
 
   private static List<String> readLines(Path file) {

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Asks a fencing device about the power of a running node. It switches nothing. */
 public final class DeviceExaminer {
-  private static final Duration MONITOR_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final DeviceRunner runner;
 
@@ -20,7 +20,7 @@ public final class DeviceExaminer {
   public CompletableFuture<ExaminationResult> examine(FencingDevice device, String target) {
     return runner
         .metadata(device)
-        .thenCompose(metadata -> runner.examinations().askStatus(List.of(device), target))
+        .thenCompose(metadata -> runner.examinations().askWhetherOn(device, target, TIMEOUT))
         .thenCompose(
             answer ->
                 isInconclusive(answer, device)
@@ -38,7 +38,7 @@ public final class DeviceExaminer {
   private CompletableFuture<ExaminationResult> askMonitor(FencingDevice device, String target) {
     return runner
         .examinations()
-        .askMonitor(List.of(device), MONITOR_TIMEOUT)
+        .askMonitor(List.of(device), TIMEOUT)
         .thenApply(
             answer ->
                 answer.kind() == PowerAnswer.Kind.ON

@@ -63,7 +63,16 @@ public final class PowerStatusQueries {
 
   /** Asks the power devices of a level about a node's outlets, until one is not off. */
   public CompletableFuture<PowerAnswer> askStatus(List<FencingDevice> level, String node) {
-    return askWhile(Kind.OFF, level, (device, agent) -> askOutlets(device, node, agent));
+    return askWhile(
+        Kind.OFF, level, (device, agent) -> askOutlets(device, node, agent, Kind.OFF, TIMEOUT));
+  }
+
+  /** Asks a power device about a node's outlets, until one is not on. */
+  CompletableFuture<PowerAnswer> askWhetherOn(FencingDevice device, String node, Duration timeout) {
+    return askWhile(
+        Kind.ON,
+        List.of(device),
+        (same, agent) -> askOutlets(device, node, agent, Kind.ON, timeout));
   }
 
   /**
@@ -122,19 +131,23 @@ public final class PowerStatusQueries {
   }
 
   private CompletableFuture<PowerAnswer> askOutlets(
-      FencingDevice device, String node, FenceAgentMetadata metadata) {
+      FencingDevice device,
+      String node,
+      FenceAgentMetadata metadata,
+      Kind expected,
+      Duration defaultTimeout) {
     if (!mayAsk(device, metadata, FenceAgentAction.STATUS)) {
       return answerWith(Kind.UNSUPPORTED);
     }
-    Duration timeout = device.options().timeout(FenceAgentAction.STATUS, TIMEOUT);
-    CompletableFuture<PowerAnswer> answer = answerWith(Kind.OFF);
+    Duration timeout = device.options().timeout(FenceAgentAction.STATUS, defaultTimeout);
+    CompletableFuture<PowerAnswer> answer = answerWith(expected);
     for (FenceAgentCall call :
         FenceAgentCallBuilder.buildForEachOutlet(
             device, FenceAgentAction.STATUS, node, metadata, timeout)) {
       answer =
           answer.thenCompose(
               before ->
-                  before.kind() == Kind.OFF
+                  before.kind() == expected
                       ? ask(device, call)
                       : CompletableFuture.completedFuture(before));
     }

@@ -105,4 +105,10 @@ class UnitExaminerTest {
         .flatMap(Defect::missingPaths)
         .contains(folder + "/disk/etc/app");
   }
+
+  @Test
+  void requiredUnitMayBeSkipped() throws IOException {
+    Files.writeString(folder.resolve("unit"), "ConditionPathExists=/no/a\n");
+    assertThat(examine("Requires=other.service", "FragmentPath=~/unit")).isEmpty();
+  }
 }

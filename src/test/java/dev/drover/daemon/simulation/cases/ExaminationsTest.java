@@ -263,7 +263,7 @@ class ExaminationsTest {
     assertThat(statusAfter(Duration.ofMinutes(6)))
         .contains("n2 could not fence n1 with power", "n1 cannot be fenced");
     repair.run();
-    assertThat(statusAfter(ROUND)).startsWith(READY);
+    assertThat(statusAfter(Duration.ofMinutes(6))).startsWith(READY);
     assertThat(cluster.simulation.powerSwitch.askedNodes).isEmpty();
   }
 
@@ -310,5 +310,15 @@ class ExaminationsTest {
       assertThat(without.send(verb, Map.of()).text())
           .contains("of n1 has no reach address", "of n2 has no reach address");
     }
+  }
+
+  @Test
+  void switchoverWaitsForASlowCheck() {
+    cluster.apply(withWeb("checks: {config: {command: nginx -t, role: Stopped, timeout: 20s}}"));
+    cluster.runFor(Duration.ofSeconds(5));
+    backup.results =
+        examination -> examination.check().isPresent() ? null : ExaminationResult.PASSED;
+    assertThat(send(new BeginSwitchover("web", null, Duration.ofMinutes(5), false, false)).text())
+        .contains("nothing was changed", "did not end within 20 s");
   }
 }
