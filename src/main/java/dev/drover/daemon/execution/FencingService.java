@@ -10,7 +10,6 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.executor.process.TaskTimer;
-import dev.drover.fencing.CallPermit;
 import dev.drover.fencing.FencingExecutor;
 import dev.drover.fencing.FencingExecutor.FencingConfiguration;
 import dev.drover.fencing.FencingHistory;
@@ -75,7 +74,6 @@ public final class FencingService implements AutoCloseable {
   private final DaemonLogger daemonLogger;
   private final InstantSource monotonicClock;
   private final FencingPermit permit;
-  private final RequestedFencingResults requestedResults;
 
   /**
    * The nodes that this member of a pair is fencing by its own decision, each with the mark of its
@@ -90,7 +88,6 @@ public final class FencingService implements AutoCloseable {
     this.daemonLogger = context.logger();
     this.monotonicClock = machine.monotonicClock();
     this.permit = new FencingPermit(monotonicClock, context.pauses());
-    this.requestedResults = new RequestedFencingResults(monotonicClock);
     history = new FencingHistory(MAX_HISTORY, clock);
     // Delays end on the event loop, after the cancellations that have arrived before. After a
     // stall they last longer, but only once, so that an overloaded daemon still fences.
@@ -188,12 +185,15 @@ public final class FencingService implements AutoCloseable {
     if (isDecidedHere) {
       ownTargets.put(assignment.target(), mark);
     }
-    CallPermit calls =
-        permit.forRequest(
-            assignment.target(), arrival, isDecidedHere, isAlone ? RECONNECT_TIME : Duration.ZERO);
     var unused =
-        requestedResults
-            .joinOrStart(assignment, state, () -> fencingExecutor.fence(request, calls))
+        fencingExecutor
+            .fence(
+                request,
+                permit.forRequest(
+                    assignment.target(),
+                    arrival,
+                    isDecidedHere,
+                    isAlone ? RECONNECT_TIME : Duration.ZERO))
             .whenComplete((result, error) -> ownTargets.remove(assignment.target(), mark))
             .thenAccept(
                 result ->
@@ -295,11 +295,6 @@ public final class FencingService implements AutoCloseable {
             String.join(" and ", result.devices()),
             result.duration().toMillis(),
             result.reason().isEmpty() ? "" : "; " + result.reason());
-  }
-
-  /** Handles that heartbeats of a node arrive again, so that no earlier fencing counts for it. */
-  public void nodeReachable(String node) {
-    requestedResults.forget(node);
   }
 
   /** Records an operator's confirmation that a node is off. */

@@ -154,7 +154,6 @@ public final class ActiveLeader
             dependencies.node(),
             dependencies.fencingMembers(),
             this::deviceAccess,
-            target -> RequestedFencing.operator(state(), target).isPresent(),
             dependencies.messageSender()::send);
     this.clusterController =
         new ClusterController(

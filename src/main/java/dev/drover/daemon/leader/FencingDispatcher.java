@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,6 @@ final class FencingDispatcher {
   private final String node;
   private final Supplier<Set<String>> fencingMembers;
   private final Supplier<FencingDeviceAccess> deviceAccess;
-  private final Predicate<String> isRequested;
   private final BiPredicate<String, ClusterMessage> send;
   private final Map<FencingAssignment, String> assignedMembers = new LinkedHashMap<>();
   private final Set<FencingAssignment> cancelled = new HashSet<>();
@@ -40,19 +38,16 @@ final class FencingDispatcher {
    * @param node the leader's name
    * @param fencingMembers the reachable members, with the leader
    * @param deviceAccess which devices each member may use at present
-   * @param isRequested whether an operator has requested the fencing of a node
    * @param send sends a message, and returns false if there is no connection
    */
   FencingDispatcher(
       String node,
       Supplier<Set<String>> fencingMembers,
       Supplier<FencingDeviceAccess> deviceAccess,
-      Predicate<String> isRequested,
       BiPredicate<String, ClusterMessage> send) {
     this.node = node;
     this.fencingMembers = fencingMembers;
     this.deviceAccess = deviceAccess;
-    this.isRequested = isRequested;
     this.send = send;
   }
 
@@ -74,14 +69,7 @@ final class FencingDispatcher {
   }
 
   private String chooseMember(FencingAssignment assignment) {
-    Set<String> members = fencingMembers.get();
-    // For a request, every leader begins with the same member, which may be fencing the node
-    // already.
-    String first =
-        isRequested.test(assignment.target())
-            ? members.stream().sorted().findFirst().orElse(node)
-            : node;
-    return assignment.chooseMember(first, members, deviceAccess.get());
+    return assignment.chooseMember(node, fencingMembers.get(), deviceAccess.get());
   }
 
   /** Cancels a fencing unless a device was already asked. */

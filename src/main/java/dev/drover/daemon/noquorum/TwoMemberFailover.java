@@ -285,7 +285,6 @@ public final class TwoMemberFailover {
   public void nodeReachable(String node) {
     decidedNodes.add(node);
     reachableNodes.add(node);
-    fencingService.nodeReachable(node);
     partnerFailure.reset();
     if (new PairState.Loss(node, PairState.Cause.UNREACHABLE).equals(state.currentLoss())
         && !(state instanceof PairState.SwitchingLog)) {

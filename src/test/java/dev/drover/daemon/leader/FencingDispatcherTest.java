@@ -33,7 +33,6 @@ class FencingDispatcherTest {
         "b",
         () -> Set.of(present),
         () -> access,
-        target -> false,
         (node, clusterMessage) -> {
           assignedMembers.add(node);
           messages.add(clusterMessage);
