@@ -110,7 +110,7 @@ class CucumberStepsTest {
     System.setProperty(CucumberSteps.STRICT, "true");
     try {
       assertFails(
-          run("Then 'shop' runs on 'ash'", "Rule: Failover", "when node 'ash' loses power"),
+          run("Then 'shop' runs on 'ash'", "Rule: Failover", "When node 'ash' loses power"),
           "test.feature:11");
     } finally {
       System.clearProperty(CucumberSteps.STRICT);

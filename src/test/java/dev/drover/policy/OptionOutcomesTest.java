@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Each file in {@link #TRIALS} is named after a directory of scenarios. Its first paragraph has
  * the steps that start the cluster. Each further one names an option, followed by steps that pass
  * only with that option. With {@code NAME: VALUE}, the option gets this other value instead of
- * being removed. {@code NAME: OLD => NAME: NEW} replaces only that text.
+ * being removed. {@code NAME: OLD => NEW} replaces only that text.
  */
 class OptionOutcomesTest {
   private static final Path TRIALS = Path.of("src/test/resources/option-outcomes");
