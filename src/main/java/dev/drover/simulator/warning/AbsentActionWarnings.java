@@ -89,7 +89,7 @@ final class AbsentActionWarnings {
     if (nodes.isEmpty()
         || !nodes.stream().allMatch(node -> isLost(node, step))
         || expectsRecovery(action, passed)
-        || (action.node() != null && expects(step, ActionType.FENCE, nodes.get(0), passed))) {
+        || expectsFencingInstead(action, nodes.get(0), passed)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -103,6 +103,13 @@ final class AbsentActionWarnings {
                 SuggestedSteps.quote(action.target())
                     + " runs on "
                     + SuggestedSteps.quote(nodes.get(0))));
+  }
+
+  /** On a node that still has power, the cluster could have acted before it fenced. */
+  private static boolean expectsFencingInstead(
+      ActionPattern action, String node, PassedExpectation passed) {
+    return (action.node() != null || !hasEvent(passed.step(), new NodeEvent.LosesPower(node)))
+        && expects(passed.step(), ActionType.FENCE, node, passed);
   }
 
   private static boolean isLost(String node, StepReport step) {
