@@ -95,10 +95,12 @@ class ClusterNodeCommandTest extends ClusterCommandTestBase {
 
         assertThatThrownBy(() -> client.awaitArrival("box", true))
             .hasMessageContaining("has not ended within 0 s");
-        assertThat(err.toString()).contains("`box` was started").doesNotContain("copy its");
+        assertThat(err.toString())
+            .contains("`box` was started")
+            .doesNotContainIgnoringCase("copy its");
         assertThatThrownBy(() -> client.awaitArrival("box", false))
             .hasMessageContaining("has not ended within 0 s");
-        assertThat(err.toString()).contains("copy its directory");
+        assertThat(err.toString()).containsIgnoringCase("copy its directory");
 
         assertThat(NodeListing.toJson(client.nodes())).contains("\"change\" : \"joining\"");
         assertThat(NodeListing.toText(client.nodes(), ""))

@@ -85,8 +85,7 @@ class ResponseCompatibilityTest {
     assertMatches(
         "(?s)Transition Summary:\n(.*\n)?  \\* Move +web +\\( +n1 -> n2 \\).*", send(standby));
     assertMatches("(?s)Transition Summary:\n(.*\n)?  \\* Stop +web +\\( +n1 \\).*", send(disable));
-    assertEquals(
-        new ChangePreview(false, List.of(), List.of()), send(preview()).result().preview());
+    assertEquals(new ChangePreview(false, List.of(), List.of()), withoutForecast(send(preview())));
     assertThat(send(disable).result().preview().disturbed()).contains("web");
     for (OperatorRequest request :
         List.of(
@@ -95,8 +94,14 @@ class ResponseCompatibilityTest {
             disable,
             new ChangeLocation(
                 new LocationRequest("web", "n2", Score.INFINITY, null, null), true))) {
-      assertEquals(send(request).data(), sendToOlderLeader(request).data());
+      assertEquals(withoutForecast(send(request)), sendToOlderLeader(request).result().preview());
     }
+  }
+
+  /** The text of an older leader cannot tell the outages. */
+  private static ChangePreview withoutForecast(CommandResponse response) {
+    ChangePreview preview = response.result().preview();
+    return new ChangePreview(preview.hasActions(), preview.disturbed(), preview.warnings());
   }
 
   @Test
