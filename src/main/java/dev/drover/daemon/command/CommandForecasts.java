@@ -56,6 +56,9 @@ final class CommandForecasts {
   private final StoredConfiguration stored;
   private final QueryThread thread;
 
+  /** An operator's stop must not wait for the long forecasts of others. */
+  private final QueryThread briefThread;
+
   CommandForecasts(
       NodeContext context,
       LiveClusterReader reader,
@@ -65,6 +68,7 @@ final class CommandForecasts {
     this.reader = reader;
     this.stored = stored;
     this.thread = thread;
+    this.briefThread = new QueryThread("brief-forecasts", context);
   }
 
   /** Predicts a change of the configuration or of tickets. A failure goes to the operator. */
@@ -75,7 +79,8 @@ final class CommandForecasts {
       LeaderCommandContext request,
       Consumer<ChangeEffect> then) {
     String basis = stored.forecastBasis(request.state());
-    thread.compute(
+    QueryThread chosen = scope == ForecastScope.BRIEF ? briefThread : thread;
+    chosen.compute(
         prepare(after, scope, advice, request),
         effect ->
             then.accept(
@@ -92,7 +97,7 @@ final class CommandForecasts {
   Consumer<CommandResponse> explaining(
       Configuration after, Advice advice, LeaderCommandContext request) {
     CompletableFuture<List<String>> warnings = new CompletableFuture<>();
-    thread.compute(
+    briefThread.compute(
         prepare(
             new ClusterState(after, request.state().status()),
             ForecastScope.BRIEF,
@@ -137,16 +142,26 @@ final class CommandForecasts {
         return advice.addTo(ChangeEffect.of(forecast, checkLimit), forecast.explanation());
       } catch (CancellationException timeIsUp) {
         String cause = "the simulation took longer than %d s".formatted(limit.toSeconds());
-        return describeNextDecision(cluster.planner(), after, now, advice)
-            .withForecast(new ForecastSummary(List.of(), cause, null))
-            .withWarnings(List.of("warning: only the first actions are known, because " + cause));
+        return asIncomplete(describeNextDecision(cluster.planner(), after, now, advice), cause);
       } catch (InvalidRulesException failure) {
         throw new IllegalArgumentException(
             "the cluster's rules fail with this configuration: %s%nhint: replace the rules with `drover policy apply` first"
                 .formatted(failure.getMessage()),
             failure);
+      } catch (RuntimeException failure) {
+        // A forecast that is only shown must not prevent the change, and the guards refuse this
+        // one.
+        ChangeEffect firstActions = describeNextDecision(cluster.planner(), after, now, advice);
+        context.logger().logInternalError(failure);
+        return asIncomplete(firstActions, "the simulation failed");
       }
     };
+  }
+
+  private static ChangeEffect asIncomplete(ChangeEffect firstActions, String cause) {
+    return firstActions
+        .withForecast(new ForecastSummary(List.of(), cause, null))
+        .withWarnings(List.of("warning: only the first actions are known, because " + cause));
   }
 
   private static ChangeEffect describeNextDecision(

@@ -44,6 +44,8 @@ final class ForecastBasis {
               if (name.startsWith(FailCount.PREFIX)) {
                 // A service that keeps failing must not prevent the change that repairs it.
                 facts.add(name);
+              } else if (name.startsWith("master-") && value.startsWith("-")) {
+                facts.add(name + " forbids a promotion");
               } else if (name.startsWith("#health")
                   || name.equals("shutdown")
                   || name.equals(NodeMode.STANDBY.attribute())

@@ -3,6 +3,7 @@ package dev.drover.daemon.command;
 import dev.drover.change.ChangeEffect;
 import dev.drover.change.ConfigurationTextReader;
 import dev.drover.change.ObservationCollector;
+import dev.drover.change.OperatingSettings;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
@@ -311,7 +312,12 @@ final class VerificationHandler {
     Configuration effective = stored.effective(configuration, command.overrideChanges());
     ClusterState after = new ClusterState(effective, request.state().status());
     ConfigurationFile file = command.file();
-    boolean runsOwnChecks = command.runsOwnChecks() || (!file.isForced() && hasBlockingChecks());
+    // An operator's stop does not wait for the checks of a policy.
+    boolean runsOwnChecks =
+        command.runsOwnChecks()
+            || (!file.isForced()
+                && hasBlockingChecks()
+                && !OperatingSettings.isOnlyDifference(request.state().configuration(), effective));
     Input current = currentInput(request.state(), runsOwnChecks);
     Input changed = input(after, file.name(), file.text(), overrides, runsOwnChecks);
     forecasts.predict(

@@ -82,18 +82,18 @@ final class SwitchedDatabase {
    * crash, the scores from before the move would otherwise promote the former primary.
    */
   boolean awaitsScores() {
-    PromotionScores scores = new PromotionScores(running.state(), clone.primitiveNames());
-    boolean hasTime =
-        !running.isOverdue(judge.now())
-            && (!clone.runsProperlyOn(target)
-                || running.timeIn(Phase.AWAITING_DATA).compareTo(scores.settlingTime()) < 0);
-    if (!hasTime || !wasLastPromotedOn(target)) {
+    if (running.isOverdue(judge.now()) || !wasLastPromotedOn(target)) {
       return false;
     }
     if (findCrash().isEmpty()) {
+      PromotionScores scores = new PromotionScores(running.state(), clone.primitiveNames());
+      boolean hasTime =
+          !clone.runsProperlyOn(target)
+              || running.timeIn(Phase.AWAITING_DATA).compareTo(scores.settlingTime()) < 0;
       // Another replica may be ready to end the outage.
-      return List.of(source, target).containsAll(clone.nextNodes());
+      return hasTime && List.of(source, target).containsAll(clone.nextNodes());
     }
+    // A recovery can take any time, so only the timeout ends this wait.
     return !running.record().arrived()
         && !clone.nextNodes().contains(target)
         && placeOnly(target).nextNodes().contains(target);

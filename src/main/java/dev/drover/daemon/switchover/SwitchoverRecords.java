@@ -41,13 +41,21 @@ final class SwitchoverRecords {
       Instant now) {
     SwitchedService service = SwitchedService.find(plan.decision(), id.resource()).orElseThrow();
     List<String> parts = findParts(service, plan.configuredColocations());
+    SortedMap<String, String> checkTimes =
+        readTimes(state, id.node(), parts, List.of(CheckConfig.FAILED_AT, CheckConfig.PASSED_AT));
+    // What has its role on the target already will not report another pass.
+    service
+        .all()
+        .filter(each -> each.presentNodes().contains(id.node()))
+        .flatMap(each -> each.primitiveNames().stream())
+        .forEach(part -> checkTimes.remove(CheckConfig.PASSED_AT + part));
     return new SwitchoverRecord(
         service.presentNodes().get(0),
         id.node(),
         now.toEpochMilli(),
         id.endsAt(),
         parts,
-        readTimes(state, id.node(), parts, List.of(CheckConfig.FAILED_AT, CheckConfig.PASSED_AT)),
+        checkTimes,
         watch == null ? null : watch.toMillis(),
         false,
         null);

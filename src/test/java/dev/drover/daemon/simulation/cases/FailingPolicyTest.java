@@ -109,6 +109,12 @@ class FailingPolicyTest {
       String changed = cluster.configuration().replace("priority: 10", "priority: 11");
       assertThat(cluster.succeed("config-plan", Map.of("name", "c.yaml", "text", changed)))
           .contains("called with --checks");
+
+      String stopped =
+          cluster.configuration().replace("priority: 10", "priority: 10, target-role: Stopped");
+      assertThat(cluster.succeed("config-plan", Map.of("name", "c.yaml", "text", stopped)))
+          .contains("Stop")
+          .doesNotContain("called with --checks");
     }
   }
 }

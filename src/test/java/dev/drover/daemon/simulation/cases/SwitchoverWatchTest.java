@@ -330,7 +330,7 @@ class SwitchoverWatchTest {
       await(progress -> progress.phase() == Phase.WATCHING);
     }
     services(target).kill("db");
-    pass(12);
+    pass(70);
     setScores("1000", "1100");
     assertThat(awaitEnd()).contains("does not return", "may have newer data");
     pass(30);
