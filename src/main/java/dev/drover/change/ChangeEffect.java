@@ -55,15 +55,13 @@ public record ChangeEffect(String summary, ChangePreview preview, List<String> w
         .forEach(stalled -> warnings.add("warning: " + stalled.cause()));
     forecast.explainIneffectiveEnabling().forEach(cause -> warnings.add("warning: " + cause));
     ForecastSummary end;
-    if (decisions.isEmpty()) {
-      end = new ForecastSummary(List.of(), "no member is online", null);
-    } else if (complete.hasSettled()) {
-      end = new ForecastSummary(forecast.expected().outages(checkLimit), null, null);
+    if (complete.hasSettled()) {
+      String doubt =
+          forecast.findPendingFencing().map(node -> node + " is not fenced yet").orElse(null);
+      end = new ForecastSummary(forecast.expected().outages(checkLimit), doubt, null);
     } else {
       end = new ForecastSummary(List.of(), UNSETTLED, null);
-    }
-    if (end.uncertainty() != null) {
-      warnings.add("warning: " + end.uncertainty());
+      warnings.add("warning: " + UNSETTLED);
     }
     ChangePreview all = ChangePreview.of(changes, problems);
     return new ChangeEffect(

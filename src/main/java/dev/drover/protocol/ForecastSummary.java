@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a forecast knows beyond the changed resources.
  *
- * @param uncertainty why the forecast has no end, as a clause; null if it is complete
+ * @param uncertainty why the forecast is unreliable, as a clause; null if it is not
  * @param basis identifies the state of the cluster for which it holds; null for a file
  */
 public record ForecastSummary(

@@ -5,6 +5,7 @@ import static dev.drover.simulator.TestValidators.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
@@ -113,5 +114,15 @@ class ChangeEffectTest {
             false, false, true, new OutageLimit(OutageLimit.Source.OPTION, Set.of()));
     assertThat(new ForecastJudge(safe, Set.of()).judge(older, List.of())).isEmpty();
     assertThat(new ForecastJudge(noOutage, Set.of()).judge(older, List.of())).isPresent();
+  }
+
+  @Test
+  void forecastDoesNotRelyOnAPendingFencing() throws InputException {
+    StepReport step = run(PAIR, "time-passes: 5s");
+    ClusterState lost = LostNodeMarker.withMemberLost(step.views().get(0).state(), "b");
+    Forecaster forecaster =
+        new Forecaster(SCHEDULER::decideWithAgentCalls, lost, step.endTime(), 2);
+    assertThat(ChangeEffect.of(forecaster.afterChange(lost)).forecast().uncertainty())
+        .isEqualTo("b is not fenced yet");
   }
 }

@@ -8,6 +8,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +37,14 @@ public record ChangeForecast(
     }
     List<DefeatedRequest> known = before.explanation().defeatedRequests();
     return all.stream().filter(each -> !each.isAmong(known)).toList();
+  }
+
+  /** Returns a node that the forecast fences at once, although the cluster has not managed to. */
+  public Optional<String> findPendingFencing() {
+    return Stream.ofNullable(before)
+        .flatMap(decision -> decision.assessment().uncleanNodes().stream())
+        .filter(expected.fencedNodes()::contains)
+        .findFirst();
   }
 
   /** Returns why the resources that the change enables do not start, as sentences. */

@@ -33,7 +33,7 @@ final class ForecastTrial {
   private static final Pattern ONLY_FOR_CLUSTERS =
       Pattern.compile("resource (restart|switchover) .*|config apply .*|cluster restore .*");
 
-  /** Longer than a handover, and than the checks of a new instance take. */
+  /** Longer than the checks of a new instance take. */
   private static final Duration QUIET_TIME = Duration.ofSeconds(45);
 
   private static final int MAX_CALLS = 100;
@@ -116,10 +116,18 @@ final class ForecastTrial {
     // Commands for a file use the built-in rules.
     if (!ONLY_FOR_CLUSTERS.matcher(command).matches()
         && shipped.file().scheduler() == SimulatedCluster.SCHEDULER) {
-      forecasts.put("file with the status", onFile(dryRun, saveState()));
-      if (isUnchanged
-          && shipped.service.parts().stream().noneMatch(shipped.file()::setsPromotionScore)) {
+      boolean isAboutTicket = command.contains("ticket ");
+      // A ticket cannot be changed in a CIB, so those commands continue with the shipped file.
+      if (!isAboutTicket) {
+        forecasts.put("file with the status", onFile(dryRun, saveState()));
+      }
+      boolean lacksScores =
+          shipped.service.parts().stream().anyMatch(shipped.file()::setsPromotionScore);
+      if ((isUnchanged || isAboutTicket) && !lacksScores) {
         forecasts.put("shipped file", onFile(dryRun, original));
+      }
+      if (isAboutTicket) {
+        onFile(command, original);
       }
     }
     int earlier = simulation.agentCalls.size();
@@ -175,7 +183,9 @@ final class ForecastTrial {
   private void awaitQuiet() {
     for (int i = 0; i < MAX_CALLS; i++) {
       int count = simulation.agentCalls.size();
-      if (!simulation.time.runUntil(() -> simulation.agentCalls.size() > count, QUIET_TIME)) {
+      if (!simulation.time.runUntil(
+          () -> simulation.agentCalls.size() > count,
+          QUIET_TIME.plus(shipped.file().handoverTime()))) {
         return;
       }
     }
