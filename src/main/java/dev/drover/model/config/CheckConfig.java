@@ -183,7 +183,7 @@ public record CheckConfig(String name, Map<String, String> settings) {
   }
 
   public Duration interval() {
-    return duration("interval", isExamination() ? 60 : 10);
+    return duration("interval", isExamination() ? 80 : 10);
   }
 
   public Duration timeout() {

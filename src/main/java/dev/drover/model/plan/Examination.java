@@ -24,7 +24,9 @@ public record Examination(
     @Nullable AgentId agent,
     Map<String, String> parameters,
     Map<String, String> options) {
-  private static final Duration INTERVAL = Duration.ofMinutes(1);
+  /** As seldom as still shows a fault within two minutes. */
+  private static final Duration INTERVAL = Duration.ofSeconds(80);
+
   private static final Duration FENCING_INTERVAL = Duration.ofMinutes(5);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

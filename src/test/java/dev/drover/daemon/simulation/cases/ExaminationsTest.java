@@ -37,7 +37,7 @@ class ExaminationsTest {
   private static final String READY = "Nothing is wrong. Every service can fail over.";
   private static final String NO_KEY = "the key is missing";
   private static final String PROBLEM = "n2 is not ready for web: " + NO_KEY;
-  private static final Duration ROUND = Duration.ofSeconds(70);
+  private static final Duration ROUND = Duration.ofSeconds(90);
   private static final String FILE =
       """
       cluster: ring
@@ -147,7 +147,7 @@ class ExaminationsTest {
   @Test
   void hungExaminationFailsAndGivesWayToAStart() {
     backup.results = examination -> null;
-    assertThat(statusAfter(Duration.ofSeconds(100))).contains("did not end within 10 s");
+    assertThat(statusAfter(Duration.ofSeconds(120))).contains("did not end within 10 s");
     cluster.await("an examination hangs", backup::isAnyRunning);
     cluster.begin(Step.Kind.STANDBY, "n1");
     cluster.awaitCall("start web n2");
@@ -194,7 +194,7 @@ class ExaminationsTest {
             runs.incrementAndGet() % 2 == 1
                 ? ExaminationResult.failed(NO_KEY)
                 : ExaminationResult.PASSED;
-    assertThat(statusAfter(Duration.ofMinutes(4))).startsWith(READY);
+    assertThat(statusAfter(Duration.ofMinutes(5))).startsWith(READY);
     assertThat(runs.get()).isBetween(6, 10);
     assertThat(cluster.events()).doesNotContain("examination of");
   }
