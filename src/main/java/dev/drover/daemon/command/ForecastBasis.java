@@ -4,6 +4,7 @@ import dev.drover.change.NodeMode;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.format.Sha256;
 import dev.drover.model.status.FailCount;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
@@ -38,6 +39,7 @@ final class ForecastBasis {
   private static List<String> describe(NodeState node) {
     List<String> facts = new ArrayList<>();
     facts.add("online " + (node.belongsToCluster() && node.hadDaemonOnline()));
+    facts.add("examinations " + node.get(NodeFlag.FAILED_EXAMINATIONS));
     node.attributes()
         .forEach(
             (name, value) -> {
