@@ -44,6 +44,7 @@
   silent:
     - with: {ClassifiedResult: [{failCountName: web, node: n1, operation: start, rc: 6}, FATAL_FAILURE]}
     - with: {RecordedResult: {failCountName: web, node: n1, operation: stop, change: RESTART}}
+    - with: {RecordedResult: {failCountName: web, node: n1, operation: stop, change: RELOADABLE}}
 
 "A local configuration error bans the resource only from its node":
   fires:
