@@ -37,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Each file in {@link #TRIALS} is named after a directory of scenarios. Its first paragraph has
  * the steps that start the cluster. Each further one names an option, followed by steps that pass
  * only with that option. With {@code NAME: VALUE}, the option gets this other value instead of
- * being removed. {@code NAME: OLD => NEW} replaces only that text.
+ * being removed. {@code NAME: OLD => NEW} replaces only that text; semicolons separate several of
+ * these.
  */
 class OptionOutcomesTest {
   private static final Path TRIALS = Path.of("src/test/resources/option-outcomes");
@@ -69,9 +70,13 @@ class OptionOutcomesTest {
    */
   private record Trial(String cluster, String option, String replacement, String steps) {
     String withoutOption(String text) {
-      String[] sides = replacement.split(" => ", 2);
-      if (sides.length == 2) {
-        return text.replace(sides[0], sides[1]);
+      if (replacement.contains(" => ")) {
+        String changed = text;
+        for (String change : replacement.split("; ", -1)) {
+          String[] sides = change.split(" => ", 2);
+          changed = changed.replace(sides[0], sides[1]);
+        }
+        return changed;
       }
       String setting = "(?<![\\w-])" + option + ": [^,}\n]+";
       return text.replaceAll(replacement.isEmpty() ? setting + ",?" : setting, replacement);

@@ -64,6 +64,11 @@ public record ResourceConfig(
     return ValueParser.isTrue(options.getOrDefault("promotable", "false"));
   }
 
+  /** Whether options say if a resource migrates live. */
+  public static boolean choosesMigration(Map<String, String> options) {
+    return options.containsKey("allow-migrate");
+  }
+
   /** Whether the options of a group let its members start in order. */
   public static boolean isOrderedGroup(Map<String, String> options) {
     return !ValueParser.isFalse(options.getOrDefault("ordered", "true"));

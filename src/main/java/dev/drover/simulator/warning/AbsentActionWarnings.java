@@ -145,7 +145,7 @@ final class AbsentActionWarnings {
             .flatMap(part -> part.meta().stream());
     boolean hasOption =
         Stream.concat(options, configuration.resourceDefaults().stream())
-            .anyMatch(set -> set.values().containsKey("allow-migrate"));
+            .anyMatch(set -> ResourceConfig.choosesMigration(set.values()));
     return resource
         .selfAndDescendants()
         .flatMap(part -> Stream.ofNullable(part.agent()))
