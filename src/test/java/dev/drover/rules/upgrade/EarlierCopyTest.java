@@ -118,11 +118,12 @@ class EarlierCopyTest {
   @Test
   void copyOfTheFourthReleasePassesTodaysScenarios() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("scenarios/failures"))) {
-      // That release has no rules for x-drover-retry-after.
+      // That release has no rules for x-drover-retry-after, or for local configuration errors.
       Stream<String> failures =
           files
               .filter(file -> file.toString().endsWith(".yaml"))
               .filter(file -> !file.endsWith("no-retry-after-unsafe-ends.yaml"))
+              .filter(file -> !file.endsWith("configuration-error-on-one-node.yaml"))
               .map(file -> "failures/" + file.getFileName())
               .sorted();
       assertPasses(
