@@ -31,6 +31,9 @@ enum Wait {
   /** From the crash of a daemon until the next one has its first assignment. */
   private static final int RESTART_SECONDS = 15;
 
+  /** A switchover waits 60 s for its block, of which its step lasts 20 s. */
+  private static final int SWITCHOVER_SECONDS = 40;
+
   /** The words with which the row begins. */
   final String row;
 
@@ -61,10 +64,9 @@ enum Wait {
       case LAGGING_BACKUP -> machine != state.lastHost() && state.steps.lasts(Kind.LAG, machine);
       case HANDOVER ->
           state.file.signer().isPresent()
-              && !state.hasSignedLast(machine)
-              && (state.cluster.chain.isHalted()
-                  || cannotStartFollower(state, machine)
-                  || state.steps.lasts(Kind.LAG, machine));
+              && (state.hasSignedLast(machine)
+                  ? isSwitchingToBlockless(state, machine)
+                  : getsNoBlock(state, machine));
       case NO_CAPACITY -> isFull(state, machine);
       case SLOW_START ->
           state.slowStarter() != null
@@ -105,6 +107,19 @@ enum Wait {
         && !state.wasOffDuringOutage(machine)
         && !state.hasBegunToLeave()
         && state.service.parts().stream().noneMatch(state.file::isCloned);
+  }
+
+  private static boolean getsNoBlock(TrueState state, SimulatedMachine machine) {
+    return state.cluster.chain.isHalted()
+        || cannotStartFollower(state, machine)
+        || state.steps.lasts(Kind.LAG, machine);
+  }
+
+  private static boolean isSwitchingToBlockless(TrueState state, SimulatedMachine source) {
+    return state.steps.happened(
+        Kind.SWITCHOVER,
+        SWITCHOVER_SECONDS,
+        entry -> entry.machine != source && getsNoBlock(state, entry.machine));
   }
 
   /** In the files with a handover, the bystander is the follower. */
