@@ -53,7 +53,7 @@
       - FailureResponse: [*h, RESTART]
       - HistoryWithFailureOrMigration: {resource: web, node: n2, historyId: web@n2}
       - FailureBanTarget: [web, web]
-    concludes: [{Ban: [web, n2, a failure that cannot be mended there]}]
+    concludes: [{Ban: [web, n2, a configuration error on that node]}]
   silent:
     - changed: {FailureResponse: {onFail: IGNORE}}
     - changed: {HistoryWithFailureOrMigration: {historyId: web@n1}}
