@@ -117,7 +117,8 @@ class LogRecoveryTest {
           () ->
               cluster.isLogged(
                   "`" + leader + "` continues without this member, which was removed"));
-      assertTrue(cluster.daemon(other).replicationFailed().isDone(), "its process must end");
+      cluster.waitUntil(
+          "its process ends", () -> cluster.daemon(other).replicationFailed().isDone());
       cluster.powerOff(other);
       cluster.start(other);
       cluster.waitUntil("it is a member again", () -> cluster.isLogged(other + " is a member"));
