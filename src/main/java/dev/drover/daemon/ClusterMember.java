@@ -1,8 +1,8 @@
 package dev.drover.daemon;
 
 import dev.drover.controller.EventLine;
-import dev.drover.daemon.command.AgentToolHandler;
-import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
+import dev.drover.daemon.command.agents.AgentToolHandler;
+import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.ReplicatedState;

@@ -1,6 +1,6 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.command.AgentToolForwarder;
+import dev.drover.daemon.command.agents.AgentToolForwarder;
 import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;

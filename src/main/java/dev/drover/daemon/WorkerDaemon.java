@@ -1,7 +1,7 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.command.AgentToolForwarder;
-import dev.drover.daemon.command.AgentToolHandler;
+import dev.drover.daemon.command.agents.AgentToolForwarder;
+import dev.drover.daemon.command.agents.AgentToolHandler;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;

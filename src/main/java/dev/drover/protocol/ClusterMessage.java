@@ -255,6 +255,11 @@ public sealed interface ClusterMessage {
       return of(REJECTED, reason);
     }
 
+    /** Rejects a command that this release does not have. */
+    public static CommandResponse unknown(String verb) {
+      return rejected("unknown command `" + verb + "`").withData(ResponseData.UNKNOWN_COMMAND);
+    }
+
     public static CommandResponse invalid(@Nullable String reason) {
       return of(INVALID, reason);
     }

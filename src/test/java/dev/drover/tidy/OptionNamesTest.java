@@ -51,7 +51,7 @@ class OptionNamesTest {
           "daemon/command/check/ClusterFileCompatibilityCheck.java",
           // which settings operators with fewer rights may change
           "change/OperatingSettings.java",
-          "daemon/command/CommandPermissions.java",
+          "daemon/command/routing/CommandPermissions.java",
           // a clone with one instance runs on one node, whatever the rules decide
           "daemon/diagnosis/SingleNodeServices.java",
           // the safety checks judge what the rules have decided, so they must not ask the rules
@@ -63,7 +63,7 @@ class OptionNamesTest {
           "change/ClusterRestoration.java",
           // a migration reads and writes Pacemaker's options, and previews the end of maintenance
           "cli/migration/",
-          "daemon/command/MigrationHandler.java",
+          "daemon/command/changes/MigrationHandler.java",
           // a new watchdog level is rejected before the rules see its configuration
           "daemon/command/check/WatchdogLevelCheck.java",
           // without fencing, a new node needs no device, and a pair has no power fencing

@@ -16,20 +16,20 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Appends the changes of commands to the replicated log. On the event loop only. */
-final class LogEntryAppender {
+public final class LogEntryAppender {
 
   private final NodeContext context;
   private final OpenLog log;
   private final ReplicatedState state;
 
-  LogEntryAppender(NodeContext context, OpenLog log, ReplicatedState state) {
+  public LogEntryAppender(NodeContext context, OpenLog log, ReplicatedState state) {
     this.context = context;
     this.log = log;
     this.state = state;
   }
 
   /** Appends an entry, and responds once it is applied. The response contains its log index. */
-  void append(LogEntry entry, Consumer<CommandResponse> respond) {
+  public void append(LogEntry entry, Consumer<CommandResponse> respond) {
     RaftReplica replica = log.replica();
     if (replica == null) {
       respond.accept(CommandResponse.unavailable("the log is not open"));
@@ -53,7 +53,7 @@ final class LogEntryAppender {
    *
    * @param onCommitted runs after all earlier entries are applied
    */
-  void appendBarrier(Runnable onCommitted, Consumer<CommandResponse> onFailure) {
+  public void appendBarrier(Runnable onCommitted, Consumer<CommandResponse> onFailure) {
     append(
         new LogEntry.ConfigurationChange(Long.MAX_VALUE, "", "", "", 0, null),
         response -> {

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * Answers one question after another outside the event loop, because a decision or search may take
  * seconds in a large cluster.
  */
-final class QueryThread {
+public final class QueryThread {
   private static final int MAX_WAITING = 100;
 
   private final NodeEventLoop loop;
@@ -21,7 +21,7 @@ final class QueryThread {
   private final Executor thread;
   private final Semaphore capacity = new Semaphore(MAX_WAITING + 1);
 
-  QueryThread(String name, NodeContext context) {
+  public QueryThread(String name, NodeContext context) {
     this.loop = context.loop();
     this.logger = context.logger();
     this.thread = context.machine().newThread(name);
@@ -32,7 +32,7 @@ final class QueryThread {
    *
    * @param respond receives the answer, or what went wrong, on the event loop
    */
-  void answer(Supplier<CommandResponse> query, Consumer<CommandResponse> respond) {
+  public void answer(Supplier<CommandResponse> query, Consumer<CommandResponse> respond) {
     submit(query, respond, respond);
   }
 
@@ -43,7 +43,8 @@ final class QueryThread {
    *     because the leader continues if it fails
    * @param onFailure receives what went wrong, on the event loop
    */
-  <T> void compute(Supplier<T> query, Consumer<T> then, Consumer<CommandResponse> onFailure) {
+  public <T> void compute(
+      Supplier<T> query, Consumer<T> then, Consumer<CommandResponse> onFailure) {
     submit(query, result -> passOn(result, then, onFailure), onFailure);
   }
 
@@ -77,7 +78,7 @@ final class QueryThread {
   }
 
   /** A command that fails here, and is repeated, must not end one daemon after the other. */
-  <T> void passOn(T result, Consumer<T> then, Consumer<CommandResponse> onFailure) {
+  public <T> void passOn(T result, Consumer<T> then, Consumer<CommandResponse> onFailure) {
     try {
       then.accept(result);
     } catch (IllegalArgumentException invalid) {

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * Hides secrets from operators who may only read. The member that such an operator is connected to
  * does this, because leaders of older releases do not.
  */
-final class ReaderResponseMasking {
+public final class ReaderResponseMasking {
 
   /** A line of {@code attribute show}. */
   private static final Pattern ATTRIBUTE =
@@ -30,7 +30,7 @@ final class ReaderResponseMasking {
   private ReaderResponseMasking() {}
 
   /** Returns the response to a command as its sender may see it. */
-  static CommandResponse mask(
+  public static CommandResponse mask(
       PeerIdentity sender, String command, CommandResponse response, ClusterState state) {
     boolean isReader =
         OperatorRole.of(sender.role()).filter(role -> role == OperatorRole.READ).isPresent();
@@ -51,7 +51,7 @@ final class ReaderResponseMasking {
     };
   }
 
-  static Secrets secrets(ClusterState state) {
+  public static Secrets secrets(ClusterState state) {
     return RecordingMask.findSecrets(state, Secrets.WITHOUT_METADATA);
   }
 

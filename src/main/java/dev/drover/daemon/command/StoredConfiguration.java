@@ -19,7 +19,7 @@ import java.util.function.Function;
  * Reads the replicated configuration, tells what a change would make of it, and appends that
  * change. On the event loop only.
  */
-final class StoredConfiguration {
+public final class StoredConfiguration {
   /** The version of the protocol since which the entry of a file can remove overrides. */
   private static final int REMOVALS_VERSION = 4;
 
@@ -32,7 +32,7 @@ final class StoredConfiguration {
   /** The number of entries with moves or bans that are appended, and not answered yet. */
   private int pendingLocationChanges;
 
-  StoredConfiguration(
+  public StoredConfiguration(
       NodeContext context,
       ReplicatedState replicatedState,
       LogEntryAppender appender,
@@ -43,46 +43,46 @@ final class StoredConfiguration {
     this.versions = versions;
   }
 
-  ReplicatedState replicatedState() {
+  public ReplicatedState replicatedState() {
     return replicatedState;
   }
 
-  LogEntryAppender appender() {
+  public LogEntryAppender appender() {
     return appender;
   }
 
-  NodeProtocolVersions versions() {
+  public NodeProtocolVersions versions() {
     return versions;
   }
 
-  ClusterStateSnapshot snapshot() {
+  public ClusterStateSnapshot snapshot() {
     return replicatedState.current().snapshot();
   }
 
   /** Reads a text as the state machine would. */
-  Configuration read(String name, String text) {
+  public Configuration read(String name, String text) {
     return replicatedState.configurationReader().read(name, text);
   }
 
   /** Returns the file that was applied last, without overrides. */
-  Configuration file() {
+  public Configuration file() {
     ClusterStateSnapshot snapshot = snapshot();
     return snapshot.configurationText().isBlank()
         ? Configuration.EMPTY
         : read(snapshot.configurationName(), snapshot.configurationText());
   }
 
-  List<ConfigurationOverride> overridesWith(List<ConfigurationOverride> changes) {
+  public List<ConfigurationOverride> overridesWith(List<ConfigurationOverride> changes) {
     return Overrides.change(snapshot().overrides(), changes, context.currentTimeMillis());
   }
 
   /** Returns the configuration that would be in effect with a file and changes of overrides. */
-  Configuration effective(Configuration file, List<ConfigurationOverride> changes) {
+  public Configuration effective(Configuration file, List<ConfigurationOverride> changes) {
     return new Overrides(overridesWith(changes)).apply(file, snapshot().nodes());
   }
 
   /** Returns {@link #effective} for the present file and overrides, for use on any thread. */
-  Function<List<ConfigurationOverride>, Configuration> captureEffective() {
+  public Function<List<ConfigurationOverride>, Configuration> captureEffective() {
     ClusterStateSnapshot snapshot = snapshot();
     Configuration file = file();
     long time = context.currentTimeMillis();
@@ -92,7 +92,7 @@ final class StoredConfiguration {
   }
 
   /** Replaces the file and removes overrides: in one entry, or in two if a member is older. */
-  void replace(ApplyConfiguration change, String author, Consumer<CommandResponse> respond) {
+  public void replace(ApplyConfiguration change, String author, Consumer<CommandResponse> respond) {
     List<ConfigurationOverride> removals = change.removals();
     boolean isCombined =
         !removals.isEmpty()
@@ -114,7 +114,7 @@ final class StoredConfiguration {
         });
   }
 
-  void changeOverrides(
+  public void changeOverrides(
       List<ConfigurationOverride> changes, String author, Consumer<CommandResponse> respond) {
     int count = changes.stream().anyMatch(StoredConfiguration::isLocation) ? 1 : 0;
     pendingLocationChanges += count;
@@ -137,12 +137,12 @@ final class StoredConfiguration {
   }
 
   /** Returns the present moves and bans. */
-  List<ConfigurationOverride> locationOverrides() {
+  public List<ConfigurationOverride> locationOverrides() {
     return snapshot().overrides().stream().filter(StoredConfiguration::isLocation).toList();
   }
 
   /** Whether the moves and bans are still these, and no change of them is on its way. */
-  boolean hasExactly(List<ConfigurationOverride> locations) {
+  public boolean hasExactly(List<ConfigurationOverride> locations) {
     return pendingLocationChanges == 0 && locations.equals(locationOverrides());
   }
 
@@ -150,12 +150,12 @@ final class StoredConfiguration {
     return override.kind() == ConfigurationOverride.Kind.LOCATION;
   }
 
-  boolean hasUncommittedChanges() {
+  public boolean hasUncommittedChanges() {
     return uncommittedChanges > 0;
   }
 
   /** Returns the {@link ForecastBasis}. During a change, it matches no later one. */
-  String forecastBasis(ClusterState state) {
+  public String forecastBasis(ClusterState state) {
     return hasUncommittedChanges() ? "changing" : ForecastBasis.of(snapshot(), state.status());
   }
 }

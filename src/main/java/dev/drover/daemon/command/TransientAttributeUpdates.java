@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A private attribute changes at once, and causes no decision. An attribute stays private or
  * ordinary on its node until it is removed. On the event loop only.
  */
-final class TransientAttributeUpdates {
+public final class TransientAttributeUpdates {
   /** Port: reads and changes the cluster's status, equal only for the same leadership. */
-  interface StatusWriter {
+  public interface StatusWriter {
     /** Changes the status, and adds an event line unless it is empty. */
     void change(Consumer<StatusDraft> edit, String eventLine);
 
@@ -79,7 +79,7 @@ final class TransientAttributeUpdates {
    *
    * @param scheduler runs a task on the event loop after a delay
    */
-  TransientAttributeUpdates(BiConsumer<Duration, Runnable> scheduler) {
+  public TransientAttributeUpdates(BiConsumer<Duration, Runnable> scheduler) {
     this.scheduler = scheduler;
   }
 
@@ -93,7 +93,7 @@ final class TransientAttributeUpdates {
    * @throws IllegalArgumentException if too many changes are pending, or the attributes are too
    *     large
    */
-  void set(
+  public void set(
       StatusWriter leader,
       String node,
       String attribute,
@@ -135,7 +135,7 @@ final class TransientAttributeUpdates {
    * @param onApplied runs once the change applies
    * @throws IllegalArgumentException if the attributes are too large
    */
-  void setPrivate(
+  public void setPrivate(
       StatusWriter leader,
       String node,
       String attribute,
@@ -159,7 +159,7 @@ final class TransientAttributeUpdates {
   }
 
   /** Returns the latest requested attributes of a node, including private and dampened ones. */
-  Map<String, String> latestValues(StatusWriter leader, String node) {
+  public Map<String, String> latestValues(StatusWriter leader, String node) {
     useLeader(leader);
     Map<String, String> all = valuesWithPrivate(leader.state(), node);
     pendingValues.forEach(
@@ -292,12 +292,12 @@ final class TransientAttributeUpdates {
   }
 
   /** Returns the transient attributes of a node, without the private ones. */
-  static Map<String, String> values(ClusterState state, String node) {
+  public static Map<String, String> values(ClusterState state, String node) {
     return state.status().findNode(node).map(NodeState::attributes).orElse(Map.of());
   }
 
   /** Returns a new map with all transient attributes of a node. */
-  static Map<String, String> valuesWithPrivate(ClusterState state, String node) {
+  public static Map<String, String> valuesWithPrivate(ClusterState state, String node) {
     Map<String, String> all = new HashMap<>(values(state, node));
     all.putAll(privateValues(state, node));
     return all;
@@ -310,7 +310,7 @@ final class TransientAttributeUpdates {
   /**
    * Formats all attributes of a node as {@code NAME=VALUE}, and marks transient and private ones.
    */
-  static String format(ClusterState state, String node, Instant at) {
+  public static String format(ClusterState state, String node, Instant at) {
     Map<String, String> lines = permanentValues(state, node, at);
     lines.replaceAll((name, value) -> name + "=" + value);
     privateValues(state, node)
@@ -321,7 +321,7 @@ final class TransientAttributeUpdates {
   }
 
   /** Formats all attributes of a node as JSON, with an object for each kind. */
-  static String toJson(ClusterState state, String node, Instant at) {
+  public static String toJson(ClusterState state, String node, Instant at) {
     return JsonObjectWriter.toDocument(
         1,
         json -> {

@@ -1,4 +1,4 @@
-/** Forwards and carries out the commands of operators and resource agents. */
+/** Holds what the handlers of commands in the packages below share. */
 @NullMarked
 package dev.drover.daemon.command;
 

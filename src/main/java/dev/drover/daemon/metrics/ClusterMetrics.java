@@ -1,7 +1,7 @@
 package dev.drover.daemon.metrics;
 
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
+import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterProblemFinder;
 import dev.drover.daemon.diagnosis.ServiceHealth;

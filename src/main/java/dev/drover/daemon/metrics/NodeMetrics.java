@@ -1,6 +1,6 @@
 package dev.drover.daemon.metrics;
 
-import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
+import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.core.DaemonStatistics;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.diagnosis.NodeCondition;

@@ -3,6 +3,7 @@ package dev.drover.daemon.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.daemon.command.changes.ConfigurationCommandHandler;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.yaml.ClusterFileReader;

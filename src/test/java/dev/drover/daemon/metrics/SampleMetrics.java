@@ -1,7 +1,7 @@
 package dev.drover.daemon.metrics;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
+import dev.drover.daemon.command.surveys.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.NodeContext;

@@ -1,0 +1,192 @@
+package dev.drover.daemon.command.changes;
+
+import dev.drover.change.ChangeEffect;
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.daemon.command.LeaderCommandContext;
+import dev.drover.daemon.command.QueryThread;
+import dev.drover.daemon.command.StoredConfiguration;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.readiness.LiveCluster;
+import dev.drover.daemon.readiness.LiveClusterReader;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ForecastScope;
+import dev.drover.protocol.ForecastSummary;
+import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.ResponseData.CommittedChange;
+import dev.drover.rules.source.InvalidRulesException;
+import dev.drover.simulator.exploration.DecisionCache;
+import dev.drover.simulator.forecast.ChangeForecast;
+import dev.drover.simulator.forecast.Forecaster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Runs the forecasts of commands on a thread with a limited queue, and tells whether they still
+ * hold. On the event loop only.
+ */
+public final class CommandForecasts {
+  /**
+   * The limit for a forecast that is only shown. Like the other, it includes the time in the queue.
+   */
+  private static final Duration BRIEF_LIMIT = Duration.ofSeconds(3);
+
+  private static final Duration FULL_LIMIT = ReadinessHandler.TIME_LIMIT;
+
+  /** Adds a command's own warnings to its effect. It runs on the thread of the forecast. */
+  interface Advice {
+    Advice USUAL =
+        (effect, explanation) ->
+            effect
+                .withWarnings(effect.describeDefeats())
+                .withWarnings(effect.describeUnfitTargets());
+
+    ChangeEffect addTo(ChangeEffect effect, DecisionExplanation explanation);
+  }
+
+  private final NodeContext context;
+  private final LiveClusterReader reader;
+  private final StoredConfiguration stored;
+  private final QueryThread thread;
+
+  /** An operator's stop must not wait for the long forecasts of others. */
+  private final QueryThread briefThread;
+
+  public CommandForecasts(
+      NodeContext context,
+      LiveClusterReader reader,
+      StoredConfiguration stored,
+      QueryThread thread) {
+    this.context = context;
+    this.reader = reader;
+    this.stored = stored;
+    this.thread = thread;
+    this.briefThread = new QueryThread("brief-forecasts", context);
+  }
+
+  /** Predicts a change of the configuration or of tickets. A failure goes to the operator. */
+  void predict(
+      ClusterState after,
+      ForecastScope scope,
+      Advice advice,
+      LeaderCommandContext request,
+      Consumer<ChangeEffect> then) {
+    String basis = stored.forecastBasis(request.state());
+    QueryThread chosen = scope == ForecastScope.BRIEF ? briefThread : thread;
+    chosen.compute(
+        prepare(after, scope, advice, request),
+        effect ->
+            then.accept(
+                effect.withForecast(
+                    new ForecastSummary(
+                        effect.forecast().outages(), effect.forecast().uncertainty(), basis))),
+        request.respond());
+  }
+
+  /**
+   * Returns what adds the warnings of a change to the response of its commit. So neither a slow
+   * forecast nor failing rules keep an operator from stopping a service.
+   */
+  Consumer<CommandResponse> explaining(
+      Configuration after, Advice advice, LeaderCommandContext request) {
+    CompletableFuture<List<String>> warnings = new CompletableFuture<>();
+    briefThread.compute(
+        prepare(
+            new ClusterState(after, request.state().status()),
+            ForecastScope.BRIEF,
+            advice,
+            request),
+        effect -> warnings.complete(effect.warnings()),
+        failure -> warnings.complete(List.of()));
+    context.loop().schedule(FULL_LIMIT, () -> warnings.complete(List.of()));
+    return response -> {
+      CommittedChange change = response.result().change();
+      if (change == null) {
+        request.respond(response);
+      } else {
+        var unused =
+            warnings.thenAccept(
+                lines ->
+                    request.respond(
+                        new CommittedChange(change.index(), String.join("\n", lines))
+                            .toResponse()));
+      }
+    };
+  }
+
+  private Supplier<ChangeEffect> prepare(
+      ClusterState after, ForecastScope scope, Advice advice, LeaderCommandContext request) {
+    LiveCluster cluster = reader.read(request.leader());
+    Instant now = context.clock().instant();
+    Duration limit = scope == ForecastScope.BRIEF ? BRIEF_LIMIT : FULL_LIMIT;
+    Instant end = context.monotonicClock().instant().plus(limit);
+    Runnable checkLimit =
+        LiveCluster.endingIf(() -> context.monotonicClock().instant().isAfter(end));
+    return () -> {
+      try {
+        if (after.equals(cluster.state())) {
+          return describeNextDecision(cluster.planner(), after, now, advice);
+        }
+        Forecaster forecaster = cluster.withCheck(checkLimit).createForecaster(now);
+        ChangeForecast forecast =
+            scope == ForecastScope.UNDONE
+                ? forecaster.afterUndoneChange(after)
+                : forecaster.afterChange(after);
+        return advice.addTo(ChangeEffect.of(forecast, checkLimit), forecast.explanation());
+      } catch (CancellationException timeIsUp) {
+        String cause = "the simulation took longer than %d s".formatted(limit.toSeconds());
+        return asIncomplete(describeNextDecision(cluster.planner(), after, now, advice), cause);
+      } catch (InvalidRulesException failure) {
+        throw new IllegalArgumentException(
+            "the cluster's rules fail with this configuration: %s%nhint: replace the rules with `drover policy apply` first"
+                .formatted(failure.getMessage()),
+            failure);
+      } catch (RuntimeException failure) {
+        // A forecast that is only shown must not prevent the change, and the guards refuse this
+        // one.
+        ChangeEffect firstActions = describeNextDecision(cluster.planner(), after, now, advice);
+        context.logger().logInternalError(failure);
+        return asIncomplete(firstActions, "the simulation failed");
+      }
+    };
+  }
+
+  private static ChangeEffect asIncomplete(ChangeEffect firstActions, String cause) {
+    return firstActions
+        .withForecast(new ForecastSummary(List.of(), cause, null))
+        .withWarnings(List.of("warning: only the first actions are known, because " + cause));
+  }
+
+  private static ChangeEffect describeNextDecision(
+      TransitionPlanner rules, ClusterState state, Instant now, Advice advice) {
+    TransitionPlanner planner = new DecisionCache(rules, state.configuration());
+    return advice.addTo(
+        ChangeEffect.ofPendingActions(planner, state, now),
+        planner.plan(state, now).decision().explanation());
+  }
+
+  /** Returns the rejection of a command whose forecast no longer holds. */
+  public Optional<CommandResponse> checkBasis(CommandRequest command, ClusterState state) {
+    String expected = command.arguments().get(OperatorRequest.ConditionalChange.BASIS);
+    if (expected == null) {
+      return Optional.empty();
+    }
+    String present = stored.forecastBasis(state);
+    if (expected.equals(present) && !stored.hasUncommittedChanges()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        CommandResponse.rejected(
+                "nothing was changed: the cluster has changed since the command was simulated\nhint: run the command again")
+            .withData(ForecastSummary.ofBasis(present)));
+  }
+}

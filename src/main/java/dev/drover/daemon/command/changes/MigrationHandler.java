@@ -1,0 +1,261 @@
+package dev.drover.daemon.command.changes;
+
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.daemon.command.CommandDependencies;
+import dev.drover.daemon.command.LeaderCommandContext;
+import dev.drover.daemon.command.StoredConfiguration;
+import dev.drover.daemon.command.surveys.NodeSurvey;
+import dev.drover.daemon.core.SnapshotCopies;
+import dev.drover.daemon.execution.AgentQuestionHandler;
+import dev.drover.format.report.ChangeSummary;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.MigrationPhase;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.ValueParser;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.ClusterAssessment.ManagementMode;
+import dev.drover.model.plan.ClusterAssessment.NodeProblem;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.PlannedChange;
+import dev.drover.model.plan.PlannedChange.NodeChange;
+import dev.drover.model.plan.PlannedChange.ResourceChange;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MessageCodec;
+import dev.drover.protocol.OperatorRequest.ExportMigrationState;
+import dev.drover.protocol.OperatorRequest.FinishMigration;
+import dev.drover.protocol.ResponseData.ChangePreview;
+import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.state.ConfigurationOverride;
+import dev.drover.state.ConfigurationOverride.Kind;
+import dev.drover.state.ConfigurationOverride.Overrides;
+import dev.drover.state.StatusDraft;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Ends a migration from Pacemaker only if the rules find no conflict with it, and if that changes
+ * no service. On the event loop only.
+ */
+public final class MigrationHandler {
+  /** Members know the option since this version of the protocol. */
+  private static final int REQUIRED_PROTOCOL_VERSION = 2;
+
+  private static final List<ConfigurationOverride> FINISHED =
+      List.of(
+          new ConfigurationOverride(
+              Kind.CLUSTER_OPTION, "", MigrationPhase.OPTION, MigrationPhase.FINISHED.text()));
+
+  /** The reason to reject rules, or the start of a migration, if {@link #isDisregarded}. */
+  static final String DISREGARDED =
+      "the rules would keep managing resources during a migration, together with Pacemaker\n"
+          + "hint: convert a copy of older rules with `drover policy upgrade`, and disable no rule about Pacemaker";
+
+  /** Ordinary maintenance would hide what happens after it. */
+  private static final Overrides WITHOUT_MAINTENANCE =
+      new Overrides(
+          List.of(new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "maintenance-mode", "false")));
+
+  private final CommandDependencies dependencies;
+  private final NodeSurvey survey;
+  private final StoredConfiguration stored;
+
+  public MigrationHandler(
+      CommandDependencies dependencies, NodeSurvey survey, StoredConfiguration stored) {
+    this.dependencies = dependencies;
+    this.survey = survey;
+    this.stored = stored;
+  }
+
+  /**
+   * Responds with the configuration and the leader's latest status, unmasked, and with the uptimes
+   * of the nodes.
+   */
+  public void export(ExportMigrationState command, LeaderCommandContext request) {
+    for (SiteConfiguration.Member member : dependencies.context().site().members()) {
+      if (!member.isWitness()
+          && dependencies.membership().reachableNodes().contains(member.name())
+          && !dependencies
+              .messaging()
+              .protocolVersions()
+              .isUnderstoodBy(member.name(), REQUIRED_PROTOCOL_VERSION)) {
+        throw new IllegalArgumentException(
+            "%s runs an older release, which would not leave the services to Pacemaker%nhint: upgrade every member first"
+                .formatted(member.name()));
+      }
+    }
+    List<NodeSurvey.Question> questions =
+        request.state().status().nodes().stream()
+            .map(NodeState::name)
+            .filter(survey.answeringNodes()::contains)
+            .map(
+                node ->
+                    new NodeSurvey.Question(node, AgentQuestionHandler.UPTIME_COMMAND, Map.of()))
+            .toList();
+    survey.ask(questions, request.requestedBy(), uptimes -> respondWithState(uptimes, request));
+  }
+
+  private void respondWithState(
+      Map<NodeSurvey.Question, CommandResponse> uptimes, LeaderCommandContext request) {
+    StatusDraft status = new StatusDraft(request.state());
+    uptimes.forEach(
+        (question, uptime) ->
+            status
+                .node(question.node())
+                .set(NodeFlag.UPTIME, ValueParser.parseLong(uptime.text(), 0)));
+    ClusterStateSnapshot snapshot = stored.snapshot();
+    ClusterStateSnapshot exported =
+        SnapshotCopies.withoutHistory(snapshot, snapshot.rules(), status.toState().status());
+    request.respondOk(new String(MessageCodec.encode(exported), StandardCharsets.UTF_8));
+  }
+
+  /** Ends the migration, and responds with what the cluster does next. */
+  public void finish(FinishMigration command, LeaderCommandContext request) {
+    if (MigrationPhase.of(request.state().configuration()) != MigrationPhase.STARTED) {
+      stored
+          .appender()
+          .appendBarrier(
+              () ->
+                  request.respond(
+                      MigrationPhase.of(request.state().configuration()) == MigrationPhase.FINISHED
+                          ? CommandResponse.ok("nothing to change: the migration is finished")
+                          : CommandResponse.rejected(
+                              "no migration was started\nhint: run `drover migrate import` first")),
+              request.respond());
+      return;
+    }
+    CommandResponse preview =
+        check(stored.effective(stored.file(), FINISHED), command.isForced(), request);
+    if (!preview.succeeded() || command.isSimulation()) {
+      request.respond(preview);
+      return;
+    }
+    stored.changeOverrides(
+        FINISHED,
+        request.requestedBy(),
+        response ->
+            request.respond(
+                response.succeeded()
+                    ? response.withText(
+                        preview.text().stripTrailing() + "\nThe migration is finished.")
+                    : response));
+  }
+
+  /**
+   * Makes a change of the file or of overrides, unless it ends a migration that must not end, or
+   * starts one that the rules disregard.
+   *
+   * @param after the effective configuration after the change
+   */
+  void guard(Configuration after, LeaderCommandContext request, Runnable change) {
+    CommandResponse verdict = CommandResponse.ok("");
+    if (isDisregarded(
+        dependencies.rules().plannerForReports(),
+        new ClusterState(after, request.state().status()),
+        dependencies.context().clock().instant())) {
+      verdict = CommandResponse.rejected(DISREGARDED);
+    } else if (MigrationPhase.of(request.state().configuration()) == MigrationPhase.STARTED
+        && MigrationPhase.of(after) != MigrationPhase.STARTED) {
+      verdict = check(after, false, request);
+    }
+    if (verdict.succeeded()) {
+      change.run();
+    } else {
+      request.respond(verdict);
+    }
+  }
+
+  /** Whether rules keep managing during a migration, as a copy of those of release 0.2.0 does. */
+  static boolean isDisregarded(TransitionPlanner rules, ClusterState state, Instant now) {
+    if (MigrationPhase.of(state.configuration()) != MigrationPhase.STARTED) {
+      return false;
+    }
+    ClusterAssessment assessment =
+        rules
+            .plan(
+                new ClusterState(WITHOUT_MAINTENANCE.apply(state.configuration()), state.status()),
+                now)
+            .decision()
+            .assessment();
+    return assessment.management() != ManagementMode.MAINTENANCE
+        || assessment.primitives().anyMatch(ResourceAssessment::managed);
+  }
+
+  /** Returns the preview of a configuration that ends the migration, or the rejection. */
+  private CommandResponse check(
+      Configuration after, boolean isForced, LeaderCommandContext request) {
+    List<NodeProblem> conflicts = decide(request.state()).assessment().pacemakerConflicts();
+    if (!conflicts.isEmpty()) {
+      return CommandResponse.rejected(
+          "the migration cannot finish:%n%s%nhint: `drover status` shows the commands"
+              .formatted(
+                  conflicts.stream()
+                      .map(conflict -> "  " + conflict.line())
+                      .collect(Collectors.joining("\n"))));
+    }
+    if (request.leader().clusterController().isBusy()
+        || decide(request.state()).transition().executedActions().stream()
+            .anyMatch(Action::isProbe)) {
+      return CommandResponse.of(
+          FinishMigration.BUSY,
+          "the migration cannot finish while resources are being probed\nhint: run the command again");
+    }
+    Decision decision =
+        decide(new ClusterState(WITHOUT_MAINTENANCE.apply(after), request.state().status()));
+    CommandResponse preview = ChangePreview.responseFor(decision, List.of());
+    List<String> disturbed =
+        ChangeSummary.of(decision).stream()
+            .flatMap(change -> disturbedBy(change, after))
+            .distinct()
+            .toList();
+    return isForced || disturbed.isEmpty()
+        ? preview
+        : CommandResponse.rejected(
+            "the migration was not finished, because that would disturb `%s`:%n%s%nhint: correct the configuration, or accept these actions with `drover migrate finish --force`"
+                .formatted(String.join("`, `", disturbed), preview.text().stripTrailing()));
+  }
+
+  /**
+   * A start counts too: Pacemaker has started all it could, so a probe may have missed a running
+   * service. Fencing devices and connections run inside the cluster manager, and are always started
+   * anew.
+   */
+  private static Stream<String> disturbedBy(PlannedChange change, Configuration configuration) {
+    if (change instanceof NodeChange node && node.kind() == PlannedChange.NodeChangeKind.FENCE) {
+      return Stream.of(node.node());
+    }
+    if (!(change instanceof ResourceChange resource)
+        || (resource.blocked() && resource.kind() == PlannedChange.ResourceChangeKind.START)) {
+      return Stream.empty();
+    }
+    boolean isInternal =
+        configuration
+                .findResource(InstanceName.primitiveOf(resource.resource()))
+                .map(ResourceConfig::agent)
+                .filter(agent -> agent.isFenceDevice() || agent.isRemoteConnection())
+                .isPresent()
+            || configuration
+                .allResources()
+                .flatMap(each -> ResourceConfig.GuestNodeConfig.of(each).stream())
+                .anyMatch(guest -> guest.node().equals(resource.resource()));
+    return isInternal ? Stream.empty() : Stream.of(resource.resource());
+  }
+
+  private Decision decide(ClusterState state) {
+    return dependencies
+        .rules()
+        .plannerForReports()
+        .plan(state, dependencies.context().clock().instant())
+        .decision();
+  }
+}

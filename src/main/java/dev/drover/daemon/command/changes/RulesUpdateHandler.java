@@ -1,0 +1,244 @@
+package dev.drover.daemon.command.changes;
+
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.daemon.command.LeaderCommandContext;
+import dev.drover.daemon.command.LogEntryAppender;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.membership.ReachableNodes;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.daemon.messaging.PendingRequests;
+import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.daemon.rules.NodeLossRehearsal;
+import dev.drover.daemon.rules.PlannerLoader;
+import dev.drover.daemon.rules.RulesComparison.RulesChanges;
+import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ApplyRules;
+import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
+import dev.drover.protocol.OperatorRequest.PreviewRules;
+import dev.drover.rules.source.StoredRules;
+import dev.drover.state.LogEntry;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has every member compile new rules, then switches the cluster to them at one log index. On the
+ * event loop only.
+ */
+public final class RulesUpdateHandler {
+  /** The verb by which the leader has a member compile rules; its arguments are the files. */
+  public static final String CHECK_VERB = "member-check-policy";
+
+  private static final int POLICY_PROTOCOL_VERSION = 2;
+  private static final int FAIL_CLOSED_PROTOCOL_VERSION = 3;
+
+  private final NodeContext context;
+  private final ReplicatedState replicatedState;
+  private final ClusterRules rules;
+  private final PlannerLoader plannerLoader;
+  private final NodeProtocolVersions protocolVersions;
+  private final ReachableNodes reachableNodes;
+  private final PendingRequests pendingRequests;
+  private final LogEntryAppender logEntryAppender;
+  private final PreviewedRules previewed;
+
+  public RulesUpdateHandler(
+      NodeContext context,
+      ReplicatedState replicatedState,
+      ClusterRules rules,
+      PlannerLoader plannerLoader,
+      NodeProtocolVersions protocolVersions,
+      ReachableNodes reachableNodes,
+      PendingRequests pendingRequests,
+      LogEntryAppender logEntryAppender,
+      PreviewedRules previewed) {
+    this.context = context;
+    this.replicatedState = replicatedState;
+    this.rules = rules;
+    this.plannerLoader = plannerLoader;
+    this.protocolVersions = protocolVersions;
+    this.reachableNodes = reachableNodes;
+    this.pendingRequests = pendingRequests;
+    this.logEntryAppender = logEntryAppender;
+    this.previewed = previewed;
+  }
+
+  /**
+   * Responds with the decisions that new rules would change. If that harms a service, the response
+   * is a rejection, unless the operator accepts it.
+   */
+  public void preview(PreviewRules command, LeaderCommandContext request) {
+    ReplicatedState.View view = replicatedState.current();
+    Instant now = context.clock().instant();
+    startOnOwnThread(
+        () -> {
+          RulesChanges changes =
+              plannerLoader.compareRules(
+                  view.snapshot(), command.files(), view.state(), rehearsal(), now);
+          CommandResponse response =
+              changes.isHarmful() && !command.isForced()
+                  ? CommandResponse.rejected(
+                      changes.text() + "\nhint: use `--force` to apply them anyway")
+                  : CommandResponse.ok(changes.text());
+          return () -> {
+            previewed.remember(command.files(), view.snapshot());
+            request.respond(response);
+          };
+        },
+        problem -> request.respond(CommandResponse.invalid(problem)));
+  }
+
+  /** Responds with a rejection if a member does not understand policies. */
+  public void checkPolicySupport(CheckPolicySupport command, LeaderCommandContext request) {
+    request.respond(rejectIfMemberIsOlder().orElse(CommandResponse.ok("")));
+  }
+
+  private Optional<CommandResponse> rejectIfMemberIsOlder() {
+    return rejectIfMemberIsOlder(POLICY_PROTOCOL_VERSION, "policies");
+  }
+
+  private Optional<CommandResponse> rejectIfMemberIsOlder(int version, String feature) {
+    List<String> older =
+        protocolVersions.nodesBefore(version, context.site().memberNames()).stream()
+            .sorted()
+            .toList();
+    return older.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            CommandResponse.rejected(
+                "`%s` runs an older release, which does not support %s, or has not reported its release yet%nhint: start or upgrade all members first"
+                    .formatted(String.join("`, `", older), feature)));
+  }
+
+  /** Changes the rules once every member has compiled them. */
+  public void apply(ApplyRules command, LeaderCommandContext request) {
+    Optional<CommandResponse> rejection =
+        new StoredRules(command.files()).guarded() == null
+            ? rejectIfMemberIsOlder()
+            : rejectIfMemberIsOlder(FAIL_CLOSED_PROTOCOL_VERSION, "`fail-closed`");
+    if (new StoredRules(command.files()).isPolicy() && rejection.isPresent()) {
+      request.respond(rejection.get());
+      return;
+    }
+    Set<String> reachable = reachableNodes.names();
+    Map<Boolean, List<String>> members =
+        members().stream().sorted().collect(Collectors.partitioningBy(reachable::contains));
+    List<String> reachableMembers = members.getOrDefault(true, List.of());
+    List<String> missingMembers = members.getOrDefault(false, List.of());
+    if (!command.skipsMissingMembers() && !missingMembers.isEmpty()) {
+      request.respond(
+          CommandResponse.unavailable(
+              "`%s` is unreachable, but every member must compile the rules first%nhint: use `--skip-offline` to apply them anyway; a member that cannot compile them later keeps its current rules"
+                  .formatted(String.join("`, `", missingMembers))));
+      return;
+    }
+    List<String> problems = new ArrayList<>();
+    int[] outstanding = {reachableMembers.size()};
+    for (String member : reachableMembers) {
+      pendingRequests.send(
+          member,
+          new ClusterMessage.CommandRequest(0, request.requestedBy(), CHECK_VERB, command.files()),
+          response -> {
+            if (response.exitCode() != CommandResponse.OK) {
+              problems.add(member + ": " + response.text());
+            }
+            if (--outstanding[0] == 0) {
+              allCompiled(command, request, problems);
+            }
+          });
+    }
+  }
+
+  private void allCompiled(
+      ApplyRules command, LeaderCommandContext request, List<String> problems) {
+    if (problems.isEmpty()) {
+      logEntryAppender.append(
+          new LogEntry.RulesChange(
+              command.expectedIndex(),
+              command.files(),
+              request.requestedBy(),
+              context.currentTimeMillis()),
+          request.respond());
+    } else {
+      request.respond(CommandResponse.invalid(String.join("\n", problems)));
+    }
+  }
+
+  /**
+   * Tries and compiles rules on a thread of their own.
+   *
+   * @param onFinished receives the problem on the event loop; null if the rules are valid
+   */
+  public void compile(Map<String, String> files, Consumer<@Nullable String> onFinished) {
+    Instant now = context.clock().instant();
+    ReplicatedState.View view = replicatedState.current();
+    // A preview has time for fewer worker nodes than a trial.
+    boolean wasTried =
+        previewed.includes(files, view.snapshot()) && context.site().workerNodes().isEmpty();
+    startOnOwnThread(
+        () -> {
+          if (!files.isEmpty() && !wasTried) {
+            plannerLoader.tryRules(
+                RulesTrial.withRules(view.snapshot(), files), view.state(), rehearsal(), now);
+          }
+          TransitionPlanner planner =
+              files.isEmpty() ? rules.builtInPlanner() : plannerLoader.loadNew(files);
+          if (MigrationHandler.isDisregarded(planner, view.state(), now)) {
+            throw new IllegalArgumentException(MigrationHandler.DISREGARDED);
+          }
+          return () -> {
+            rules.keepCompiled(files, planner);
+            onFinished.accept(null);
+          };
+        },
+        onFinished::accept);
+  }
+
+  /**
+   * Loads or tries rules on a thread of their own.
+   *
+   * @param work returns what is done with its result on the event loop
+   * @param onProblem receives the problem on the event loop if the work fails
+   */
+  private void startOnOwnThread(Supplier<Runnable> work, Consumer<String> onProblem) {
+    context
+        .machine()
+        .newThread("rules")
+        .execute(
+            () -> {
+              Runnable next;
+              try {
+                next = work.get();
+              } catch (RuntimeException invalid) {
+                next = () -> onProblem.accept(String.valueOf(invalid.getMessage()));
+              } catch (Throwable error) {
+                // For example, rules may be nested too deeply for the compiler's stack.
+                next = () -> onProblem.accept("the compiler exited with " + error);
+              }
+              context.loop().execute(next);
+            });
+  }
+
+  private NodeLossRehearsal rehearsal() {
+    return new NodeLossRehearsal(members(), context.site().workerNodes());
+  }
+
+  /** Returns the members that decide, which witnesses do not. */
+  private List<String> members() {
+    return context.site().members().stream()
+        .filter(member -> !member.isWitness())
+        .map(SiteConfiguration.Member::name)
+        .toList();
+  }
+}

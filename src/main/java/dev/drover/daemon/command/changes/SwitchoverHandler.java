@@ -1,0 +1,179 @@
+package dev.drover.daemon.command.changes;
+
+import dev.drover.daemon.command.LeaderCommandContext;
+import dev.drover.daemon.command.QueryThread;
+import dev.drover.daemon.command.StoredConfiguration;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.readiness.LiveCluster;
+import dev.drover.daemon.readiness.LiveClusterReader;
+import dev.drover.daemon.readiness.OutagePredictor;
+import dev.drover.daemon.switchover.SwitchoverPlanner;
+import dev.drover.daemon.switchover.SwitchoverPlanner.Accepted;
+import dev.drover.daemon.switchover.SwitchoverPlanner.Rejected;
+import dev.drover.daemon.switchover.SwitchoverPlanner.Verdict;
+import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.JsonResponse;
+import dev.drover.protocol.OperatorRequest.BeginSwitchover;
+import dev.drover.protocol.OperatorRequest.ShowSwitchover;
+import dev.drover.simulator.chain.ChainSource;
+import dev.drover.simulator.chain.ObservedChain;
+import dev.drover.state.ConfigurationOverride;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+
+/** Begins switchovers, and reports their progress. On the event loop only. */
+public final class SwitchoverHandler {
+  /** Since this version of the protocol, a leader ends a switchover before it expires. */
+  private static final int SWITCHOVER_VERSION = 5;
+
+  /** Together with the simulation, this is less than the time for which a client waits. */
+  private static final Duration MAX_BLOCK_WAIT = Duration.ofSeconds(30);
+
+  private final NodeContext context;
+  private final LiveClusterReader reader;
+  private final StoredConfiguration stored;
+  private final QueryThread thread;
+  private final SwitchoverFinisher finisher;
+
+  public SwitchoverHandler(
+      NodeContext context,
+      LiveClusterReader reader,
+      StoredConfiguration stored,
+      QueryThread thread,
+      SwitchoverFinisher finisher) {
+    this.context = context;
+    this.reader = reader;
+    this.stored = stored;
+    this.thread = thread;
+    this.finisher = finisher;
+  }
+
+  public void begin(BeginSwitchover command, LeaderCommandContext request) {
+    List<String> older =
+        stored.versions().nodesBefore(SWITCHOVER_VERSION, context.site().memberNames());
+    if (!older.isEmpty()) {
+      request.reject(
+          "nothing was changed: %s runs an older release, which has no switchover, or has not reported its release yet%nhint: start or upgrade that member first, or use `drover resource move --wait` and `drover resource clear`"
+              .formatted(older.get(0)));
+      return;
+    }
+    SwitchoverPlanner planner = createPlanner(request);
+    List<ConfigurationOverride> before = stored.locationOverrides();
+    thread.compute(
+        () -> plan(planner, command),
+        verdict -> {
+          if (verdict instanceof Rejected rejected) {
+            request.reject("nothing was changed: " + rejected.reason());
+          } else if (verdict instanceof Accepted accepted) {
+            whenChainAdvances(
+                accepted, request, () -> carryOut(command, accepted, before, request));
+          }
+        },
+        request.respond());
+  }
+
+  public void show(ShowSwitchover command, LeaderCommandContext request) {
+    finisher.report(command.id(), request);
+  }
+
+  private SwitchoverPlanner createPlanner(LeaderCommandContext request) {
+    LiveCluster cluster = reader.read(request.leader());
+    Instant now = context.clock().instant();
+    Instant end = context.monotonicClock().instant().plus(ReadinessHandler.TIME_LIMIT);
+    return new SwitchoverPlanner(
+        cluster,
+        new OutagePredictor(cluster, now, () -> context.monotonicClock().instant().isAfter(end)),
+        stored.captureEffective(),
+        stored.snapshot().overrides(),
+        now);
+  }
+
+  private static Verdict plan(SwitchoverPlanner planner, BeginSwitchover command) {
+    try {
+      return planner.plan(command);
+    } catch (CancellationException timeIsUp) {
+      return new Rejected(
+          "the simulation took longer than %d s%nhint: try again, or use `drover resource move`"
+              .formatted(ReadinessHandler.TIME_LIMIT.toSeconds()));
+    }
+  }
+
+  /** Waits for a block that is late, so that no signer is stopped at the beginning of a halt. */
+  private void whenChainAdvances(Accepted accepted, LeaderCommandContext request, Runnable then) {
+    if (!isBlockLate(accepted, request)) {
+      then.run();
+      return;
+    }
+    Instant end = context.monotonicClock().instant().plus(MAX_BLOCK_WAIT);
+    NodeEventLoop loop = context.loop();
+    loop.whenComplete(
+        loop.waitUntil(
+            () ->
+                !isBlockLate(accepted, request) || context.monotonicClock().instant().isAfter(end)),
+        ignored -> {
+          if (isBlockLate(accepted, request)) {
+            request.reject(
+                "nothing was changed: the chain seems to be halted, or the target does not follow it: no new block has arrived for %d s%nhint: try again when it advances"
+                    .formatted(MAX_BLOCK_WAIT.toSeconds()));
+          } else {
+            then.run();
+          }
+        });
+  }
+
+  /** A former leader receives no reports, and rejects the switchover for that reason. */
+  private boolean isBlockLate(Accepted accepted, LeaderCommandContext request) {
+    ClusterState state = request.leader().clusterController().state();
+    return finisher.isLeading(request.leader())
+        && accepted.handovers().stream()
+            .anyMatch(
+                wait ->
+                    ChainSource.ofSigner(wait.resource(), state.configuration()).stream()
+                        .map(
+                            source ->
+                                new ObservedChain(
+                                    source, state.status(), context.clock().instant()))
+                        .anyMatch(chain -> chain.isBlockLate(wait.node())));
+  }
+
+  private void carryOut(
+      BeginSwitchover command,
+      Accepted accepted,
+      List<ConfigurationOverride> before,
+      LeaderCommandContext request) {
+    if (command.isSimulation() || accepted.overrides().isEmpty()) {
+      request.respond(JsonResponse.of(accepted.report()));
+      return;
+    }
+    Optional<String> obstacle = findNewObstacle(accepted, before, request);
+    if (obstacle.isPresent()) {
+      request.reject("nothing was changed: " + obstacle.get());
+      return;
+    }
+    stored.changeOverrides(
+        accepted.overrides(),
+        request.requestedBy(),
+        response ->
+            request.respond(response.succeeded() ? JsonResponse.of(accepted.report()) : response));
+  }
+
+  /** Returns what has happened during the simulation that makes its result invalid. */
+  private Optional<String> findNewObstacle(
+      Accepted accepted, List<ConfigurationOverride> before, LeaderCommandContext request) {
+    if (!finisher.isLeading(request.leader())) {
+      return Optional.of("the leader has changed meanwhile\nhint: run the command again");
+    }
+    if (!before.equals(stored.locationOverrides())) {
+      // The move would replace a ban that an operator has just made.
+      return Optional.of(
+          "another command has moved or banned a resource meanwhile\nhint: run the command again");
+    }
+    return finisher
+        .createJudge(request.leader())
+        .findObstacleToBegin(accepted.report().id(), accepted.overrides());
+  }
+}

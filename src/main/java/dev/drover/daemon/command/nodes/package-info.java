@@ -1,0 +1,5 @@
+/** Adds, removes, stops and fences nodes for operators. */
+@NullMarked
+package dev.drover.daemon.command.nodes;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,102 @@
+package dev.drover.daemon.command.reports;
+
+import dev.drover.change.ConfigurationTextReader;
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.daemon.command.LeaderCommandContext;
+import dev.drover.daemon.command.QueryThread;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.noquorum.TwoMemberFailover;
+import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.format.report.SubjectExplanationReport;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.state.ClusterStateSnapshot;
+import dev.drover.state.StatusDraft;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Explains to operators why a resource or node is as it is. */
+public final class ExplanationHandler {
+
+  private final NodeContext context;
+  private final ReplicatedState replicatedState;
+  private final ClusterRules rules;
+  private final TwoMemberFailover failover;
+  private final QueryThread queryThread;
+
+  public ExplanationHandler(
+      NodeContext context,
+      ReplicatedState replicatedState,
+      ClusterRules rules,
+      TwoMemberFailover failover,
+      QueryThread queryThread) {
+    this.context = context;
+    this.replicatedState = replicatedState;
+    this.rules = rules;
+    this.failover = failover;
+    this.queryThread = queryThread;
+  }
+
+  public void explain(ExplainSubject command, LeaderCommandContext request) {
+    answer(
+        command,
+        request.state(),
+        replicatedState.current().snapshot().findFencingErrors(),
+        request.respond());
+  }
+
+  /** Whether this member of a pair decides for itself until it has fenced the other one. */
+  public boolean canExplainWithoutLeader() {
+    return failover.survivorState().isPresent() && !failover.isWithoutNetwork();
+  }
+
+  public void explainWithoutLeader(ExplainSubject command, Consumer<CommandResponse> respond) {
+    StatusDraft known = new StatusDraft(failover.survivorState().orElseThrow());
+    Map<String, String> errors = failover.fencingErrors();
+    // A pair never gives up fencing, so the number of failures does not matter.
+    errors.keySet().forEach(node -> known.node(node).set(NodeFlag.FENCING_FAILURES, 1));
+    answer(command, known.toState(), errors, respond);
+  }
+
+  private void answer(
+      ExplainSubject command,
+      ClusterState state,
+      Map<String, String> fencingErrors,
+      Consumer<CommandResponse> respond) {
+    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
+    TransitionPlanner planner = rules.plannerForReports();
+    Instant now = context.clock().instant();
+    queryThread.answer(
+        () -> explain(command, planner.plan(state, now).decision(), snapshot, fencingErrors),
+        respond);
+  }
+
+  private static CommandResponse explain(
+      ExplainSubject command,
+      Decision decision,
+      ClusterStateSnapshot snapshot,
+      Map<String, String> fencingErrors) {
+    return decision
+        .explanation()
+        .withFencingErrors(fencingErrors)
+        .explainWithProof(command.subject())
+        .map(
+            explanation ->
+                CommandResponse.ok(
+                    SubjectExplanationReport.of(
+                        explanation,
+                        ConfigurationTextReader.positions(
+                            snapshot.configurationName(), snapshot.configurationText()),
+                        command.form())))
+        .orElseGet(
+            () ->
+                CommandResponse.invalid(
+                    SubjectExplanationReport.unknownSubject(
+                        command.subject(), decision.assessment())));
+  }
+}

@@ -1,0 +1,207 @@
+package dev.drover.daemon.command.routing;
+
+import dev.drover.daemon.command.CommandDependencies;
+import dev.drover.daemon.command.LeaderCommandContext;
+import dev.drover.daemon.command.LogEntryAppender;
+import dev.drover.daemon.command.QueryThread;
+import dev.drover.daemon.command.StoredConfiguration;
+import dev.drover.daemon.command.agents.AgentAttributeHandler;
+import dev.drover.daemon.command.agents.AgentQueryHandler;
+import dev.drover.daemon.command.agents.AgentToolHandler;
+import dev.drover.daemon.command.changes.AttributeCommandHandler;
+import dev.drover.daemon.command.changes.CleanupHandler;
+import dev.drover.daemon.command.changes.CommandForecasts;
+import dev.drover.daemon.command.changes.ConfigurationCommandHandler;
+import dev.drover.daemon.command.changes.EndedOverrideRemover;
+import dev.drover.daemon.command.changes.LocationCommandHandler;
+import dev.drover.daemon.command.changes.MigrationHandler;
+import dev.drover.daemon.command.changes.PreviewedRules;
+import dev.drover.daemon.command.changes.ReadinessHandler;
+import dev.drover.daemon.command.changes.RulesUpdateHandler;
+import dev.drover.daemon.command.changes.SkipWaitHandler;
+import dev.drover.daemon.command.changes.SwitchoverFinisher;
+import dev.drover.daemon.command.changes.SwitchoverHandler;
+import dev.drover.daemon.command.changes.TicketCommandHandler;
+import dev.drover.daemon.command.changes.VerificationHandler;
+import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
+import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
+import dev.drover.daemon.command.check.WatchdogLevelCheck;
+import dev.drover.daemon.command.nodes.FencingConfirmationHandler;
+import dev.drover.daemon.command.nodes.FencingRequestHandler;
+import dev.drover.daemon.command.nodes.NodeChangeHandler;
+import dev.drover.daemon.command.nodes.NodeStopHandler;
+import dev.drover.daemon.command.nodes.PowerOffCheck;
+import dev.drover.daemon.command.reports.EventFormatter;
+import dev.drover.daemon.command.reports.ExplanationHandler;
+import dev.drover.daemon.command.reports.RecordingHandler;
+import dev.drover.daemon.command.reports.StateExporter;
+import dev.drover.daemon.command.reports.StatusReporter;
+import dev.drover.daemon.command.surveys.AgentCatalogueHandler;
+import dev.drover.daemon.command.surveys.CheckTrialHandler;
+import dev.drover.daemon.command.surveys.ClusterObserver;
+import dev.drover.daemon.command.surveys.ExaminationHandler;
+import dev.drover.daemon.command.surveys.FencingDeviceTester;
+import dev.drover.daemon.command.surveys.NodeSurvey;
+import dev.drover.daemon.command.surveys.PrivateParameterSurvey;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.diagnosis.NodeCondition;
+import dev.drover.daemon.leader.LeadershipManager;
+import dev.drover.daemon.membership.Membership;
+import dev.drover.daemon.membership.ReachableNodes;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.daemon.noquorum.PowerOffConfirmation;
+import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.protocol.ArgumentBinding;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.CommandArguments;
+import dev.drover.protocol.OperatorRequest.ShowEvents;
+import dev.drover.protocol.OperatorRequest.TestDevice;
+import dev.drover.protocol.ResponseData;
+import java.util.function.Consumer;
+
+/** Creates the handlers of one member, to which {@link CommandTable} assigns the commands. */
+final class CommandHandlers {
+  final CommandDependencies.LocalNode localNode;
+  final ReplicatedState replicatedState;
+  final StatusReporter status;
+  final ExplanationHandler explanations;
+  final ReadinessHandler readiness;
+  final StateExporter exporter;
+  final RecordingHandler recordings;
+  final ConfigurationCommandHandler configuration;
+  final VerificationHandler verification;
+  final LocationCommandHandler locations;
+  final SwitchoverHandler switchovers;
+  final RulesUpdateHandler rulesUpdate;
+  final CleanupHandler cleanup;
+  final CheckTrialHandler checkTrials;
+  final SkipWaitHandler waits;
+  final MigrationHandler migration;
+  final AttributeCommandHandler attributes;
+  final TicketCommandHandler tickets;
+  final CommandForecasts forecasts;
+  final NodeStopHandler nodeStops;
+  final FencingRequestHandler fencingRequests;
+  final NodeChangeHandler nodeChanges;
+  final PowerOffCheck powerOffCheck;
+  final FencingConfirmationHandler fencingConfirmation;
+  final PowerOffConfirmation leaderlessConfirmation;
+  final FencingDeviceTester deviceTester;
+  final ExaminationHandler examinations;
+  final AgentToolHandler agentTools;
+  final AgentCatalogueHandler agentCatalogue;
+
+  CommandHandlers(CommandDependencies dependencies, ClusterObserver observer) {
+    NodeContext context = dependencies.context();
+    ClusterRules rules = dependencies.rules();
+    Membership membership = dependencies.membership();
+    ReachableNodes reachableNodes = membership.reachableNodes();
+    NodeProtocolVersions versions = dependencies.messaging().protocolVersions();
+    LeadershipManager leadership = dependencies.leadershipManager();
+    LogEntryAppender appender =
+        new LogEntryAppender(context, membership.log(), dependencies.replicatedState());
+    QueryThread queryThread = new QueryThread("operator-queries", context);
+    NodeSurvey survey = new NodeSurvey(dependencies);
+    localNode = dependencies.localNode();
+    replicatedState = dependencies.replicatedState();
+    StoredConfiguration stored =
+        new StoredConfiguration(context, replicatedState, appender, versions);
+    status = new StatusReporter(dependencies, observer, queryThread);
+    explanations =
+        new ExplanationHandler(
+            context, replicatedState, rules, dependencies.failover(), queryThread);
+    QueryThread outageThread = new QueryThread("outages", context);
+    forecasts =
+        new CommandForecasts(context, dependencies.readiness().reader(), stored, outageThread);
+    readiness = new ReadinessHandler(context, dependencies.readiness(), stored, outageThread);
+    SwitchoverFinisher finisher = new SwitchoverFinisher(context, stored, rules, leadership);
+    switchovers =
+        new SwitchoverHandler(
+            context, dependencies.readiness().reader(), stored, outageThread, finisher);
+    migration = new MigrationHandler(dependencies, survey, stored);
+    exporter = new StateExporter(replicatedState, rules, queryThread);
+    PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
+    recordings =
+        new RecordingHandler(context, replicatedState, rules.recorder(), privateParameters);
+    verification = new VerificationHandler(context, stored, rules, survey, forecasts);
+    locations = new LocationCommandHandler(context, stored, rules, verification, forecasts);
+    configuration =
+        new ConfigurationCommandHandler(
+            context,
+            stored,
+            new ClusterFileCompatibilityCheck(() -> context.site().memberNames(), versions),
+            new WatchdogLevelCheck(context, versions),
+            new SafeToRunTwiceCheck(() -> context.site().memberNames(), versions),
+            leadership,
+            privateParameters,
+            verification,
+            locations,
+            migration);
+    rulesUpdate =
+        new RulesUpdateHandler(
+            context,
+            replicatedState,
+            rules,
+            rules.loader(),
+            versions,
+            reachableNodes,
+            dependencies.messaging().pendingRequests(),
+            appender,
+            new PreviewedRules(context.monotonicClock()));
+    cleanup = new CleanupHandler(context.clock(), rules);
+    checkTrials = new CheckTrialHandler(context, stored, rules, survey, queryThread);
+    waits = new SkipWaitHandler(context.clock(), rules);
+    attributes = new AttributeCommandHandler(context, leadership);
+    tickets = new TicketCommandHandler(context, forecasts);
+    nodeStops = new NodeStopHandler(dependencies);
+    fencingRequests = new FencingRequestHandler(dependencies, versions, nodeStops);
+    nodeChanges = new NodeChangeHandler(dependencies);
+    powerOffCheck = new PowerOffCheck(context, reachableNodes, dependencies.machineProbe());
+    fencingConfirmation =
+        new FencingConfirmationHandler(
+            context,
+            membership.log(),
+            membership.voters(),
+            reachableNodes,
+            localNode.fencingService());
+    leaderlessConfirmation =
+        new PowerOffConfirmation(
+            context, membership, localNode.fencingService(), dependencies.failover(), leadership);
+    deviceTester = new FencingDeviceTester(dependencies);
+    examinations = new ExaminationHandler(dependencies, queryThread);
+    agentTools =
+        new AgentToolHandler(
+            new AgentAttributeHandler(context, stored, attributes),
+            new AgentQueryHandler(context, rules, reachableNodes),
+            replicatedState,
+            reachableNodes);
+    agentCatalogue = new AgentCatalogueHandler(survey);
+    new EndedOverrideRemover(context, stored, () -> leadership.activeLeader() != null, finisher)
+        .start();
+  }
+
+  void showEvents(ShowEvents command, LeaderCommandContext request) {
+    request.respondOk(
+        EventFormatter.formatSince(replicatedState.current().snapshot().events(), command));
+  }
+
+  void checkRules(CommandRequest command, Consumer<CommandResponse> respond) {
+    rulesUpdate.compile(
+        command.arguments(),
+        problem ->
+            respond.accept(
+                problem == null ? CommandResponse.ok("") : CommandResponse.invalid(problem)));
+  }
+
+  void showCondition(CommandRequest command, Consumer<CommandResponse> respond) {
+    var data = new ResponseData(null, null, null, false, null, NodeCondition.RELEASE);
+    respond.accept(CommandResponse.ok(localNode.condition().get().toText()).withData(data));
+  }
+
+  void testDevice(CommandRequest command, Consumer<CommandResponse> respond) {
+    deviceTester.run(
+        ArgumentBinding.read(TestDevice.class, new CommandArguments(command.arguments())), respond);
+  }
+}

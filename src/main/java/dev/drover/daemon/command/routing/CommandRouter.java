@@ -1,0 +1,353 @@
+package dev.drover.daemon.command.routing;
+
+import dev.drover.daemon.command.CommandDependencies;
+import dev.drover.daemon.command.LeaderCommandContext;
+import dev.drover.daemon.command.ReaderResponseMasking;
+import dev.drover.daemon.command.agents.AgentToolHandler;
+import dev.drover.daemon.command.surveys.ClusterObserver;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.leader.LeadershipManager;
+import dev.drover.daemon.membership.FailureDetector;
+import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.daemon.messaging.NodeConnections;
+import dev.drover.daemon.messaging.PendingRequests;
+import dev.drover.protocol.ArgumentBinding;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.CommandArguments;
+import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;
+import dev.drover.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.protocol.OperatorRequest.ShowStatus;
+import dev.drover.protocol.ResponseData;
+import dev.drover.state.OperatorRevocation;
+import dev.drover.transport.Connection;
+import dev.drover.transport.peer.NodeList;
+import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.PeerRole;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives commands, and has them carried out by this member if it leads. Every other member
+ * forwards them to the leader. On the event loop only.
+ */
+public final class CommandRouter {
+  /** Verbs that only members may send begin with this. */
+  private static final String MEMBER_VERB_PREFIX = "member-";
+
+  private static final Duration LEADER_POLL_INTERVAL = Duration.ofMillis(250);
+  private static final int MAX_LEADER_POLLS = 20;
+
+  private final NodeContext context;
+  private final FailureDetector failureDetector;
+  private final MessageSender messageSender;
+  private final PendingRequests pendingRequests;
+  private final LeadershipManager leadershipManager;
+  private final ReplicatedState replicatedState;
+  private final CommandHandlers handlers;
+
+  public CommandRouter(
+      CommandDependencies dependencies, ClusterObserver observer, FailureDetector failureDetector) {
+    this.failureDetector = failureDetector;
+    this.context = dependencies.context();
+    this.messageSender = dependencies.messaging().sender();
+    this.pendingRequests = dependencies.messaging().pendingRequests();
+    this.leadershipManager = dependencies.leadershipManager();
+    this.replicatedState = dependencies.replicatedState();
+    this.handlers = new CommandHandlers(dependencies, observer);
+  }
+
+  /**
+   * Handles a command that arrived, and sends the response back.
+   *
+   * @param connection null if this node sent the command to itself
+   */
+  public void commandReceived(
+      PeerIdentity from, @Nullable Connection connection, ClusterMessage.CommandRequest command) {
+    handle(
+        from,
+        connection == null ? Instant.EPOCH : connection.certificateTime(),
+        command,
+        response -> {
+          if (connection != null) {
+            NodeConnections.send(connection, response);
+          } else {
+            messageSender.send(from.name(), response);
+          }
+        });
+  }
+
+  /**
+   * Carries out a command if its sender may give it, and masks the response for that sender.
+   *
+   * @param certificateTime when the sender's certificate was created
+   */
+  public void handle(
+      PeerIdentity from,
+      Instant certificateTime,
+      ClusterMessage.CommandRequest command,
+      Consumer<CommandResponse> reply) {
+    Consumer<CommandResponse> respond =
+        response -> {
+          CommandResponse visible =
+              ReaderResponseMasking.mask(
+                  from, command.command(), response, replicatedState.current().state());
+          reply.accept(
+              new CommandResponse(
+                  command.requestId(),
+                  visible.exitCode(),
+                  visible.text(),
+                  dataFor(from, response)));
+        };
+    boolean isOriginalSender = from.role().isOperator() || from.role() == PeerRole.WORKER;
+    String requestedBy = isOriginalSender ? from.name() : command.requester();
+    // The leader checks this again, because a follower may not know of a removal yet.
+    Long certifiedAt = null;
+    if (from.role().isOperator()) {
+      certifiedAt = certificateTime.toEpochMilli();
+    } else if (!isOriginalSender) {
+      certifiedAt = command.certifiedAt();
+    }
+    String rejectionReason =
+        isRemoved(requestedBy, certifiedAt)
+            ? "the operator `%s` was removed%nhint: create a new certificate with `drover cluster operator add`"
+                .formatted(requestedBy)
+            : rejectionReason(from, command);
+    if (rejectionReason != null) {
+      respond.accept(CommandResponse.rejected(rejectionReason));
+      return;
+    }
+    execute(
+        new ClusterMessage.CommandRequest(
+            command.requestId(),
+            requestedBy,
+            CommandPermissions.permittedVerb(from, command.command()),
+            command.arguments(),
+            certifiedAt),
+        respond);
+  }
+
+  /** Adds the list of nodes, so that the site files of operators follow it. */
+  private @Nullable ResponseData dataFor(PeerIdentity receiver, CommandResponse response) {
+    NodeList nodes = context.site().replicatedNodes();
+    return nodes == null || !receiver.role().isOperator() || response.result().nodes() != null
+        ? response.data()
+        : response.result().withNodes(nodes);
+  }
+
+  private boolean isRemoved(String operator, @Nullable Long certifiedAt) {
+    if (certifiedAt != null
+        && PeerIdentity.isValidName(operator)
+        && context
+            .site()
+            .revokes(
+                new PeerIdentity(context.site().cluster(), PeerRole.OPERATOR, operator),
+                Instant.ofEpochMilli(certifiedAt))) {
+      return true;
+    }
+
+    return certifiedAt != null
+        && OperatorRevocation.isRevoked(
+            replicatedState.current().snapshot().overrides(),
+            operator,
+            Instant.ofEpochMilli(certifiedAt));
+  }
+
+  private @Nullable String rejectionReason(
+      PeerIdentity from, ClusterMessage.CommandRequest command) {
+    if (from.role() == PeerRole.WORKER) {
+      return AgentToolHandler.rejectionReason(from.name(), command);
+    }
+    if (!from.role().isOperator()) {
+      return null;
+    }
+
+    return command.command().startsWith(MEMBER_VERB_PREFIX)
+        ? "`" + command.command() + "` is for members only"
+        : CommandPermissions.rejectionReason(from, command);
+  }
+
+  /** Handles a request that a resource agent on this node makes by one of its tools. */
+  public void toolRequestReceived(
+      Map<String, String> arguments, Consumer<CommandResponse> respond) {
+    execute(
+        new ClusterMessage.CommandRequest(0, context.node(), AgentToolHandler.VERB, arguments),
+        respond);
+  }
+
+  /** Answers a query of a resource agent on this node from the last replicated state. */
+  public void answerToolWithoutLeader(
+      Map<String, String> arguments, Consumer<CommandResponse> respond) {
+    try {
+      handlers.agentTools.answerWithoutLeader(new CommandArguments(arguments), respond);
+    } catch (IllegalArgumentException invalid) {
+      respond.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
+    }
+  }
+
+  private void execute(ClusterMessage.CommandRequest command, Consumer<CommandResponse> respond) {
+    Runnable proceed = () -> execute(command, respond, 0);
+    if (!command.command().equals(ConfirmPoweredOff.VERB)) {
+      proceed.run();
+      return;
+    }
+    try {
+      handlers.powerOffCheck.run(readConfirmation(command), respond, proceed);
+    } catch (IllegalArgumentException invalid) {
+      respond.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
+    }
+  }
+
+  private void execute(
+      ClusterMessage.CommandRequest command,
+      Consumer<CommandResponse> respond,
+      int finishedLeaderPolls) {
+    try {
+      route(command, respond, finishedLeaderPolls);
+    } catch (IllegalArgumentException invalid) {
+      respond.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
+    } catch (RuntimeException error) {
+      respond.accept(CommandResponse.unavailable("the command failed: " + error));
+      if (command.command().equals(ConfirmPoweredOff.VERB)) {
+        throw error; // it may have interrupted the failover of a pair
+      }
+      // A command that is repeated must not end one daemon after the other. It can have changed
+      // only the leader's state, which the next periodic check takes from the log again.
+      context.logger().logInternalError(error);
+      leadershipManager.stopDeciding();
+    }
+  }
+
+  private void route(
+      ClusterMessage.CommandRequest command,
+      Consumer<CommandResponse> respond,
+      int finishedLeaderPolls) {
+    if (command.command().equals(ConfirmPoweredOff.VERB)) {
+      failureDetector.stopWaitingFor(readConfirmation(command).node());
+    }
+    CommandTable.Command known = CommandTable.find(command.command());
+    ActiveLeader activeLeader = leadershipManager.activeLeader();
+    if (known instanceof CommandTable.LocalCommand local) {
+      local.handler().apply(handlers).accept(command, respond);
+    } else if (activeLeader == null || needsNewLog(command)) {
+      routeToLeader(command, respond, finishedLeaderPolls);
+    } else if (known instanceof CommandTable.LeaderCommand forLeader) {
+      Optional<CommandResponse> outdated =
+          handlers.forecasts.checkBasis(command, activeLeader.clusterController().state());
+      if (outdated.isPresent()) {
+        respond.accept(outdated.get());
+        return;
+      }
+      forLeader
+          .handler()
+          .apply(handlers)
+          .handle(
+              new CommandArguments(command.arguments()),
+              new LeaderCommandContext(activeLeader, command.requester(), respond));
+    } else {
+      respond.accept(CommandResponse.unknown(command.command()));
+    }
+  }
+
+  private boolean needsNewLog(ClusterMessage.CommandRequest command) {
+    return command.command().equals(ConfirmPoweredOff.VERB)
+        && handlers.leaderlessConfirmation.needsNewLog(readConfirmation(command).node());
+  }
+
+  /** Forwards a command to the leader. If there is none, this waits some seconds for the next. */
+  private void routeToLeader(
+      ClusterMessage.CommandRequest command,
+      Consumer<CommandResponse> respond,
+      int finishedLeaderPolls) {
+    CommandResponse confirmation =
+        command.command().equals(ConfirmPoweredOff.VERB) ? confirmPoweredOff(command) : null;
+    String leader = leadershipManager.reachableLeader();
+    if (confirmation != null && confirmation.exitCode() == CommandResponse.OK) {
+      respondOnceLeading(command.requester(), respond, 0);
+    } else if (confirmation != null) {
+      respond.accept(confirmation);
+    } else if (command.command().equals(AgentToolHandler.VERB)
+        && !command.requester().equals(context.node())) {
+      // The sender repeats it. A forwarded copy could arrive after its later changes.
+      respond.accept(CommandResponse.unavailable("`" + context.node() + "` is not the leader"));
+    } else if (leader != null && !leader.equals(context.node())) {
+      forward(leader, command, respond);
+    } else if (command.command().equals(ShowStatus.VERB)) {
+      showLastKnownStatus(command, respond);
+    } else if (command.command().equals(ExplainSubject.VERB)
+        && handlers.explanations.canExplainWithoutLeader()) {
+      handlers.explanations.explainWithoutLeader(
+          ExplainSubject.read(new CommandArguments(command.arguments())), respond);
+    } else if (finishedLeaderPolls < MAX_LEADER_POLLS
+        && !command.command().equals(AgentToolHandler.VERB)) {
+      // Agents' requests are repeated by their sender, which knows whether they are still current.
+      context
+          .loop()
+          .schedule(LEADER_POLL_INTERVAL, () -> execute(command, respond, finishedLeaderPolls + 1));
+    } else {
+      respond.accept(
+          CommandResponse.unavailable(
+              "the cluster has no leader%nhint: run `drover status` to check whether a majority of the members is up"
+                  .formatted()));
+    }
+  }
+
+  private ClusterMessage.@Nullable CommandResponse confirmPoweredOff(
+      ClusterMessage.CommandRequest command) {
+    ConfirmPoweredOff confirmation = readConfirmation(command);
+    return handlers.leaderlessConfirmation.confirm(
+        confirmation.node(), command.requester(), confirmation.isLossAccepted());
+  }
+
+  private static ConfirmPoweredOff readConfirmation(ClusterMessage.CommandRequest command) {
+    return ArgumentBinding.read(ConfirmPoweredOff.class, new CommandArguments(command.arguments()));
+  }
+
+  /** Responds to a confirmation once this member has continued alone, and has committed that. */
+  private void respondOnceLeading(
+      String requestedBy, Consumer<CommandResponse> respond, int finishedLeaderPolls) {
+    ActiveLeader leader = leadershipManager.activeLeader();
+    if (leader != null) {
+      new LeaderCommandContext(leader, requestedBy, respond).respondOnceCommitted("");
+    } else if (finishedLeaderPolls < 2 * MAX_LEADER_POLLS) {
+      context
+          .loop()
+          .schedule(
+              LEADER_POLL_INTERVAL,
+              () -> respondOnceLeading(requestedBy, respond, finishedLeaderPolls + 1));
+    } else {
+      respond.accept(
+          CommandResponse.unavailable(
+              "this member is not the leader yet\nhint: check `drover status`"));
+    }
+  }
+
+  private void forward(
+      String leader, ClusterMessage.CommandRequest command, Consumer<CommandResponse> respond) {
+    pendingRequests.send(
+        leader,
+        command,
+        response -> {
+          boolean isStatusMissing =
+              response.exitCode() == CommandResponse.UNAVAILABLE
+                  && command.command().equals(ShowStatus.VERB);
+          if (isStatusMissing) {
+            showLastKnownStatus(command, respond);
+          } else {
+            respond.accept(response);
+          }
+        });
+  }
+
+  private void showLastKnownStatus(
+      ClusterMessage.CommandRequest command, Consumer<CommandResponse> respond) {
+    handlers.status.respond(
+        ShowStatus.read(new CommandArguments(command.arguments())), null, respond);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.drover.daemon.command.surveys;
+
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.diagnosis.NodeCondition;
+import dev.drover.daemon.messaging.PendingRequests;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks all nodes for their condition while this member leads, so that the status contains it
+ * without waiting for them. On the event loop only.
+ */
+final class NodeConditionCollector {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  /** The maximum number of nodes that are asked at a time. */
+  private static final int MAX_REQUESTS = 20;
+
+  private final NodeContext context;
+  private final Supplier<NodeCondition> ownCondition;
+  private final PendingRequests pendingRequests;
+  private final BooleanSupplier isLeader;
+  private final Map<String, NodeCondition> conditions = new HashMap<>();
+  private final Map<String, String> releases = new HashMap<>();
+
+  /** The number of the last request to each node. */
+  private final Map<String, Long> lastRequests = new HashMap<>();
+
+  private long requestCount;
+
+  NodeConditionCollector(
+      NodeContext context,
+      Supplier<NodeCondition> ownCondition,
+      PendingRequests pendingRequests,
+      BooleanSupplier isLeader) {
+    this.context = context;
+    this.ownCondition = ownCondition;
+    this.pendingRequests = pendingRequests;
+    this.isLeader = isLeader;
+  }
+
+  /** Asks regularly from now on. */
+  void start() {
+    context.loop().repeat(INTERVAL, this::askNodes);
+  }
+
+  private void askNodes() {
+    if (!isLeader.getAsBoolean()) {
+      conditions.clear();
+      releases.clear();
+      return;
+    }
+    List<String> listed = context.site().nodeList().names();
+    conditions.keySet().retainAll(Set.copyOf(listed));
+    List<String> nodes =
+        listed.stream()
+            .filter(node -> !node.equals(context.node()))
+            .sorted(Comparator.comparing(node -> lastRequests.getOrDefault(node, 0L)))
+            .limit(MAX_REQUESTS)
+            .toList();
+    for (String node : nodes) {
+      lastRequests.put(node, ++requestCount);
+      pendingRequests.send(
+          node,
+          new CommandRequest(0, context.node(), NodeCondition.COMMAND, Map.of()),
+          response -> responseReceived(node, response));
+    }
+  }
+
+  private void responseReceived(String node, CommandResponse response) {
+    if (response.exitCode() == CommandResponse.OK) {
+      NodeCondition.parse(response.text()).ifPresent(found -> conditions.put(node, found));
+      releases.compute(node, (name, former) -> response.result().release());
+    }
+  }
+
+  /** Returns the condition of this node, for which any thread may read its disk. */
+  NodeCondition own() {
+    return ownCondition.get();
+  }
+
+  /** Returns the conditions of the other nodes that answered. */
+  Map<String, NodeCondition> others() {
+    return Map.copyOf(conditions);
+  }
+
+  /** Returns the version that another member has reported last; null if there is none. */
+  @Nullable String releaseOf(String node) {
+    return releases.get(node);
+  }
+}

@@ -1,0 +1,155 @@
+package dev.drover.daemon.command.surveys;
+
+import dev.drover.controller.EventLine;
+import dev.drover.daemon.command.CommandDependencies;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.execution.AgentQuestionHandler;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.model.AgentId;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.GuardedUnits;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeState;
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ResponseData;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells each node which units to guard, while this member leads. Only the leader does so, because
+ * an outdated configuration must never remove a guard. On the event loop only.
+ */
+public final class StartGuardDistributor {
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  /** A request is repeated after this time, which restores a guard that someone has deleted. */
+  private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
+
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+
+  private static final String OLDER_RELEASE = "it runs a release without that option";
+
+  /** The latest request to a node, and when it is to be repeated. */
+  private record Request(String daemonStartId, Map<String, AgentId> units, Instant due) {}
+
+  private final CommandDependencies dependencies;
+  private final NodeContext context;
+  private final Map<String, Request> latestRequests = new HashMap<>();
+  private Configuration configuration = Configuration.EMPTY;
+  private Map<String, AgentId> units = Map.of();
+
+  public StartGuardDistributor(CommandDependencies dependencies) {
+    this.dependencies = dependencies;
+    this.context = dependencies.context();
+  }
+
+  /** Sends the requests from now on. */
+  public void start() {
+    context.loop().repeat(CHECK_INTERVAL, this::sendDueRequests);
+  }
+
+  private void sendDueRequests() {
+    ActiveLeader leader = dependencies.leadershipManager().activeLeader();
+    if (leader == null) {
+      latestRequests.clear();
+      return;
+    }
+    ClusterState state = leader.state();
+    if (state.configuration() != configuration) {
+      configuration = state.configuration();
+      units = GuardedUnits.of(configuration);
+    }
+    for (NodeState node : state.status().nodes()) {
+      boolean isConcerned = !units.isEmpty() || node.has(NodeFlag.HAS_START_GUARDS);
+      if (isConcerned
+          && dependencies.membership().reachableNodes().contains(node.name())
+          && node.has(NodeFlag.DAEMON_START_ID)
+          && isDue(node)) {
+        send(leader, node);
+      }
+    }
+  }
+
+  private boolean isDue(NodeState node) {
+    Request latest = latestRequests.get(node.name());
+    return latest == null
+        || !latest.units().equals(units)
+        || !latest.daemonStartId().equals(node.get(NodeFlag.DAEMON_START_ID))
+        || !context.monotonicClock().instant().isBefore(latest.due());
+  }
+
+  private void send(ActiveLeader leader, NodeState node) {
+    String name = node.name();
+    Request request =
+        new Request(node.get(NodeFlag.DAEMON_START_ID, ""), units, after(REPEAT_INTERVAL));
+    latestRequests.put(name, request);
+    // A later leader must know of the guards, so that it can have them removed.
+    setFlag(leader, name, NodeFlag.HAS_START_GUARDS, true);
+    Map<String, String> arguments = new TreeMap<>(Map.of(AgentQuestionHandler.NODE, name));
+    units.forEach((resource, agent) -> arguments.put(resource, agent.toString()));
+    dependencies
+        .messaging()
+        .pendingRequests()
+        .send(
+            name,
+            new CommandRequest(0, context.node(), AgentQuestionHandler.GUARD_COMMAND, arguments),
+            response -> responseReceived(name, request, response));
+  }
+
+  private void responseReceived(String node, Request request, CommandResponse response) {
+    ActiveLeader leader = dependencies.leadershipManager().activeLeader();
+    if (leader == null || !request.equals(latestRequests.get(node))) {
+      return;
+    }
+    boolean isOlder = response.result().equals(ResponseData.UNKNOWN_COMMAND);
+    if (request.units().isEmpty() && (response.succeeded() || isOlder)) {
+      setFlag(leader, node, NodeFlag.HAS_START_GUARDS, null);
+      setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
+    } else if (response.succeeded()) {
+      setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, null);
+    } else if (isOlder) {
+      recordFailure(leader, node, OLDER_RELEASE);
+    } else {
+      latestRequests.put(
+          node, new Request(request.daemonStartId(), request.units(), after(RETRY_INTERVAL)));
+      if (response.exitCode() != CommandResponse.UNAVAILABLE) {
+        recordFailure(leader, node, response.text());
+      }
+    }
+  }
+
+  private void recordFailure(ActiveLeader leader, String node, String reason) {
+    if (!reason.equals(flagOf(leader, node, NodeFlag.START_GUARD_FAILURE))) {
+      leader
+          .clusterController()
+          .addEvent(
+              EventLine.problem(
+                  "%s: cannot apply `%s` (%s)".formatted(node, GuardedUnits.OPTION, reason)));
+      setFlag(leader, node, NodeFlag.START_GUARD_FAILURE, reason);
+    }
+  }
+
+  private <T> void setFlag(ActiveLeader leader, String node, NodeFlag<T> flag, @Nullable T value) {
+    if (!Objects.equals(value, flagOf(leader, node, flag))) {
+      leader
+          .clusterController()
+          .changeStatusWithoutPlanning(
+              status -> status.node(node).set(flag, value), context.clock().instant());
+    }
+  }
+
+  private static <T> @Nullable T flagOf(ActiveLeader leader, String node, NodeFlag<T> flag) {
+    return leader.state().status().findNode(node).map(found -> found.get(flag)).orElse(null);
+  }
+
+  private Instant after(Duration delay) {
+    return context.monotonicClock().instant().plus(delay);
+  }
+}
