@@ -50,12 +50,7 @@ import org.jspecify.annotations.Nullable;
 public final class MessageCodec {
   /**
    * The version of this program. Version 0 is the first release, which does not report its version.
-   * Since version 2, a move or ban can be limited to a role, and a cluster file can ask for the
-   * power status during a fencing delay, and the list of nodes can be replicated. Since version 3,
-   * members report their health. Since version 4, they know watchdog levels and requests for
-   * fencing. Since version 5, nodes know more settings of health checks, and answer questions about
-   * them. They also read witnesses, and durations with a fraction or several units. Since version
-   * 6, checks read block times.
+   * {@link Capability} says what each later version has added.
    */
   public static final int VERSION = 6;
 

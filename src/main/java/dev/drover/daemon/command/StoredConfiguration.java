@@ -5,6 +5,7 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.state.ClusterStateSnapshot;
@@ -20,8 +21,6 @@ import java.util.function.Function;
  * change. On the event loop only.
  */
 public final class StoredConfiguration {
-  /** The version of the protocol since which the entry of a file can remove overrides. */
-  private static final int REMOVALS_VERSION = 4;
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
@@ -96,7 +95,9 @@ public final class StoredConfiguration {
     List<ConfigurationOverride> removals = change.removals();
     boolean isCombined =
         !removals.isEmpty()
-            && versions.nodesBefore(REMOVALS_VERSION, context.site().memberNames()).isEmpty();
+            && versions
+                .nodesBefore(Capability.OVERRIDE_REMOVALS, context.site().memberNames())
+                .isEmpty();
     append(
         new LogEntry.ConfigurationChange(
             change.expectedIndex(),

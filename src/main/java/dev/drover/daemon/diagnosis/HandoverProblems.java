@@ -12,6 +12,7 @@ import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.ProblemText;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.Capability;
 import dev.drover.rules.source.StoredRules;
 import java.time.Instant;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class HandoverProblems extends ProblemSearch {
     }
     String text = "%s runs a release without the handover: while it leads, %s can sign twice";
     return members.stream()
-        .filter(member -> versions.hasReportedOlder(member, NodeProtocolVersions.HANDOVER_VERSION))
+        .filter(member -> versions.hasReportedOlder(member, Capability.HANDOVER))
         .map(
             member ->
                 ClusterProblem.error(

@@ -17,6 +17,7 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.Capability;
 import dev.drover.scheduler.ExaminationPlanner;
 import dev.drover.scheduler.ExaminationPlanner.NodePlan;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ final class ExaminedNodes {
   }
 
   private NodePlan plan(ExaminationPlanner planner, NodeState node, List<String> onlineNodes) {
-    if (versions.hasReportedOlder(node.name(), NodeProtocolVersions.EXAMINATION_VERSION)) {
+    if (versions.hasReportedOlder(node.name(), Capability.EXAMINATION)) {
       return NodePlan.omitting("it runs an older release");
     }
     FencingDeviceAccess access =

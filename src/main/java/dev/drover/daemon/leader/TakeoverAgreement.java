@@ -1,13 +1,12 @@
 package dev.drover.daemon.leader;
 
-import static dev.drover.daemon.messaging.NodeProtocolVersions.TAKEOVER_VERSION;
-
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.Capability;
 import java.util.List;
 
 /**
@@ -40,11 +39,11 @@ public final class TakeoverAgreement {
       return;
     }
     List<String> members = context.site().memberNames();
-    if (members.stream().anyMatch(name -> versions.hasReportedOlder(name, TAKEOVER_VERSION))
+    if (members.stream().anyMatch(name -> versions.hasReportedOlder(name, Capability.TAKEOVER))
         || members.size() != 2
         || !SafeToRunTwice.permitsTakeover(replicatedState.appliedConfiguration())) {
       setAgreed(leader, false);
-    } else if (versions.nodesBefore(TAKEOVER_VERSION, members).isEmpty()) {
+    } else if (versions.nodesBefore(Capability.TAKEOVER, members).isEmpty()) {
       setAgreed(leader, true);
     }
   }

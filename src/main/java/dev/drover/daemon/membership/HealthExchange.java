@@ -4,7 +4,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.NodeEventLoop.HealthCheck;
 import dev.drover.daemon.messaging.Messaging;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.MemberHealth;
 import dev.drover.protocol.DiskProblem;
 import dev.drover.raft.LogProgress;
@@ -143,7 +143,7 @@ public final class HealthExchange implements AutoCloseable {
     MemberHealth health = new MemberHealth(daemonId, isExitPlanned, problem, isBlocked);
     // A blocked event loop does not learn of a member that connects for the first time.
     List<String> recipients = new ArrayList<>(view.recipients());
-    messaging.connections().nodesThatAnnounced(NodeProtocolVersions.HEALTH_VERSION).stream()
+    messaging.connections().nodesThatAnnounced(Capability.HEALTH).stream()
         .filter(name -> context.site().member(name).isPresent())
         .forEach(recipients::add);
     messaging.connections().sendFromAnyThread(recipients, health);
@@ -229,7 +229,7 @@ public final class HealthExchange implements AutoCloseable {
 
   /** Returns whether a member runs a release that reports its health, and can give up its vote. */
   public boolean understandsHealth(String member) {
-    return messaging.protocolVersions().isUnderstoodBy(member, NodeProtocolVersions.HEALTH_VERSION);
+    return messaging.protocolVersions().isUnderstoodBy(member, Capability.HEALTH);
   }
 
   /** Returns whether a member sends heartbeats, and its daemon has finished starting. */

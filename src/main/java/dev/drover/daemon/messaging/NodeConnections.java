@@ -2,6 +2,7 @@ package dev.drover.daemon.messaging;
 
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.transport.Connection;
@@ -150,9 +151,9 @@ public final class NodeConnections implements ConnectionListener {
    * Returns the connected nodes that have announced at least this version, even if a blocked event
    * loop has not seen that. Called on any thread.
    */
-  public List<String> nodesThatAnnounced(int version) {
+  public List<String> nodesThatAnnounced(Capability capability) {
     return open.stream()
-        .filter(each -> announcedVersions.getOrDefault(each.id(), 0) >= version)
+        .filter(each -> announcedVersions.getOrDefault(each.id(), 0) >= capability.version())
         .map(each -> each.peer().name())
         .distinct()
         .toList();

@@ -3,6 +3,7 @@ package dev.drover.daemon.messaging;
 import dev.drover.model.RoleCommand;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.OperationAssignment;
@@ -19,40 +20,9 @@ import org.jspecify.annotations.Nullable;
  * counts as {@link #UNREPORTED_VERSION}. On the event loop only.
  */
 public final class NodeProtocolVersions {
-  /** The oldest version that running nodes may have, which is that of release 0.3.0. */
-  public static final int OLDEST_VERSION = 2;
 
   /** The version that is assumed until a node reports its own. */
   private static final int UNREPORTED_VERSION = 1;
-
-  /** The version since which the list of nodes can be replicated. */
-  public static final int NODE_LIST_VERSION = 2;
-
-  /** The version since which members report their health, and hand over votes. */
-  public static final int HEALTH_VERSION = 3;
-
-  /** The version since which nodes run health checks and role commands. */
-  public static final int CHECKS_VERSION = 3;
-
-  /**
-   * The version since which nodes try checks, report their states, and know their HTTP settings.
-   */
-  public static final int CHECK_DETAILS_VERSION = 5;
-
-  /** The version since which nodes run examinations. */
-  public static final int EXAMINATION_VERSION = 6;
-
-  /** The version since which checks read block times. */
-  public static final int BLOCK_TIME_VERSION = 6;
-
-  /** The version since which a leader lets signers wait for their handover. */
-  public static final int HANDOVER_VERSION = 6;
-
-  /** The version since which a member of a pair can take over without fencing. */
-  public static final int TAKEOVER_VERSION = 5;
-
-  /** The version since which members know watchdog levels and operators' requests for fencing. */
-  public static final int FENCING_VERSION = 4;
 
   private final String self;
   private final BooleanSupplier isNodeListReplicated;
@@ -80,21 +50,21 @@ public final class NodeProtocolVersions {
   }
 
   private void recordVersion(String sender, @Nullable Integer version) {
-    boolean wasSupported = !hasReportedOlder(sender, OLDEST_VERSION);
+    boolean wasSupported = !hasReportedOlder(sender, Capability.SUPPORTED_RELEASE);
     versions.put(sender, version == null ? 0 : version);
-    if (wasSupported && hasReportedOlder(sender, OLDEST_VERSION)) {
+    if (wasSupported && hasReportedOlder(sender, Capability.SUPPORTED_RELEASE)) {
       warnings.accept(describeUnsupported(sender));
     }
   }
 
-  /** Returns whether a node understands the messages of a version. */
-  public boolean isUnderstoodBy(String node, int version) {
+  /** Returns whether a node is known to have a capability. */
+  public boolean isUnderstoodBy(String node, Capability capability) {
     if (node.equals(self)) {
-      return version <= MessageCodec.VERSION;
+      return true;
     }
     int assumedVersion =
-        isNodeListReplicated.getAsBoolean() ? NODE_LIST_VERSION : UNREPORTED_VERSION;
-    return version <= versions.getOrDefault(node, assumedVersion);
+        isNodeListReplicated.getAsBoolean() ? Capability.NODE_LIST.version() : UNREPORTED_VERSION;
+    return capability.version() <= versions.getOrDefault(node, assumedVersion);
   }
 
   /** Returns whether an older node would start or monitor a service without its checks or roles. */
@@ -104,30 +74,32 @@ public final class NodeProtocolVersions {
     boolean isProbe = entry.task() == Task.MONITOR && entry.intervalMs() == 0;
     Predicate<String> isNeeded =
         isProbe ? RoleCommand.QUERY.option()::equals : CheckConfig::isCheckOrRoleOption;
-    return hasReportedOlder(assignment.operation().node(), CHECKS_VERSION)
+    return hasReportedOlder(assignment.operation().node(), Capability.CHECKS)
         && (entry.task() == Task.START || entry.task() == Task.MONITOR)
         && assignment.call().meta().keySet().stream().anyMatch(isNeeded);
   }
 
-  /** Returns whether a node has reported a version before the given one. */
-  public boolean hasReportedOlder(String node, int version) {
-    return versions.getOrDefault(node, version) < version;
+  /** Returns whether a node has reported a version without a capability. */
+  public boolean hasReportedOlder(String node, Capability capability) {
+    return versions.getOrDefault(node, capability.version()) < capability.version();
   }
 
-  /** Returns those of some nodes that may not understand a version. */
-  public List<String> nodesBefore(int version, List<String> nodes) {
-    return nodes.stream().filter(node -> !isUnderstoodBy(node, version)).toList();
+  /** Returns those of some nodes that may lack a capability. */
+  public List<String> nodesBefore(Capability capability, List<String> nodes) {
+    return nodes.stream().filter(node -> !isUnderstoodBy(node, capability)).toList();
   }
 
   /**
    * Rejects a change while a member is too old. That member still takes part in the cluster,
    * because it would be fenced otherwise.
    *
-   * @throws IllegalArgumentException if a member has a version before {@link #OLDEST_VERSION}
+   * @throws IllegalArgumentException if a member lacks {@link Capability#SUPPORTED_RELEASE}
    */
   public void requireSupported(List<String> members) {
     List<String> unsupported =
-        members.stream().filter(member -> hasReportedOlder(member, OLDEST_VERSION)).toList();
+        members.stream()
+            .filter(member -> hasReportedOlder(member, Capability.SUPPORTED_RELEASE))
+            .toList();
     if (!unsupported.isEmpty()) {
       throw new IllegalArgumentException(
           describeUnsupported(String.join(", ", unsupported)) + "\nhint: upgrade it first");

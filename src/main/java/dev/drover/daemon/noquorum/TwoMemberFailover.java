@@ -17,6 +17,7 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.Capability;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.recording.Decider;
@@ -515,8 +516,7 @@ public final class TwoMemberFailover {
         && site.workerNodes().isEmpty()
         && site.nodeList().change() == null
         && site.memberNames().stream()
-            .noneMatch(
-                name -> versions.hasReportedOlder(name, NodeProtocolVersions.TAKEOVER_VERSION));
+            .noneMatch(name -> versions.hasReportedOlder(name, Capability.TAKEOVER));
   }
 
   private void takeOverWithoutFencing(RaftReplica replica, PairState.Loss loss) {

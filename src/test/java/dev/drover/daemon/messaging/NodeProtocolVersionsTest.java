@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.executor.FakeResourceAgent;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.MessageCodec;
@@ -23,10 +24,10 @@ class NodeProtocolVersionsTest {
       new NodeProtocolVersions("quay", () -> false, warnings::add);
 
   @Test
-  void nodeWithoutVersionCountsAsVersionOne() {
-    assertTrue(versions.isUnderstoodBy("dock", 1));
-    assertFalse(versions.isUnderstoodBy("dock", 2));
-    assertTrue(versions.isUnderstoodBy("quay", MessageCodec.VERSION));
+  void nodeWithoutVersionHasNoCapabilityButIsNotCalledOlder() {
+    assertFalse(versions.hasReportedOlder("dock", Capability.NODE_LIST));
+    assertFalse(versions.isUnderstoodBy("dock", Capability.NODE_LIST));
+    assertTrue(versions.isUnderstoodBy("quay", Capability.HANDOVER));
   }
 
   @Test
@@ -36,7 +37,7 @@ class NodeProtocolVersionsTest {
     versions.recordVersion("dock", logStatus("dock", null));
     assertEquals(
         List.of("dock runs an older release than 0.3.0, which is no longer supported"), warnings);
-    assertFalse(versions.isUnderstoodBy("dock", 1));
+    assertTrue(versions.hasReportedOlder("dock", Capability.SUPPORTED_RELEASE));
   }
 
   private static ClusterMessage.LogStatus logStatus(String node, @Nullable Integer protocol) {

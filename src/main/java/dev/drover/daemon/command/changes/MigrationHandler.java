@@ -25,6 +25,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.OperatorRequest.ExportMigrationState;
@@ -48,8 +49,6 @@ import java.util.stream.Stream;
  * no service. On the event loop only.
  */
 public final class MigrationHandler {
-  /** Members know the option since this version of the protocol. */
-  private static final int REQUIRED_PROTOCOL_VERSION = 2;
 
   private static final List<ConfigurationOverride> FINISHED =
       List.of(
@@ -88,7 +87,7 @@ public final class MigrationHandler {
           && !dependencies
               .messaging()
               .protocolVersions()
-              .isUnderstoodBy(member.name(), REQUIRED_PROTOCOL_VERSION)) {
+              .isUnderstoodBy(member.name(), Capability.MIGRATION)) {
         throw new IllegalArgumentException(
             "%s runs an older release, which would not leave the services to Pacemaker%nhint: upgrade every member first"
                 .formatted(member.name()));

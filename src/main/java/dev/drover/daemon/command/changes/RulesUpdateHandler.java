@@ -13,6 +13,7 @@ import dev.drover.daemon.rules.NodeLossRehearsal;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
@@ -39,9 +40,6 @@ import org.jspecify.annotations.Nullable;
 public final class RulesUpdateHandler {
   /** The verb by which the leader has a member compile rules; its arguments are the files. */
   public static final String CHECK_VERB = "member-check-policy";
-
-  private static final int POLICY_PROTOCOL_VERSION = 2;
-  private static final int FAIL_CLOSED_PROTOCOL_VERSION = 3;
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
@@ -105,12 +103,12 @@ public final class RulesUpdateHandler {
   }
 
   private Optional<CommandResponse> rejectIfMemberIsOlder() {
-    return rejectIfMemberIsOlder(POLICY_PROTOCOL_VERSION, "policies");
+    return rejectIfMemberIsOlder(Capability.POLICIES, "policies");
   }
 
-  private Optional<CommandResponse> rejectIfMemberIsOlder(int version, String feature) {
+  private Optional<CommandResponse> rejectIfMemberIsOlder(Capability capability, String feature) {
     List<String> older =
-        protocolVersions.nodesBefore(version, context.site().memberNames()).stream()
+        protocolVersions.nodesBefore(capability, context.site().memberNames()).stream()
             .sorted()
             .toList();
     return older.isEmpty()
@@ -126,7 +124,7 @@ public final class RulesUpdateHandler {
     Optional<CommandResponse> rejection =
         new StoredRules(command.files()).guarded() == null
             ? rejectIfMemberIsOlder()
-            : rejectIfMemberIsOlder(FAIL_CLOSED_PROTOCOL_VERSION, "`fail-closed`");
+            : rejectIfMemberIsOlder(Capability.FAIL_CLOSED, "`fail-closed`");
     if (new StoredRules(command.files()).isPolicy() && rejection.isPresent()) {
       request.respond(rejection.get());
       return;

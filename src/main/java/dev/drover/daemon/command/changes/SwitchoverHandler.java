@@ -13,6 +13,7 @@ import dev.drover.daemon.switchover.SwitchoverPlanner.Accepted;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Rejected;
 import dev.drover.daemon.switchover.SwitchoverPlanner.Verdict;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.OperatorRequest.ShowSwitchover;
@@ -27,8 +28,6 @@ import java.util.concurrent.CancellationException;
 
 /** Begins switchovers, and reports their progress. On the event loop only. */
 public final class SwitchoverHandler {
-  /** Since this version of the protocol, a leader ends a switchover before it expires. */
-  private static final int SWITCHOVER_VERSION = 5;
 
   /** Together with the simulation, this is less than the time for which a client waits. */
   private static final Duration MAX_BLOCK_WAIT = Duration.ofSeconds(30);
@@ -54,7 +53,7 @@ public final class SwitchoverHandler {
 
   public void begin(BeginSwitchover command, LeaderCommandContext request) {
     List<String> older =
-        stored.versions().nodesBefore(SWITCHOVER_VERSION, context.site().memberNames());
+        stored.versions().nodesBefore(Capability.SWITCHOVER, context.site().memberNames());
     if (!older.isEmpty()) {
       request.reject(
           "nothing was changed: %s runs an older release, which has no switchover, or has not reported its release yet%nhint: start or upgrade that member first, or use `drover resource move --wait` and `drover resource clear`"

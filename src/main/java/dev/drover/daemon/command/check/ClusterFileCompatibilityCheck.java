@@ -18,6 +18,7 @@ import dev.drover.model.config.OtherSignerCodes;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.StatedWitnesses;
+import dev.drover.protocol.Capability;
 import dev.drover.state.ClusterStateSnapshot;
 import java.util.List;
 import java.util.Optional;
@@ -33,15 +34,6 @@ import java.util.stream.Stream;
  */
 public final class ClusterFileCompatibilityCheck {
 
-  private static final int NODE_TIMEOUT_PROTOCOL_VERSION = 4;
-
-  private static final int WITNESSES_PROTOCOL_VERSION = 5;
-  private static final int OTHER_SIGNER_PROTOCOL_VERSION = 6;
-  private static final int FORMER_NAMES_PROTOCOL_VERSION = 6;
-  private static final int INFINITE_ATTEMPTS_PROTOCOL_VERSION = 3;
-  private static final int SECRET_FILES_PROTOCOL_VERSION = 4;
-  private static final int ALERT_SECRET_FILES_PROTOCOL_VERSION = 6;
-  private static final int COMPOUND_DURATION_PROTOCOL_VERSION = 5;
   private static final String UPGRADE = "start or upgrade every member first";
 
   /** The names of all members, which must be able to read each file. */
@@ -80,16 +72,16 @@ public final class ClusterFileCompatibilityCheck {
     if (isClusterFileWith(Configuration.NODE_TIMEOUT, name, configuration)
         && !isClusterFileWith(Configuration.NODE_TIMEOUT, presentName, present)) {
       String found = name + ": found the option `" + Configuration.NODE_TIMEOUT + "`";
-      rejectOlder(membersBefore(NODE_TIMEOUT_PROTOCOL_VERSION), found, UPGRADE);
+      rejectOlder(membersBefore(Capability.NODE_TIMEOUT), found, UPGRADE);
     }
     if (isClusterFileWith(StatedWitnesses.OPTION, name, configuration)
         && !isClusterFileWith(StatedWitnesses.OPTION, presentName, present)) {
       String hint = "remove it, because only simulations and checks of files read it";
-      rejectOlder(membersBefore(WITNESSES_PROTOCOL_VERSION), name + ": found `witnesses`", hint);
+      rejectOlder(membersBefore(Capability.WITNESSES), name + ": found `witnesses`", hint);
     }
     if (hasInfiniteAttempts(name, configuration) && !hasInfiniteAttempts(presentName, present)) {
       String found = name + ": found an infinite `fencing-max-attempts`";
-      rejectOlder(membersBefore(INFINITE_ATTEMPTS_PROTOCOL_VERSION), found, "use 1000000");
+      rejectOlder(membersBefore(Capability.INFINITE_ATTEMPTS), found, "use 1000000");
     }
   }
 
@@ -99,7 +91,7 @@ public final class ClusterFileCompatibilityCheck {
    * @throws IllegalArgumentException if a member may not be able to read them
    */
   public void checkAddedBodies(String name, String text, ClusterStateSnapshot present) {
-    List<String> older = membersBefore(NodeProtocolVersions.CHECK_DETAILS_VERSION);
+    List<String> older = membersBefore(Capability.CHECK_DETAILS);
     if (!older.isEmpty()
         && NewCheckSettings.hasStructuredBody(name, text)
         && !NewCheckSettings.hasStructuredBody(
@@ -117,7 +109,7 @@ public final class ClusterFileCompatibilityCheck {
    * @throws IllegalArgumentException if a member may not be able to read them
    */
   public void checkAddedFormerNames(String name, String text, ClusterStateSnapshot present) {
-    List<String> older = membersBefore(FORMER_NAMES_PROTOCOL_VERSION);
+    List<String> older = membersBefore(Capability.FORMER_NAMES);
     Optional<String> former = older.isEmpty() ? Optional.empty() : findFormerName(name, text);
     if (former.isPresent()
         && findFormerName(present.configurationName(), present.configurationText()).isEmpty()) {
@@ -145,7 +137,7 @@ public final class ClusterFileCompatibilityCheck {
    */
   public void checkAddedKeysOfChecks(String name, String text, ClusterStateSnapshot present) {
     for (NewCheckSettings settings : NewCheckSettings.values()) {
-      List<String> older = membersBefore(settings.version());
+      List<String> older = membersBefore(settings.capability());
       Optional<String> key = older.isEmpty() ? Optional.empty() : settings.findKeyIn(name, text);
       if (key.isPresent()
           && settings
@@ -164,7 +156,7 @@ public final class ClusterFileCompatibilityCheck {
       if (found.isPresent()) {
         boolean isInUse = settings.findIn(present).isPresent();
         rejectOlder(
-            olderNodes(settings.version(), configuration, isInUse),
+            olderNodes(settings.capability(), configuration, isInUse),
             name + ": found " + found.get(),
             "start or upgrade every node first");
       }
@@ -178,7 +170,7 @@ public final class ClusterFileCompatibilityCheck {
    */
   public void checkAddedDurations(
       String name, String text, String presentName, String presentText) {
-    List<String> older = membersBefore(COMPOUND_DURATION_PROTOCOL_VERSION);
+    List<String> older = membersBefore(Capability.COMPOUND_DURATION);
     List<SimplifiedDuration> durations =
         older.isEmpty() ? List.of() : findCompoundDurations(name, text);
     if (durations.isEmpty()) {
@@ -210,10 +202,11 @@ public final class ClusterFileCompatibilityCheck {
   /**
    * Returns the nodes that may not know a feature. If it is in use, members that are down knew it.
    */
-  private List<String> olderNodes(int version, Configuration configuration, boolean isInUse) {
-    Set<String> older = new TreeSet<>(isInUse ? List.of() : membersBefore(version));
+  private List<String> olderNodes(
+      Capability capability, Configuration configuration, boolean isInUse) {
+    Set<String> older = new TreeSet<>(isInUse ? List.of() : membersBefore(capability));
     Stream.concat(configuration.nodes().stream().map(NodeConfig::name), members.get().stream())
-        .filter(node -> protocolVersions.hasReportedOlder(node, version))
+        .filter(node -> protocolVersions.hasReportedOlder(node, capability))
         .forEach(older::add);
     return List.copyOf(older);
   }
@@ -230,10 +223,7 @@ public final class ClusterFileCompatibilityCheck {
           "%s: found `%s`, expected %s".formatted(name, mistake.found(), mistake.expected()));
     }
     List<String> older =
-        olderNodes(
-            NodeProtocolVersions.CHECKS_VERSION,
-            configuration,
-            CheckConfig.hasChecksOrRoles(present));
+        olderNodes(Capability.CHECKS, configuration, CheckConfig.hasChecksOrRoles(present));
     if (!older.isEmpty() && CheckConfig.hasChecksOrRoles(configuration)) {
       throw new IllegalArgumentException(
           "%s: found `checks` or `roles`, but %s runs an older release that cannot run them, or has not reported its release yet%nhint: start or upgrade every node first"
@@ -267,7 +257,7 @@ public final class ClusterFileCompatibilityCheck {
             found + ", expected that option only for a `systemd:` unit");
       }
       rejectOlder(
-          olderNodes(OTHER_SIGNER_PROTOCOL_VERSION, configuration, false),
+          olderNodes(Capability.OTHER_SIGNER, configuration, false),
           found,
           "start or upgrade every node first");
     }
@@ -294,8 +284,8 @@ public final class ClusterFileCompatibilityCheck {
             found
                 + ", expected it before an absolute path, in a password of a check, of an alert, or of an OCF or fence agent");
       }
-      int version = isOfAlert ? ALERT_SECRET_FILES_PROTOCOL_VERSION : SECRET_FILES_PROTOCOL_VERSION;
-      List<String> older = olderNodes(version, configuration, false);
+      Capability capability = isOfAlert ? Capability.ALERT_SECRET_FILES : Capability.SECRET_FILES;
+      List<String> older = olderNodes(capability, configuration, false);
       if (!older.isEmpty()) {
         throw new IllegalArgumentException(
             "%s, but %s runs an older release, or has not reported its release yet%nhint: start or upgrade every node first"
@@ -341,8 +331,8 @@ public final class ClusterFileCompatibilityCheck {
                     !set.values().getOrDefault("fencing-max-attempts", "0").matches("[-+]?\\d+"));
   }
 
-  private List<String> membersBefore(int version) {
-    return protocolVersions.nodesBefore(version, members.get());
+  private List<String> membersBefore(Capability capability) {
+    return protocolVersions.nodesBefore(capability, members.get());
   }
 
   private static void rejectOlder(List<String> older, String found, String hint) {

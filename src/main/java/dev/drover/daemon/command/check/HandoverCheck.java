@@ -3,6 +3,7 @@ package dev.drover.daemon.command.check;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SignerConfig;
+import dev.drover.protocol.Capability;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,11 +25,9 @@ public final class HandoverCheck {
     List<SignerConfig> known = SignerConfig.in(present);
     // If the handover is in use, the members that are down have known it.
     List<String> older =
-        versions.nodesBefore(NodeProtocolVersions.HANDOVER_VERSION, members).stream()
+        versions.nodesBefore(Capability.HANDOVER, members).stream()
             .filter(
-                member ->
-                    known.isEmpty()
-                        || versions.hasReportedOlder(member, NodeProtocolVersions.HANDOVER_VERSION))
+                member -> known.isEmpty() || versions.hasReportedOlder(member, Capability.HANDOVER))
             .toList();
     return SignerConfig.in(next).stream()
         .filter(signer -> !known.contains(signer))

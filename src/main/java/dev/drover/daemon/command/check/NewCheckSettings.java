@@ -1,7 +1,6 @@
 package dev.drover.daemon.command.check;
 
 import dev.drover.change.ConfigurationTextReader;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.configuration.CheckEndpoint;
 import dev.drover.format.configuration.CheckMistake;
@@ -11,6 +10,7 @@ import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Secrets;
+import dev.drover.protocol.Capability;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,23 +18,23 @@ import java.util.Set;
 /** Finds the settings of health checks that an earlier release cannot read or run. */
 enum NewCheckSettings {
   /** The settings that release 0.4.0 lacks. */
-  DETAILS(NodeProtocolVersions.CHECK_DETAILS_VERSION),
+  DETAILS(Capability.CHECK_DETAILS),
 
   /** The settings that release 0.5.0 lacks. */
-  BLOCK_TIMES(NodeProtocolVersions.BLOCK_TIME_VERSION);
+  BLOCK_TIMES(Capability.BLOCK_TIME);
 
   private static final Set<String> DETAIL_KEYS =
       Set.of(CheckConfig.HEADERS, "user", "password", "status", "ca-file", "server-name", "passes");
 
-  private final int version;
+  private final Capability capability;
 
-  NewCheckSettings(int version) {
-    this.version = version;
+  NewCheckSettings(Capability capability) {
+    this.capability = capability;
   }
 
-  /** Returns the version of messages since which nodes know these settings. */
-  int version() {
-    return version;
+  /** Returns what nodes need to know these settings. */
+  Capability capability() {
+    return capability;
   }
 
   private boolean hasKey(String key) {

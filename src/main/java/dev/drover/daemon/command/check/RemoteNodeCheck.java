@@ -11,6 +11,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.GuestNodeConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.Capability;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -18,7 +19,6 @@ import java.util.TreeSet;
 
 /** Rejects a configuration whose remote or guest nodes a running cluster cannot serve safely. */
 public final class RemoteNodeCheck {
-  private static final int REQUIRED_PROTOCOL_VERSION = 2;
 
   private final List<String> voters;
   private final List<String> workerNodes;
@@ -105,9 +105,9 @@ public final class RemoteNodeCheck {
     }
     Set<String> older = new TreeSet<>();
     voters.stream()
-        .filter(member -> !versions.isUnderstoodBy(member, REQUIRED_PROTOCOL_VERSION))
+        .filter(member -> !versions.isUnderstoodBy(member, Capability.REMOTE_NODES))
         .forEach(older::add);
-    if (versions.hasReportedOlder(name, REQUIRED_PROTOCOL_VERSION)) {
+    if (versions.hasReportedOlder(name, Capability.REMOTE_NODES)) {
       older.add(name);
     }
     if (!older.isEmpty()) {

@@ -5,6 +5,7 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterState;
+import dev.drover.protocol.Capability;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -52,11 +53,8 @@ public final class SafeToRunTwiceCheck {
     // In such a pair all members have known the mark, even if one is down now.
     boolean isInUse = SafeToRunTwice.permitsTakeover(present);
     List<String> older =
-        versions.nodesBefore(NodeProtocolVersions.TAKEOVER_VERSION, members.get()).stream()
-            .filter(
-                member ->
-                    !isInUse
-                        || versions.hasReportedOlder(member, NodeProtocolVersions.TAKEOVER_VERSION))
+        versions.nodesBefore(Capability.TAKEOVER, members.get()).stream()
+            .filter(member -> !isInUse || versions.hasReportedOlder(member, Capability.TAKEOVER))
             .toList();
     return added(SafeToRunTwice.markedServices(next), SafeToRunTwice.markedServices(present))
         .filter(service -> !older.isEmpty())

@@ -7,6 +7,7 @@ import dev.drover.devices.FencingTopology;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.FencingLevel;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
@@ -34,7 +35,7 @@ public final class WatchdogLevelCheck {
    */
   public List<String> check(ConfigurationFile file, Configuration next, Configuration present) {
     List<String> older =
-        versions.nodesBefore(NodeProtocolVersions.FENCING_VERSION, context.site().memberNames());
+        versions.nodesBefore(Capability.WATCHDOG_LEVELS, context.site().memberNames());
     List<String> warnings = new ArrayList<>();
     for (FencingLevel level : next.fencingLevels()) {
       boolean isStored =

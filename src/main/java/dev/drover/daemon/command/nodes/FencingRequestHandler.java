@@ -15,6 +15,7 @@ import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.FenceNode;
@@ -57,7 +58,7 @@ public final class FencingRequestHandler {
   private String findObstacle(FenceNode command, LeaderCommandContext request) {
     String node = command.node();
     for (String member : dependencies.context().site().memberNames()) {
-      if (versions.hasReportedOlder(member, NodeProtocolVersions.FENCING_VERSION)) {
+      if (versions.hasReportedOlder(member, Capability.FENCING_REQUESTS)) {
         return member + " runs an older release\nhint: upgrade every member first";
       }
     }

@@ -8,6 +8,7 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.status.NameList;
 import dev.drover.model.status.NodeFlag;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.state.ListedNodes;
 import dev.drover.transport.peer.Address;
@@ -27,8 +28,6 @@ import java.util.stream.Stream;
  * loop only.
  */
 final class NodeChangeCheck {
-  /** The protocol version since which a host name may contain underscores. */
-  private static final int UNDERSCORE_VERSION = 3;
 
   private final CommandDependencies dependencies;
   private final NodeListUpdater updater;
@@ -175,14 +174,14 @@ final class NodeChangeCheck {
     Member voter = command.arriving() == null ? null : command.arriving().voter();
     boolean hasUnderscore =
         voter != null && allAddresses(voter).anyMatch(address -> address.host().contains("_"));
-    int version = hasUnderscore ? UNDERSCORE_VERSION : NodeProtocolVersions.NODE_LIST_VERSION;
+    Capability capability = hasUnderscore ? Capability.UNDERSCORES_IN_HOSTS : Capability.NODE_LIST;
     List<String> older =
         list.names().stream()
             .filter(
                 node ->
                     updater.isConnected(node)
-                        ? !versions.isUnderstoodBy(node, version)
-                        : versions.hasReportedOlder(node, version)
+                        ? !versions.isUnderstoodBy(node, capability)
+                        : versions.hasReportedOlder(node, capability)
                             && !node.equals(command.leaving())
                             && !command.isForced())
             .toList();

@@ -10,6 +10,7 @@ import dev.drover.model.status.CheckState;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,8 +53,7 @@ public final class CheckStateSurvey {
     List<Question> questions =
         survey.answeringNodes().stream()
             .filter(byNode::containsKey)
-            .filter(
-                node -> versions.isUnderstoodBy(node, NodeProtocolVersions.CHECK_DETAILS_VERSION))
+            .filter(node -> versions.isUnderstoodBy(node, Capability.CHECK_DETAILS))
             .limit(MAX_NODES)
             .map(node -> new Question(node, CheckQuestionHandler.STATES_COMMAND, Map.of()))
             .toList();

@@ -8,7 +8,6 @@ import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.CheckQuestionHandler;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.executor.check.CheckTrial;
 import dev.drover.model.Role;
@@ -19,6 +18,7 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.NameCheck;
@@ -210,9 +210,7 @@ public final class CheckTrialHandler {
       return role == null ? "the resource does not run" : "no instance has the role " + role;
     } else if (!answering.contains(node)) {
       return "the node is unreachable";
-    } else if (!stored
-        .versions()
-        .isUnderstoodBy(node, NodeProtocolVersions.CHECK_DETAILS_VERSION)) {
+    } else if (!stored.versions().isUnderstoodBy(node, Capability.CHECK_DETAILS)) {
       return "the node runs an older release";
     }
     return questionCount < MAX_TRIALS ? null : "one command runs at most " + MAX_TRIALS + " checks";

@@ -6,9 +6,9 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.messaging.Messaging;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.TestDevice;
@@ -65,9 +65,7 @@ public final class FencingDeviceTester {
     String leader =
         leadership.activeLeader() == null ? leadership.reachableLeader() : context.node();
     if (leader == null
-        || messaging
-            .protocolVersions()
-            .hasReportedOlder(leader, NodeProtocolVersions.EXAMINATION_VERSION)) {
+        || messaging.protocolVersions().hasReportedOlder(leader, Capability.EXAMINATION)) {
       then.accept("");
       return;
     }

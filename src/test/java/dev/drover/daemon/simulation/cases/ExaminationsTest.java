@@ -3,7 +3,6 @@ package dev.drover.daemon.simulation.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.ClusterMember;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
@@ -13,6 +12,7 @@ import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.plan.ExaminationResult.Defect;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
@@ -291,7 +291,7 @@ class ExaminationsTest {
     ClusterMessage report =
         new ClusterMessage.NodeReportMessage(
             older.member().orElseThrow().nodeWorker().createReport(),
-            NodeProtocolVersions.EXAMINATION_VERSION - 1);
+            Capability.EXAMINATION.version() - 1);
     leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
     assertThat(statusAfter(ROUND))
         .contains(

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.diagnosis.HandoverProblems;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
@@ -13,6 +12,7 @@ import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.fact.ClusterProblem;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.rules.source.StoredRules;
@@ -61,7 +61,7 @@ class HandoverInClusterTest {
     ClusterMessage report =
         new ClusterMessage.NodeReportMessage(
             older.member().orElseThrow().nodeWorker().createReport(),
-            NodeProtocolVersions.HANDOVER_VERSION - 1);
+            Capability.HANDOVER.version() - 1);
     leader.loop().execute(() -> leader.messageReceived(older.identity, null, report));
     cluster.runFor(Duration.ofSeconds(2));
   }

@@ -3,7 +3,6 @@ package dev.drover.daemon.simulation.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.ClusterMember;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.simulation.ClusterFile;
 import dev.drover.daemon.simulation.GivenFile;
 import dev.drover.daemon.simulation.Operator;
@@ -14,6 +13,7 @@ import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.config.SafeToRunTwice;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
@@ -399,7 +399,7 @@ class TakeoverWithoutFencingTest {
       ClusterMessage report =
           new ClusterMessage.NodeReportMessage(
               older.member().orElseThrow().nodeWorker().createReport(),
-              NodeProtocolVersions.TAKEOVER_VERSION - 1);
+              Capability.TAKEOVER.version() - 1);
       ClusterMember member = leader.member().orElseThrow();
       member.loop().execute(() -> member.messageReceived(older.identity, null, report));
       cluster.runFor(Duration.ofSeconds(2));
