@@ -13,7 +13,6 @@ import dev.drover.daemon.idle.WarmUp;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeaderMessageHandler;
 import dev.drover.daemon.leader.OperationDeadlines;
-import dev.drover.daemon.membership.FaultyNodes;
 import dev.drover.daemon.messaging.MessageAuthorization;
 import dev.drover.daemon.messaging.MessageHandlers;
 import dev.drover.daemon.messaging.NodeConnections;
@@ -27,6 +26,8 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.MemberRequest.AnnounceExit;
+import dev.drover.protocol.MemberRequests;
 import dev.drover.protocol.OperationAssignment;
 import dev.drover.protocol.OperationReport;
 import dev.drover.protocol.socket.CommandSocketServer;
@@ -351,7 +352,7 @@ public final class ClusterMember
     if (message instanceof ClusterMessage.ShutdownRequest && from.role() == PeerRole.WORKER) {
       parts.faultyNodes.exitPlanned(from);
     } else if (message instanceof ClusterMessage.CommandRequest command
-        && command.command().equals(FaultyNodes.EXIT_VERB)
+        && MemberRequests.read(command) instanceof AnnounceExit
         && from.role() == PeerRole.WORKER) {
       parts.faultyNodes.exitPlanned(from);
       parts

@@ -6,11 +6,9 @@ import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeDirectory;
-import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.LatestLeaderFile;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.execution.OperationLog;
-import dev.drover.daemon.membership.FaultyNodes;
 import dev.drover.daemon.membership.LastContactFile;
 import dev.drover.daemon.messaging.MessageHandlers;
 import dev.drover.daemon.messaging.MessageSender;
@@ -24,6 +22,12 @@ import dev.drover.daemon.watchdog.WatchdogLeaseRequester;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.MemberRequest;
+import dev.drover.protocol.MemberRequest.AnnounceExit;
+import dev.drover.protocol.MemberRequest.NodeQuestion;
+import dev.drover.protocol.MemberRequest.ShowCondition;
+import dev.drover.protocol.MemberRequest.StopDaemon;
+import dev.drover.protocol.MemberRequests;
 import dev.drover.transport.Connection;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
@@ -88,17 +92,16 @@ public final class WorkerDaemon implements Daemon {
   private long changeCount;
 
   private void sendToolRequest(Map<String, String> arguments, Consumer<CommandResponse> respond) {
-    askLeader(AgentToolHandler.VERB, arguments, respond);
+    askLeader(
+        new ClusterMessage.CommandRequest(0, node, AgentToolHandler.VERB, arguments), respond);
   }
 
-  private void askLeader(
-      String verb, Map<String, String> arguments, Consumer<CommandResponse> respond) {
+  private void askLeader(ClusterMessage.CommandRequest request, Consumer<CommandResponse> respond) {
     String leader = nodeWorker.leader();
     if (leader == null) {
       respond.accept(CommandResponse.unavailable("the cluster has no leader"));
     } else {
-      pendingRequests.send(
-          leader, new ClusterMessage.CommandRequest(0, node, verb, arguments), respond);
+      pendingRequests.send(leader, request, respond);
     }
   }
 
@@ -221,19 +224,20 @@ public final class WorkerDaemon implements Daemon {
     }
 
     private void commandReceived(PeerIdentity from, ClusterMessage.CommandRequest command) {
-      if (command.command().equals(NodeCondition.COMMAND)) {
-        String condition = runtime.environment.condition().toText();
-        messageSender.send(
-            from.name(), new CommandResponse(command.requestId(), CommandResponse.OK, condition));
-        return;
-      }
+
       Consumer<CommandResponse> respond =
           response ->
               messageSender.send(
                   from.name(),
                   new CommandResponse(command.requestId(), response.exitCode(), response.text()));
-      if (!runtime.stopRequests.handle(command, respond)
-          && !runtime.agentQuestions.handle(command, respond)) {
+      MemberRequest request = MemberRequests.read(command);
+      if (request instanceof ShowCondition) {
+        respond.accept(CommandResponse.ok(runtime.environment.condition().toText()));
+      } else if (request instanceof StopDaemon stop) {
+        runtime.stopRequests.handle(stop, command.requester(), respond);
+      } else if (request instanceof NodeQuestion question) {
+        runtime.agentQuestions.handle(question, respond);
+      } else {
         logRejected(from, command);
       }
     }
@@ -358,7 +362,7 @@ public final class WorkerDaemon implements Daemon {
    */
   private CompletableFuture<Void> announceExit() {
     CompletableFuture<Void> answered = new CompletableFuture<>();
-    askLeader(FaultyNodes.EXIT_VERB, Map.of(), response -> answered.complete(null));
+    askLeader(new AnnounceExit().sentFor(node), response -> answered.complete(null));
     return answered;
   }
 

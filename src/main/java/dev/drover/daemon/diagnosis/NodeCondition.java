@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param dataFolder the directory of that data
  */
 public record NodeCondition(Instant certificateEnd, long freeBytes, String dataFolder) {
-  /** The command by which a leader asks for the condition. */
-  public static final String COMMAND = "member-condition";
 
   /** The version of this daemon; null if it does not run from a jar. */
   public static final @Nullable String RELEASE =

@@ -12,14 +12,14 @@ import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.status.ExaminationFault;
 import dev.drover.model.status.ExaminationState;
 import dev.drover.model.status.ExaminationSubject;
-import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
+import dev.drover.protocol.MemberRequest.Examine;
+import dev.drover.protocol.MemberRequest.FreeDevices;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -190,9 +190,7 @@ public final class ExaminationCoordinator {
     for (NodeExaminations node : nodes.all()) {
       if (node.all()
           .anyMatch(each -> each.isRunning() && each.subject().kind() == ExaminationKind.FENCING)) {
-        var request =
-            new CommandRequest(
-                0, context.node(), ExaminationService.FREE_DEVICES_COMMAND, Map.of());
+        var request = new FreeDevices().sentFor(context.node());
         messaging.pendingRequests().send(node.node(), request, response -> {});
       }
     }
@@ -249,14 +247,14 @@ public final class ExaminationCoordinator {
 
   private void send(ExaminedNodes nodes, NodeExaminations node, RecurringExamination examination) {
     examination.begin();
-    Map<String, String> arguments =
-        ExaminationService.toArguments(
+    Examine request =
+        ExaminationService.toRequest(
             node.node(), examination.examination(), examination.isAwaited());
     messaging
         .pendingRequests()
         .send(
             node.node(),
-            new CommandRequest(0, context.node(), ExaminationService.COMMAND, arguments),
+            request.sentFor(context.node()),
             // A request that cannot be sent is answered at once.
             response ->
                 context.loop().execute(() -> responseReceived(nodes, examination, response)));

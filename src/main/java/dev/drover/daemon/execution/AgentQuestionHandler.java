@@ -14,15 +14,28 @@ import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
-import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.Addressed;
+import dev.drover.protocol.MemberRequest.DescribeUnits;
+import dev.drover.protocol.MemberRequest.Examine;
+import dev.drover.protocol.MemberRequest.FindAutostarted;
+import dev.drover.protocol.MemberRequest.FindMissingAgents;
+import dev.drover.protocol.MemberRequest.FindReadableSecrets;
+import dev.drover.protocol.MemberRequest.FreeDevices;
+import dev.drover.protocol.MemberRequest.GuardUnits;
+import dev.drover.protocol.MemberRequest.HasReach;
+import dev.drover.protocol.MemberRequest.ListCheckStates;
+import dev.drover.protocol.MemberRequest.ListInstalledAgents;
+import dev.drover.protocol.MemberRequest.NodeQuestion;
+import dev.drover.protocol.MemberRequest.ReadMetadata;
+import dev.drover.protocol.MemberRequest.ShowUptime;
+import dev.drover.protocol.MemberRequest.TryCheck;
 import dev.drover.protocol.ResponseData;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -30,58 +43,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers questions about the agents and services on this node. On the event loop only. */
 public final class AgentQuestionHandler {
-  /** Asks for the names of all agents. */
-  public static final String LIST_COMMAND = "member-list-agents";
-
-  /** Asks for the metadata of one agent, as it prints them. */
-  public static final String METADATA_COMMAND = "member-agent-metadata";
-
-  /**
-   * Asks which services this machine starts at boot; the arguments are their names, and {@link
-   * #NODE}.
-   */
-  public static final String AUTOSTART_COMMAND = "member-autostart";
-
-  /** Asks how units are defined; the arguments are their names, and {@link #NODE}. */
-  public static final String UNITS_COMMAND = "member-units";
-
-  /** Asks for the milliseconds since this machine has booted; 0 if they are unknown. */
-  public static final String UPTIME_COMMAND = "member-uptime";
-
-  /** Asks which of the arguments refer to a secret file that this node can read. */
-  public static final String SECRETS_COMMAND = "member-secret-files";
-
-  /**
-   * Asks to guard some units and no others; the arguments are the names of their resources with
-   * their agents, and {@link #NODE}.
-   */
-  public static final String GUARD_COMMAND = "member-guard-units";
-
-  /** Asks whether the site file has {@code reach} addresses; the argument is {@link #NODE}. */
-  public static final String REACH_COMMAND = "member-has-reach";
-
-  /** All questions. */
-  public static final List<String> COMMANDS =
-      List.of(
-          InstalledAgentInventory.COMMAND,
-          LIST_COMMAND,
-          METADATA_COMMAND,
-          AUTOSTART_COMMAND,
-          UNITS_COMMAND,
-          UPTIME_COMMAND,
-          SECRETS_COMMAND,
-          CheckQuestionHandler.STATES_COMMAND,
-          CheckQuestionHandler.TRIAL_COMMAND,
-          ExaminationService.COMMAND,
-          ExaminationService.FREE_DEVICES_COMMAND,
-          REACH_COMMAND,
-          GUARD_COMMAND);
-
-  /** The argument with the name of an agent. */
-  public static final String AGENT = "agent";
-
-  /** The argument with the node that is asked. Some members ask the leader instead. */
-  public static final String NODE = "#node";
 
   private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(5);
 
@@ -123,79 +84,77 @@ public final class AgentQuestionHandler {
   }
 
   /**
-   * Answers a request if it is a question about agents.
+   * Answers a question.
    *
    * @param respond receives the response on the event loop
-   * @return whether it is such a question
    */
-  public boolean handle(CommandRequest request, Consumer<CommandResponse> respond) {
-    switch (request.command()) {
-      case InstalledAgentInventory.COMMAND ->
-          respond.accept(
-              installedAgents == null
-                  ? CommandResponse.ok("")
-                  : InstalledAgentInventory.findMissingAgents(installedAgents, request));
-      case LIST_COMMAND ->
-          respond.accept(
-              CommandResponse.ok(
-                  installedAgents == null ? "" : String.join("\n", installedAgents.findAll())));
-      case UPTIME_COMMAND ->
-          respond.accept(CommandResponse.ok(Long.toString(machine.uptime().toMillis())));
-      case SECRETS_COMMAND -> fileReader.execute(() -> listReadableSecrets(request, respond));
-      case CheckQuestionHandler.STATES_COMMAND -> respond.accept(checks.listStates());
-      case CheckQuestionHandler.TRIAL_COMMAND -> checks.tryCheck(request.arguments(), respond);
-      case GUARD_COMMAND ->
-          runIfAddressed(request, respond, () -> guardUnits(request.arguments(), respond));
-      case ExaminationService.COMMAND ->
-          runIfAddressed(request, respond, () -> examinations.handle(request.arguments(), respond));
-      case ExaminationService.FREE_DEVICES_COMMAND -> respond.accept(examinations.freeDevices());
-      case REACH_COMMAND ->
-          runIfAddressed(
-              request,
-              respond,
-              () -> respond.accept(CommandResponse.ok(Boolean.toString(examinations.hasReach()))));
-      case METADATA_COMMAND ->
-          requestMetadata(request.arguments().getOrDefault(AGENT, ""), respond);
-      case AUTOSTART_COMMAND, UNITS_COMMAND -> {
-        Set<String> services = new HashSet<>(request.arguments().keySet());
-        services.remove(NODE);
-        if (!node.equals(request.arguments().get(NODE))) {
-          respond.accept(CommandResponse.rejected("the request is for another node"));
-        } else if (autostartFinder == null) {
-          respond.accept(CommandResponse.ok(""));
-        } else if (request.command().equals(UNITS_COMMAND)) {
-          autostartFinder.queryUnits(services, units -> respondWith(units, "systemd", respond));
-        } else {
-          autostartFinder.find(
-              services,
-              found ->
-                  respondWith(
-                      found.map(names -> String.join("\n", names)), "systemd or docker", respond));
-        }
-      }
-      default -> {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private void runIfAddressed(
-      CommandRequest request, Consumer<CommandResponse> respond, Runnable answer) {
-    if (!node.equals(request.arguments().get(NODE))) {
-      // A member of an older release has forwarded it, as it does with every unknown command.
+  public void handle(NodeQuestion question, Consumer<CommandResponse> respond) {
+    if (question instanceof Addressed addressed && !addressed.node().equals(node)) {
       respond.accept(
           CommandResponse.rejected("the request is for another node")
               .withData(ResponseData.UNKNOWN_COMMAND));
-      return;
+    } else if (question instanceof FindMissingAgents wanted) {
+      respond.accept(
+          installedAgents == null
+              ? CommandResponse.ok("")
+              : InstalledAgentInventory.findMissingAgents(installedAgents, wanted.agents()));
+    } else if (question instanceof ListInstalledAgents) {
+      respond.accept(
+          CommandResponse.ok(
+              installedAgents == null ? "" : String.join("\n", installedAgents.findAll())));
+    } else if (question instanceof ShowUptime) {
+      respond.accept(CommandResponse.ok(Long.toString(machine.uptime().toMillis())));
+    } else if (question instanceof FindReadableSecrets secrets) {
+      fileReader.execute(() -> listReadableSecrets(secrets.references(), respond));
+    } else if (question instanceof ListCheckStates) {
+      respond.accept(checks.listStates());
+    } else if (question instanceof TryCheck trial) {
+      checks.tryCheck(trial, respond);
+    } else if (question instanceof GuardUnits units) {
+      guardUnits(units, respond);
+    } else if (question instanceof Examine examination) {
+      examinations.handle(examination, respond);
+    } else if (question instanceof FreeDevices) {
+      respond.accept(examinations.freeDevices());
+    } else if (question instanceof HasReach) {
+      respond.accept(CommandResponse.ok(Boolean.toString(examinations.hasReach())));
+    } else if (question instanceof ReadMetadata metadata) {
+      requestMetadata(metadata.agent(), respond);
+    } else if (question instanceof DescribeUnits wanted) {
+      describeUnits(wanted.units(), respond);
+    } else if (question instanceof FindAutostarted wanted) {
+      findAutostarted(wanted.services(), respond);
+    } else {
+      throw new IllegalStateException("no handler for " + question.getClass());
     }
-    answer.run();
   }
 
-  private void guardUnits(Map<String, String> arguments, Consumer<CommandResponse> respond) {
+  private void describeUnits(List<String> names, Consumer<CommandResponse> respond) {
+    if (autostartFinder == null) {
+      respond.accept(CommandResponse.ok(""));
+      return;
+    }
+    autostartFinder.queryUnits(
+        new HashSet<>(names), units -> respondWith(units, "systemd", respond));
+  }
+
+  private void findAutostarted(List<String> services, Consumer<CommandResponse> respond) {
+    if (autostartFinder == null) {
+      respond.accept(CommandResponse.ok(""));
+      return;
+    }
+    autostartFinder.find(
+        new HashSet<>(services),
+        found ->
+            respondWith(
+                found.map(names -> String.join("\n", names)), "systemd or docker", respond));
+  }
+
+  private void guardUnits(GuardUnits units, Consumer<CommandResponse> respond) {
     Map<String, AgentId> resources = new TreeMap<>();
-    arguments.forEach((resource, agent) -> resources.put(resource, AgentId.parse(agent)));
-    resources.remove(NODE);
+    units
+        .agentsByResource()
+        .forEach((resource, agent) -> resources.put(resource, AgentId.parse(agent)));
     startGuards.replaceAll(
         resources,
         failure ->
@@ -206,8 +165,8 @@ public final class AgentQuestionHandler {
   }
 
   /** Runs outside the event loop, because a file system may hang. */
-  private void listReadableSecrets(CommandRequest request, Consumer<CommandResponse> respond) {
-    var readable = request.arguments().keySet().stream().filter(SecretFiles::isReadable).toList();
+  private void listReadableSecrets(List<String> references, Consumer<CommandResponse> respond) {
+    var readable = references.stream().filter(SecretFiles::isReadable).toList();
     loop.execute(() -> respond.accept(CommandResponse.ok(String.join("\n", readable))));
   }
 

@@ -8,22 +8,14 @@ import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.CheckState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
+import dev.drover.protocol.MemberRequest.TryCheck;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Answers the leader's questions about the health checks of this node. On the event loop only. */
 public final class CheckQuestionHandler {
-  /** Asks for the {@link States} of all running checks. */
-  public static final String STATES_COMMAND = "member-check-states";
-
-  /** Asks for a {@link CheckTrial}; the arguments are its options, and {@link #RESOURCE}. */
-  public static final String TRIAL_COMMAND = "member-try-check";
-
-  /** The argument with the resource of a check. */
-  public static final String RESOURCE = "#resource";
 
   /** Keeps the response far below the size of a message. */
   private static final int MAX_STATES = 2000;
@@ -50,10 +42,12 @@ public final class CheckQuestionHandler {
     return JsonResponse.of(new States(worstFirst));
   }
 
-  void tryCheck(Map<String, String> arguments, Consumer<CommandResponse> respond) {
-    List<CheckConfig> checks = CheckConfig.allIn(arguments);
-    String resource = arguments.get(RESOURCE);
-    if (resource == null || checks.size() != 1 || !CheckMistake.findAll(checks.get(0)).isEmpty()) {
+  void tryCheck(TryCheck request, Consumer<CommandResponse> respond) {
+    List<CheckConfig> checks = CheckConfig.allIn(request.options());
+    String resource = request.resource();
+    if (resource.isEmpty()
+        || checks.size() != 1
+        || !CheckMistake.findAll(checks.get(0)).isEmpty()) {
       respond.accept(CommandResponse.invalid("expected a resource and one valid check"));
       return;
     }

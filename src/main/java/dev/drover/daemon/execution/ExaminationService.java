@@ -10,13 +10,13 @@ import dev.drover.model.status.ExaminationSubject;
 import dev.drover.model.status.InstanceName;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
+import dev.drover.protocol.MemberRequest.Examine;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.transport.peer.Address;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -26,14 +26,6 @@ import java.util.stream.Collectors;
 
 /** Runs the examinations that the leader asks of this node. Each gives way to a real operation. */
 public final class ExaminationService {
-  /** Asks for an {@link ExaminationResult}; see {@link #toArguments}. */
-  public static final String COMMAND = "member-examine";
-
-  /** Asks to end all examinations of fencing devices. */
-  public static final String FREE_DEVICES_COMMAND = "member-free-devices";
-
-  private static final String EXAMINATION = "examination";
-  private static final String REQUESTED = "requested";
 
   /** Lets a program report its own timeout first. */
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
@@ -61,19 +53,13 @@ public final class ExaminationService {
   }
 
   /**
-   * Returns the arguments of a request.
+   * Returns the request for an {@link ExaminationResult}.
    *
    * @param isRequested whether an operator waits for the result
    */
-  public static Map<String, String> toArguments(
-      String node, Examination examination, boolean isRequested) {
-    return Map.of(
-        AgentQuestionHandler.NODE,
-        node,
-        EXAMINATION,
-        new String(MessageCodec.toJson(examination), StandardCharsets.UTF_8),
-        REQUESTED,
-        Boolean.toString(isRequested));
+  public static Examine toRequest(String node, Examination examination, boolean isRequested) {
+    return new Examine(
+        node, new String(MessageCodec.toJson(examination), StandardCharsets.UTF_8), isRequested);
   }
 
   /** Returns an agent that ends the examinations of a resource before it changes that resource. */
@@ -106,21 +92,19 @@ public final class ExaminationService {
   }
 
   /** Answers a request. On the event loop only. */
-  void handle(Map<String, String> arguments, Consumer<CommandResponse> respond) {
+  void handle(Examine request, Consumer<CommandResponse> respond) {
     Examination examination;
     try {
       examination =
           MessageCodec.fromJson(
-              arguments.getOrDefault(EXAMINATION, "").getBytes(StandardCharsets.UTF_8),
-              Examination.class);
+              request.examination().getBytes(StandardCharsets.UTF_8), Examination.class);
     } catch (IOException unknown) {
       respond.accept(
           JsonResponse.of(
               ExaminationResult.assumed("the node's release does not know this examination")));
       return;
     }
-    Run run =
-        new Run(examination, begin(examination, Boolean.parseBoolean(arguments.get(REQUESTED))));
+    Run run = new Run(examination, begin(examination, request.isRequested()));
     runs.add(run);
     // An operation may have begun on another thread meanwhile.
     endIfInTheWay(run);

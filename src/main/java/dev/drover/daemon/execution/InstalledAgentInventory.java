@@ -4,17 +4,15 @@ import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.AgentId;
-import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.transport.peer.SiteConfiguration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Reports to a leader which configured agents are not installed on this node. */
 public final class InstalledAgentInventory {
-  /** The command by which a leader asks; its arguments are the names of agents. */
-  public static final String COMMAND = "member-check-agents";
 
   /** Separates a missing agent from the suggested one. */
   private static final String SUGGESTION_SEPARATOR = " ";
@@ -36,10 +34,9 @@ public final class InstalledAgentInventory {
    * Answers a request with a line for each missing agent, followed by the most similar installed
    * agent.
    */
-  public static CommandResponse findMissingAgents(
-      InstalledAgents installed, ClusterMessage.CommandRequest request) {
+  public static CommandResponse findMissingAgents(InstalledAgents installed, List<String> agents) {
     String text =
-        request.arguments().keySet().stream()
+        agents.stream()
             .sorted()
             .map(AgentId::parse)
             .filter(agent -> !installed.isInstalled(agent))
@@ -51,7 +48,7 @@ public final class InstalledAgentInventory {
                             .map(suggestion -> SUGGESTION_SEPARATOR + suggestion)
                             .orElse(""))
             .collect(Collectors.joining("\n"));
-    return new CommandResponse(request.requestId(), CommandResponse.OK, text);
+    return CommandResponse.ok(text);
   }
 
   /**

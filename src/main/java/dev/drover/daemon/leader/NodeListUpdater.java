@@ -2,7 +2,6 @@ package dev.drover.daemon.leader;
 
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.messaging.Messaging;
@@ -13,6 +12,7 @@ import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.StopDaemon;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.raft.AppendResult;
 import dev.drover.raft.RaftMember;
@@ -173,7 +173,7 @@ public final class NodeListUpdater {
   private void requestStop(String node) {
     messaging
         .pendingRequests()
-        .send(node, StopRequestHandler.request(node, context.node()), response -> {});
+        .send(node, new StopDaemon(node).sentFor(context.node()), response -> {});
   }
 
   private static Step waitForVoters(String problem) {

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * again and again, or it is blocked by its disk. On the event loop only.
  */
 public final class FaultyNodes {
-  /** The command with which a worker node announces the restart of its daemon. */
-  public static final String EXIT_VERB = "plan-exit";
 
   /** A daemon that exits sooner after it has connected has not recovered from the last exit. */
   private static final Duration SHORT_LIFETIME = Duration.ofSeconds(6);

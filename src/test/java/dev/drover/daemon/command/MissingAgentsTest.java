@@ -7,7 +7,6 @@ import dev.drover.executor.InstalledAgents;
 import dev.drover.protocol.ClusterMessage;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -51,13 +50,9 @@ class MissingAgentsTest {
             "stonith:fence_ipmlan",
             "systemd:ngnix",
             "compose:shop");
-    Map<String, String> arguments = new HashMap<>();
-    all.forEach(agent -> arguments.put(agent, ""));
+
     ClusterMessage.CommandResponse answer =
-        InstalledAgentInventory.findMissingAgents(
-            installed,
-            new ClusterMessage.CommandRequest(7, "a", InstalledAgentInventory.COMMAND, arguments));
-    assertEquals(7, answer.requestId());
+        InstalledAgentInventory.findMissingAgents(installed, all);
     Map<String, String> missing = InstalledAgentInventory.readMissingAgents(answer);
     assertEquals(
         Map.of(

@@ -6,7 +6,6 @@ import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.surveys.NodeSurvey;
 import dev.drover.daemon.core.SnapshotCopies;
-import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
@@ -27,6 +26,7 @@ import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.ShowUptime;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.OperatorRequest.ExportMigrationState;
 import dev.drover.protocol.OperatorRequest.FinishMigration;
@@ -97,9 +97,7 @@ public final class MigrationHandler {
         request.state().status().nodes().stream()
             .map(NodeState::name)
             .filter(survey.answeringNodes()::contains)
-            .map(
-                node ->
-                    new NodeSurvey.Question(node, AgentQuestionHandler.UPTIME_COMMAND, Map.of()))
+            .map(node -> new NodeSurvey.Question(node, new ShowUptime()))
             .toList();
     survey.ask(questions, request.requestedBy(), uptimes -> respondWithState(uptimes, request));
   }

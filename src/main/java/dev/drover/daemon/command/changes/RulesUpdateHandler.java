@@ -14,8 +14,8 @@ import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.daemon.rules.RulesTrial;
 import dev.drover.protocol.Capability;
-import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.CompileRules;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
 import dev.drover.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
@@ -38,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  * event loop only.
  */
 public final class RulesUpdateHandler {
-  /** The verb by which the leader has a member compile rules; its arguments are the files. */
-  public static final String CHECK_VERB = "member-check-policy";
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
@@ -146,7 +144,7 @@ public final class RulesUpdateHandler {
     for (String member : reachableMembers) {
       pendingRequests.send(
           member,
-          new ClusterMessage.CommandRequest(0, request.requestedBy(), CHECK_VERB, command.files()),
+          new CompileRules(command.files()).sentFor(request.requestedBy()),
           response -> {
             if (response.exitCode() != CommandResponse.OK) {
               problems.add(member + ": " + response.text());

@@ -3,9 +3,9 @@ package dev.drover.daemon.command.nodes;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
-import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.leader.LeadershipTransfer;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.StopDaemon;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.StopNodes;
 import java.time.Duration;
@@ -128,7 +128,7 @@ public final class NodeStopHandler {
         .pendingRequests()
         .send(
             node,
-            StopRequestHandler.request(node, request.requestedBy()),
+            new StopDaemon(node).sentFor(request.requestedBy()),
             response -> {
               if (response.exitCode() == CommandResponse.OK) {
                 stoppedNodes.put(node, dependencies.context().monotonicClock().instant());

@@ -56,6 +56,13 @@ import dev.drover.protocol.ArgumentBinding;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
+import dev.drover.protocol.MemberRequest;
+import dev.drover.protocol.MemberRequest.CompileRules;
+import dev.drover.protocol.MemberRequest.NodeQuestion;
+import dev.drover.protocol.MemberRequest.RecordDeviceTest;
+import dev.drover.protocol.MemberRequest.ShowCondition;
+import dev.drover.protocol.MemberRequest.StopDaemon;
+import dev.drover.protocol.MemberRequests;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.TestDevice;
 import dev.drover.protocol.ResponseData;
@@ -187,15 +194,32 @@ final class CommandHandlers {
         EventFormatter.formatSince(replicatedState.current().snapshot().events(), command));
   }
 
-  void checkRules(CommandRequest command, Consumer<CommandResponse> respond) {
+  void answerMember(CommandRequest command, Consumer<CommandResponse> respond) {
+    MemberRequest request = MemberRequests.read(command);
+    if (request instanceof NodeQuestion question) {
+      localNode.agentQuestions().handle(question, respond);
+    } else if (request instanceof StopDaemon stop) {
+      localNode.stopRequests().handle(stop, command.requester(), respond);
+    } else if (request instanceof ShowCondition) {
+      showCondition(respond);
+    } else if (request instanceof CompileRules rules) {
+      checkRules(rules, respond);
+    } else if (request instanceof RecordDeviceTest test) {
+      examinations.recordDeviceTest(test, respond);
+    } else {
+      respond.accept(CommandResponse.unknown(command.command()));
+    }
+  }
+
+  private void checkRules(CompileRules rules, Consumer<CommandResponse> respond) {
     rulesUpdate.compile(
-        command.arguments(),
+        rules.files(),
         problem ->
             respond.accept(
                 problem == null ? CommandResponse.ok("") : CommandResponse.invalid(problem)));
   }
 
-  void showCondition(CommandRequest command, Consumer<CommandResponse> respond) {
+  private void showCondition(Consumer<CommandResponse> respond) {
     var data = new ResponseData(null, null, null, false, null, NodeCondition.RELEASE);
     respond.accept(CommandResponse.ok(localNode.condition().get().toText()).withData(data));
   }

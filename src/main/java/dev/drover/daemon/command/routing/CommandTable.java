@@ -4,15 +4,11 @@ import dev.drover.daemon.command.LeaderHandler;
 import dev.drover.daemon.command.RequiredRoles;
 import dev.drover.daemon.command.agents.AgentToolHandler;
 import dev.drover.daemon.command.agents.AgentToolRequests;
-import dev.drover.daemon.command.changes.RulesUpdateHandler;
-import dev.drover.daemon.command.surveys.FencingDeviceTester;
-import dev.drover.daemon.diagnosis.NodeCondition;
-import dev.drover.daemon.execution.AgentQuestionHandler;
-import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.protocol.ArgumentBinding;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
+import dev.drover.protocol.MemberRequests;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.protocol.OperatorRequest.ApplyRules;
@@ -200,13 +196,8 @@ final class CommandTable {
     onReceiver(ShowRecording.MASKED_VERB, READ, all -> all.recordings::showMasked);
     onReceiver(ShowRecordedRules.VERB, READ, all -> all.recordings::showRules);
     onReceiver(TestDevice.VERB, OPERATE, all -> all::testDevice);
-    onReceiver(
-        FencingDeviceTester.RECORD_COMMAND, ADMINISTER, all -> all.examinations::recordDeviceTest);
-    onReceiver(RulesUpdateHandler.CHECK_VERB, ADMINISTER, all -> all::checkRules);
-    onReceiver(NodeCondition.COMMAND, ADMINISTER, all -> all::showCondition);
-    onReceiver(StopRequestHandler.COMMAND, ADMINISTER, all -> all.localNode.stopRequests()::handle);
-    for (String question : AgentQuestionHandler.COMMANDS) {
-      onReceiver(question, ADMINISTER, all -> all.localNode.agentQuestions()::handle);
+    for (String verb : MemberRequests.verbs()) {
+      onReceiver(verb, ADMINISTER, all -> all::answerMember);
     }
   }
 

@@ -2,8 +2,10 @@ package dev.drover.daemon.command.surveys;
 
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
-import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.ListInstalledAgents;
+import dev.drover.protocol.MemberRequest.NodeQuestion;
+import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.protocol.OperatorRequest.ListAgents;
 import dev.drover.protocol.OperatorRequest.ShowAgentMetadata;
 import java.util.ArrayList;
@@ -27,7 +29,7 @@ public final class AgentCatalogueHandler {
    */
   public void list(ListAgents command, LeaderCommandContext request) {
     survey.ask(
-        questions(AgentQuestionHandler.LIST_COMMAND, Map.of()),
+        questions(new ListInstalledAgents()),
         request.requestedBy(),
         responses -> {
           Map<String, List<String>> nodesByAgent = new TreeMap<>();
@@ -55,9 +57,7 @@ public final class AgentCatalogueHandler {
   /** Responds with the metadata that the first node with this agent reports. */
   public void showMetadata(ShowAgentMetadata command, LeaderCommandContext request) {
     survey.ask(
-        questions(
-            AgentQuestionHandler.METADATA_COMMAND,
-            Map.of(AgentQuestionHandler.AGENT, command.agent())),
+        questions(new ReadMetadata(command.agent())),
         request.requestedBy(),
         responses ->
             request.respond(
@@ -70,9 +70,7 @@ public final class AgentCatalogueHandler {
                                 "no node has metadata for `%s`".formatted(command.agent())))));
   }
 
-  private List<Question> questions(String command, Map<String, String> arguments) {
-    return survey.answeringNodes().stream()
-        .map(node -> new Question(node, command, arguments))
-        .toList();
+  private List<Question> questions(NodeQuestion request) {
+    return survey.answeringNodes().stream().map(node -> new Question(node, request)).toList();
   }
 }

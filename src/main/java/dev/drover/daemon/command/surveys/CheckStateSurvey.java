@@ -12,6 +12,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
+import dev.drover.protocol.MemberRequest.ListCheckStates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class CheckStateSurvey {
             .filter(byNode::containsKey)
             .filter(node -> versions.isUnderstoodBy(node, Capability.CHECK_DETAILS))
             .limit(MAX_NODES)
-            .map(node -> new Question(node, CheckQuestionHandler.STATES_COMMAND, Map.of()))
+            .map(node -> new Question(node, new ListCheckStates()))
             .toList();
     CompletableFuture<List<CheckState>> states = new CompletableFuture<>();
     survey.ask(

@@ -7,7 +7,6 @@ import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.execution.CheckQuestionHandler;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.executor.check.CheckTrial;
 import dev.drover.model.Role;
@@ -21,6 +20,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
+import dev.drover.protocol.MemberRequest.TryCheck;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.RunChecks;
 import dev.drover.protocol.OperatorRequest.TryChangedChecks;
@@ -66,9 +66,8 @@ public final class CheckTrialHandler {
    */
   private record Place(ResourceCheck subject, @Nullable String node) {
     Question toQuestion() {
-      Map<String, String> arguments = subject.check().toOptions();
-      arguments.put(CheckQuestionHandler.RESOURCE, subject.resource());
-      return new Question(String.valueOf(node), CheckQuestionHandler.TRIAL_COMMAND, arguments);
+      return new Question(
+          String.valueOf(node), new TryCheck(subject.resource(), subject.check().toOptions()));
     }
   }
 

@@ -7,13 +7,12 @@ import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.examination.ExaminationCoordinator;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.model.status.ExaminationFault;
-import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.FenceNode;
 import dev.drover.protocol.OperatorRequest.PredictOutages;
 import dev.drover.protocol.OperatorRequest.ShowReadiness;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -89,12 +88,11 @@ public final class ExaminationHandler {
   }
 
   /** Records a member's test of a device, and responds with the faults that remain. */
-  public void recordDeviceTest(CommandRequest request, Consumer<CommandResponse> respond) {
-    Map<String, String> arguments = request.arguments();
+  public void recordDeviceTest(RecordDeviceTest test, Consumer<CommandResponse> respond) {
     examinations.deviceTested(
-        arguments.getOrDefault(FencingDeviceTester.MEMBER, ""),
-        arguments.getOrDefault(FencingDeviceTester.DEVICE, ""),
-        arguments.get(FencingDeviceTester.FAILURE),
+        test.member(),
+        test.device(),
+        test.failure(),
         faults ->
             respond.accept(
                 CommandResponse.ok(

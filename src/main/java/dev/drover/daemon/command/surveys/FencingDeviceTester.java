@@ -9,11 +9,9 @@ import dev.drover.daemon.messaging.Messaging;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.protocol.Capability;
-import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.OperatorRequest.TestDevice;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -21,12 +19,6 @@ import java.util.function.Consumer;
  * without a leader, because every member may have to fence. On the event loop only.
  */
 public final class FencingDeviceTester {
-  /** Asks the leader to record the result of a test. */
-  public static final String RECORD_COMMAND = "member-device-tested";
-
-  static final String MEMBER = "member";
-  static final String DEVICE = "device";
-  static final String FAILURE = "failure";
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
@@ -69,16 +61,15 @@ public final class FencingDeviceTester {
       then.accept("");
       return;
     }
-    Map<String, String> arguments = new TreeMap<>(Map.of(MEMBER, context.node(), DEVICE, device));
+
     // If the agent has not run, the examination finds out whether it could.
-    if (!result.hasSucceeded() && result.endKind() != EndKind.NOT_STARTED) {
-      arguments.put(FAILURE, result.reason());
-    }
+    boolean hasFailed = !result.hasSucceeded() && result.endKind() != EndKind.NOT_STARTED;
+    var request = new RecordDeviceTest(context.node(), device, hasFailed ? result.reason() : null);
     messaging
         .pendingRequests()
         .send(
             leader,
-            new CommandRequest(0, context.node(), RECORD_COMMAND, arguments),
+            request.sentFor(context.node()),
             response -> then.accept(response.succeeded() ? response.text() : ""));
   }
 

@@ -3,8 +3,8 @@ package dev.drover.daemon.command.surveys;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.messaging.PendingRequests;
-import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.ShowCondition;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -72,7 +72,7 @@ final class NodeConditionCollector {
       lastRequests.put(node, ++requestCount);
       pendingRequests.send(
           node,
-          new CommandRequest(0, context.node(), NodeCondition.COMMAND, Map.of()),
+          new ShowCondition().sentFor(context.node()),
           response -> responseReceived(node, response));
     }
   }

@@ -7,8 +7,8 @@ import dev.drover.daemon.messaging.PendingRequests;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
-import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.NodeQuestion;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ public final class NodeSurvey {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** A question to one node. */
-  public record Question(String node, String command, Map<String, String> arguments) {}
+  public record Question(String node, NodeQuestion request) {}
 
   private final NodeEventLoop loop;
   private final ReachableNodes reachableNodes;
@@ -92,8 +92,7 @@ public final class NodeSurvey {
     for (Question question : questions) {
       pendingRequests.send(
           question.node(),
-          new ClusterMessage.CommandRequest(
-              0, requestedBy, question.command(), question.arguments()),
+          question.request().sentFor(requestedBy),
           response -> {
             if (!unanswered.remove(question)) {
               return;

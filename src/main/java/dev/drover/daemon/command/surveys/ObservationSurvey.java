@@ -1,12 +1,9 @@
 package dev.drover.daemon.command.surveys;
 
-import static dev.drover.daemon.execution.AgentQuestionHandler.SECRETS_COMMAND;
-
 import dev.drover.change.ObservationCollector;
 import dev.drover.daemon.command.surveys.NodeSurvey.Question;
 import dev.drover.daemon.diagnosis.SingleNodeServices;
 import dev.drover.daemon.diagnosis.UnitStarters;
-import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.executor.UnitName;
 import dev.drover.executor.systemd.UnitDefinitions;
@@ -20,15 +17,20 @@ import dev.drover.model.fact.FindingText;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.WithoutReach;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.DescribeUnits;
+import dev.drover.protocol.MemberRequest.FindAutostarted;
+import dev.drover.protocol.MemberRequest.FindMissingAgents;
+import dev.drover.protocol.MemberRequest.FindReadableSecrets;
+import dev.drover.protocol.MemberRequest.HasReach;
+import dev.drover.protocol.MemberRequest.NodeQuestion;
+import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.verification.Observations;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -58,8 +60,7 @@ public final class ObservationSurvey {
       site.memberNames().stream()
           .filter(member -> !member.equals(site.node()))
           .filter(nodes::contains)
-          .forEach(
-              member -> addQuestionAbout(List.of(), member, AgentQuestionHandler.REACH_COMMAND));
+          .forEach(member -> ask(member, new HasReach(member)));
     }
   }
 
@@ -67,7 +68,7 @@ public final class ObservationSurvey {
   public void askAboutBoot(Set<String> services) {
     if (!services.isEmpty()) {
       nodes.forEach(
-          node -> addQuestionAbout(services, node, AgentQuestionHandler.AUTOSTART_COMMAND));
+          node -> ask(node, new FindAutostarted(node, services.stream().sorted().toList())));
     }
   }
 
@@ -79,10 +80,7 @@ public final class ObservationSurvey {
     ObservationCollector all = new ObservationCollector(configuration);
     List<String> wanted = all.agents().stream().filter(isWanted).toList();
     if (!wanted.isEmpty()) {
-      nodes.forEach(
-          node ->
-              questions.add(
-                  new Question(node, InstalledAgentInventory.COMMAND, asArguments(wanted))));
+      nodes.forEach(node -> ask(node, new FindMissingAgents(wanted)));
     }
     List<String> units =
         wanted.stream()
@@ -92,16 +90,14 @@ public final class ObservationSurvey {
             .toList();
     for (String node : nodes) {
       for (int i = 0; i < units.size(); i += UnitDefinitions.MAX_UNITS) {
-        addQuestionAbout(
-            units.subList(i, Math.min(units.size(), i + UnitDefinitions.MAX_UNITS)),
-            node,
-            AgentQuestionHandler.UNITS_COMMAND);
+        List<String> some = units.subList(i, Math.min(units.size(), i + UnitDefinitions.MAX_UNITS));
+        ask(node, new DescribeUnits(node, some));
       }
     }
     askAboutMetadata(all.agentsWithMetadata().stream().filter(isWanted).toList());
-    var files = asArguments(secretFiles(configuration).map(Setting::value).toList());
+    var files = secretFiles(configuration).map(Setting::value).toList();
     if (!wanted.isEmpty() && !files.isEmpty()) {
-      nodes.forEach(node -> questions.add(new Question(node, SECRETS_COMMAND, files)));
+      nodes.forEach(node -> ask(node, new FindReadableSecrets(files)));
     }
   }
 
@@ -113,26 +109,17 @@ public final class ObservationSurvey {
   void askAboutMetadata(List<String> agents) {
     for (String node : nodes) {
       for (String agent : agents) {
-        Map<String, String> arguments = Map.of(AgentQuestionHandler.AGENT, agent);
-        questions.add(new Question(node, AgentQuestionHandler.METADATA_COMMAND, arguments));
+        ask(node, new ReadMetadata(agent));
       }
     }
   }
 
   static String agentOf(Question question) {
-    return question.arguments().getOrDefault(AgentQuestionHandler.AGENT, "");
+    return question.request() instanceof ReadMetadata metadata ? metadata.agent() : "";
   }
 
-  private void addQuestionAbout(Collection<String> services, String node, String command) {
-    Map<String, String> arguments = asArguments(services);
-    arguments.put(AgentQuestionHandler.NODE, node);
-    questions.add(new Question(node, command, arguments));
-  }
-
-  private static Map<String, String> asArguments(Collection<String> names) {
-    Map<String, String> arguments = new TreeMap<>();
-    names.forEach(name -> arguments.put(name, ""));
-    return arguments;
+  private void ask(String node, NodeQuestion request) {
+    questions.add(new Question(node, request));
   }
 
   private static boolean isUnit(String agent) {
@@ -148,12 +135,12 @@ public final class ObservationSurvey {
    * rejected.
    */
   public List<Question> questions() {
-    Map<String, Integer> counts = new HashMap<>();
+    Map<Class<?>, Integer> counts = new HashMap<>();
     return questions.stream()
         .filter(
             each ->
-                each.command().equals(InstalledAgentInventory.COMMAND)
-                    || counts.merge(each.command(), 1, Integer::sum) <= MAX_QUESTIONS)
+                each.request() instanceof FindMissingAgents
+                    || counts.merge(each.request().getClass(), 1, Integer::sum) <= MAX_QUESTIONS)
         .toList();
   }
 
@@ -167,11 +154,11 @@ public final class ObservationSurvey {
       CommandResponse answer = answers.get(question);
       if (answer != null) {
         add(question, answer, configuration, collector);
-      } else if (question.command().equals(AgentQuestionHandler.REACH_COMMAND)) {
+      } else if (question.request() instanceof HasReach) {
         collector.addUnchecked("the reach addresses of " + question.node() + ": no answer");
-      } else if (question.command().equals(SECRETS_COMMAND)) {
+      } else if (question.request() instanceof FindReadableSecrets) {
         collector.addUnchecked("the secret files on " + question.node() + ": no answer");
-      } else if (!question.command().equals(AgentQuestionHandler.METADATA_COMMAND)) {
+      } else if (!(question.request() instanceof ReadMetadata)) {
         silentNodes.add(question.node());
       }
     }
@@ -198,35 +185,31 @@ public final class ObservationSurvey {
       Configuration configuration,
       ObservationCollector collector) {
     String node = question.node();
-    switch (question.command()) {
-      case InstalledAgentInventory.COMMAND ->
-          InstalledAgentInventory.readMissingAgents(answer)
-              .forEach((agent, similar) -> collector.addMissing(agent, node, similar));
-      case AgentQuestionHandler.METADATA_COMMAND ->
-          collector.addMetadata(agentOf(question), answer.text());
-      case AgentQuestionHandler.AUTOSTART_COMMAND -> {
-        Map<String, List<String>> lines = Map.of(node, answer.text().lines().toList());
-        SingleNodeServices.startedAtBoot(configuration, lines).forEach(collector::addFact);
-        new UnitStarters(configuration).findUnguarded(lines).forEach(collector::addFact);
+    NodeQuestion request = question.request();
+    if (request instanceof FindMissingAgents) {
+      InstalledAgentInventory.readMissingAgents(answer)
+          .forEach((agent, similar) -> collector.addMissing(agent, node, similar));
+    } else if (request instanceof ReadMetadata metadata) {
+      collector.addMetadata(metadata.agent(), answer.text());
+    } else if (request instanceof FindAutostarted) {
+      Map<String, List<String>> lines = Map.of(node, answer.text().lines().toList());
+      SingleNodeServices.startedAtBoot(configuration, lines).forEach(collector::addFact);
+      new UnitStarters(configuration).findUnguarded(lines).forEach(collector::addFact);
+    } else if (request instanceof HasReach) {
+      if (!Boolean.parseBoolean(answer.text())) {
+        collector.addFact(new WithoutReach(node));
       }
-      case AgentQuestionHandler.REACH_COMMAND -> {
-        if (!Boolean.parseBoolean(answer.text())) {
-          collector.addFact(new WithoutReach(node));
-        }
-      }
-      case SECRETS_COMMAND ->
-          secretFiles(configuration)
-              .filter(each -> question.arguments().containsKey(each.value()))
-              .filter(each -> answer.text().lines().noneMatch(each.value()::equals))
-              .map(each -> new MissingSecretFile(each.owner().name(), node, each.name()))
-              .forEach(collector::addFact);
-      default -> {
-        UnitDefinitions units = new UnitDefinitions(answer.text());
-        for (String agent :
-            collector.agents().stream().filter(ObservationSurvey::isUnit).toList()) {
-          for (String resource : collector.resourcesOf(agent)) {
-            units.describe(unitOf(agent), resource, node).ifPresent(collector::addFact);
-          }
+    } else if (request instanceof FindReadableSecrets secrets) {
+      secretFiles(configuration)
+          .filter(each -> secrets.references().contains(each.value()))
+          .filter(each -> answer.text().lines().noneMatch(each.value()::equals))
+          .map(each -> new MissingSecretFile(each.owner().name(), node, each.name()))
+          .forEach(collector::addFact);
+    } else {
+      UnitDefinitions units = new UnitDefinitions(answer.text());
+      for (String agent : collector.agents().stream().filter(ObservationSurvey::isUnit).toList()) {
+        for (String resource : collector.resourcesOf(agent)) {
+          units.describe(unitOf(agent), resource, node).ifPresent(collector::addFact);
         }
       }
     }

@@ -3,7 +3,6 @@ package dev.drover.daemon.command.surveys;
 import dev.drover.controller.EventLine;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
@@ -11,8 +10,8 @@ import dev.drover.model.config.GuardedUnits;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
-import dev.drover.protocol.ClusterMessage.CommandRequest;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest.GuardUnits;
 import dev.drover.protocol.ResponseData;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,14 +91,14 @@ public final class StartGuardDistributor {
     latestRequests.put(name, request);
     // A later leader must know of the guards, so that it can have them removed.
     setFlag(leader, name, NodeFlag.HAS_START_GUARDS, true);
-    Map<String, String> arguments = new TreeMap<>(Map.of(AgentQuestionHandler.NODE, name));
-    units.forEach((resource, agent) -> arguments.put(resource, agent.toString()));
+    Map<String, String> agents = new TreeMap<>();
+    units.forEach((resource, agent) -> agents.put(resource, agent.toString()));
     dependencies
         .messaging()
         .pendingRequests()
         .send(
             name,
-            new CommandRequest(0, context.node(), AgentQuestionHandler.GUARD_COMMAND, arguments),
+            new GuardUnits(name, agents).sentFor(context.node()),
             response -> responseReceived(name, request, response));
   }
 

@@ -3,12 +3,8 @@ package dev.drover.daemon.command.routing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.drover.daemon.command.changes.RulesUpdateHandler;
-import dev.drover.daemon.command.surveys.FencingDeviceTester;
-import dev.drover.daemon.diagnosis.NodeCondition;
-import dev.drover.daemon.execution.AgentQuestionHandler;
-import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.MemberRequests;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
@@ -57,14 +53,7 @@ class CommandPermissionsTest {
       OperatorRole role = OperatorRole.valueOf(words[0].toUpperCase(Locale.ROOT));
       Stream.of(words).skip(1).forEach(verb -> lowest.put(verb, role));
     }
-    Stream.concat(
-            Stream.of(
-                RulesUpdateHandler.CHECK_VERB,
-                NodeCondition.COMMAND,
-                FencingDeviceTester.RECORD_COMMAND,
-                StopRequestHandler.COMMAND),
-            AgentQuestionHandler.COMMANDS.stream())
-        .forEach(verb -> lowest.put(verb, OperatorRole.ADMINISTER));
+    MemberRequests.verbs().forEach(verb -> lowest.put(verb, OperatorRole.ADMINISTER));
     assertEquals(new TreeSet<>(CommandTable.COMMANDS.keySet()), lowest.keySet());
 
     lowest.put("a-later-command", OperatorRole.ADMINISTER);

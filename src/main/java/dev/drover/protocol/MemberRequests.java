@@ -1,0 +1,120 @@
+package dev.drover.protocol;
+
+import dev.drover.protocol.ClusterMessage.CommandRequest;
+import dev.drover.protocol.MemberRequest.AnnounceExit;
+import dev.drover.protocol.MemberRequest.CompileRules;
+import dev.drover.protocol.MemberRequest.DescribeUnits;
+import dev.drover.protocol.MemberRequest.Examine;
+import dev.drover.protocol.MemberRequest.FindAutostarted;
+import dev.drover.protocol.MemberRequest.FindMissingAgents;
+import dev.drover.protocol.MemberRequest.FindReadableSecrets;
+import dev.drover.protocol.MemberRequest.FreeDevices;
+import dev.drover.protocol.MemberRequest.GuardUnits;
+import dev.drover.protocol.MemberRequest.HasReach;
+import dev.drover.protocol.MemberRequest.ListCheckStates;
+import dev.drover.protocol.MemberRequest.ListInstalledAgents;
+import dev.drover.protocol.MemberRequest.ReadMetadata;
+import dev.drover.protocol.MemberRequest.RecordDeviceTest;
+import dev.drover.protocol.MemberRequest.ShowCondition;
+import dev.drover.protocol.MemberRequest.ShowUptime;
+import dev.drover.protocol.MemberRequest.StopDaemon;
+import dev.drover.protocol.MemberRequest.TryCheck;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Reads each {@link MemberRequest} from the verb and the arguments with which it is sent. */
+public final class MemberRequests {
+  static final String NODE = "#node";
+  static final String RESOURCE = "#resource";
+
+  private static final Map<String, Function<Map<String, String>, MemberRequest>> READERS =
+      new TreeMap<>();
+
+  static {
+    add(FindMissingAgents.class, sent -> new FindMissingAgents(namesIn(sent)));
+    add(ListInstalledAgents.class, sent -> new ListInstalledAgents());
+    add(ReadMetadata.class, sent -> new ReadMetadata(sent.getOrDefault("agent", "")));
+    add(FindAutostarted.class, sent -> new FindAutostarted(nodeIn(sent), namesIn(sent)));
+    add(DescribeUnits.class, sent -> new DescribeUnits(nodeIn(sent), namesIn(sent)));
+    add(ShowUptime.class, sent -> new ShowUptime());
+    add(FindReadableSecrets.class, sent -> new FindReadableSecrets(namesIn(sent)));
+    add(GuardUnits.class, sent -> new GuardUnits(nodeIn(sent), without(NODE, sent)));
+    add(HasReach.class, sent -> new HasReach(nodeIn(sent)));
+    add(ListCheckStates.class, sent -> new ListCheckStates());
+    add(
+        TryCheck.class,
+        sent -> new TryCheck(sent.getOrDefault(RESOURCE, ""), without(RESOURCE, sent)));
+    add(
+        Examine.class,
+        sent ->
+            new Examine(
+                nodeIn(sent),
+                sent.getOrDefault("examination", ""),
+                Boolean.parseBoolean(sent.get("requested"))));
+    add(FreeDevices.class, sent -> new FreeDevices());
+    add(
+        RecordDeviceTest.class,
+        sent ->
+            new RecordDeviceTest(
+                sent.getOrDefault("member", ""),
+                sent.getOrDefault("device", ""),
+                sent.get("failure")));
+    add(CompileRules.class, sent -> new CompileRules(sent));
+    add(ShowCondition.class, sent -> new ShowCondition());
+    add(StopDaemon.class, sent -> new StopDaemon(sent.getOrDefault("node", "")));
+    add(AnnounceExit.class, sent -> new AnnounceExit());
+  }
+
+  private MemberRequests() {}
+
+  private static <R extends MemberRequest> void add(
+      Class<R> type, Function<Map<String, String>, R> reader) {
+    READERS.put(verbOf(type), reader::apply);
+  }
+
+  static String verbOf(Class<? extends MemberRequest> type) {
+    return type.getAnnotation(Verb.class).value();
+  }
+
+  /** Returns the verbs of all requests. */
+  public static Set<String> verbs() {
+    return Set.copyOf(READERS.keySet());
+  }
+
+  /** Reads a command; null if it is no request between nodes that this release knows. */
+  public static @Nullable MemberRequest read(CommandRequest command) {
+    var reader = READERS.get(command.command());
+    return reader == null ? null : reader.apply(command.arguments());
+  }
+
+  /** A list is sent as the names of arguments without values. */
+  static Map<String, String> asNames(List<String> names) {
+    Map<String, String> arguments = new TreeMap<>();
+    names.forEach(name -> arguments.put(name, ""));
+    return arguments;
+  }
+
+  private static List<String> namesIn(Map<String, String> arguments) {
+    return List.copyOf(without(NODE, arguments).keySet());
+  }
+
+  private static String nodeIn(Map<String, String> arguments) {
+    return arguments.getOrDefault(NODE, "");
+  }
+
+  static Map<String, String> with(String name, String value, Map<String, String> others) {
+    Map<String, String> arguments = new TreeMap<>(others);
+    arguments.put(name, value);
+    return arguments;
+  }
+
+  private static Map<String, String> without(String name, Map<String, String> all) {
+    Map<String, String> arguments = new TreeMap<>(all);
+    arguments.remove(name);
+    return arguments;
+  }
+}
