@@ -14,7 +14,7 @@ import dev.drover.daemon.membership.MachineProbe;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.messaging.Messaging;
-import dev.drover.daemon.noquorum.TwoMemberFailover;
+import dev.drover.daemon.pair.TwoMemberFailover;
 import dev.drover.daemon.readiness.ReadinessMonitor;
 import dev.drover.daemon.rules.ClusterRules;
 import java.util.function.Supplier;

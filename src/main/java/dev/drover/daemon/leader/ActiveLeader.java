@@ -489,12 +489,12 @@ public final class ActiveLeader
   }
 
   /** Returns whether the reports have arrived for which this leader has waited. */
-  boolean isDeciding() {
+  public boolean isDeciding() {
     return isDeciding;
   }
 
   /** Returns the token of the latest decision. */
-  LeaderToken token() {
+  public LeaderToken token() {
     return clusterController.token();
   }
 

@@ -17,8 +17,9 @@ import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
+import dev.drover.daemon.noquorum.LostMember;
+import dev.drover.daemon.noquorum.PairFailover;
 import dev.drover.daemon.noquorum.PausableLeadership;
-import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.model.status.ClusterState;
@@ -50,7 +51,7 @@ public final class LeadershipManager implements PausableLeadership {
   private final ReplicatedState replicatedState;
   private final OpenLog log;
   private final ActiveLeaderFactory leaderFactory;
-  private final TwoMemberFailover failover;
+  private final PairFailover failover;
   private final LeaderLossHandler leaderLossHandler;
   private final BooleanSupplier isClosed;
   private @Nullable ActiveLeader activeLeader;
@@ -81,7 +82,7 @@ public final class LeadershipManager implements PausableLeadership {
       ReplicatedState replicatedState,
       OpenLog log,
       ActiveLeaderFactory leaderFactory,
-      TwoMemberFailover failover,
+      PairFailover failover,
       LeaderLossHandler leaderLossHandler,
       BooleanSupplier isClosed) {
     this.context = context;
@@ -129,7 +130,7 @@ public final class LeadershipManager implements PausableLeadership {
     isLogBlocked = false;
     lastBarrier = CompletableFuture.completedFuture(null);
     failover.leaderElected();
-    TwoMemberFailover.LostMember lostMember = failover.finish(term.epoch());
+    LostMember lostMember = failover.finish(term.epoch());
     leader = context.node();
     leaderInLog = null;
     leaderLossHandler.leadershipGained();
@@ -227,7 +228,7 @@ public final class LeadershipManager implements PausableLeadership {
    * @param lostMember null if an earlier process has switched the log
    */
   private void recordTakeover(
-      ActiveLeader next, TwoMemberFailover.@Nullable LostMember lostMember, boolean hasOvertaken) {
+      ActiveLeader next, @Nullable LostMember lostMember, boolean hasOvertaken) {
     if (lostMember != null) {
       lostMember.replayLocalActions().accept(next.clusterController());
     }
@@ -250,7 +251,7 @@ public final class LeadershipManager implements PausableLeadership {
     }
   }
 
-  private void recordLoss(ActiveLeader next, TwoMemberFailover.LostMember lostMember) {
+  private void recordLoss(ActiveLeader next, LostMember lostMember) {
     lostMember.replayLocalActions().accept(next.clusterController());
     next.recordFencing(
         new FencingRecord(

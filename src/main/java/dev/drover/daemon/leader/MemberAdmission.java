@@ -4,7 +4,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.messaging.MessageSender;
-import dev.drover.daemon.noquorum.TwoMemberFailover;
+import dev.drover.daemon.noquorum.PairFailover;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.NodeList;
@@ -24,7 +24,7 @@ public final class MemberAdmission {
   private final OpenLog log;
   private final MessageSender messageSender;
   private final LeadershipManager leadershipManager;
-  private final TwoMemberFailover failover;
+  private final PairFailover failover;
   private final Predicate<String> hasDiskProblem;
   private final Set<String> membersBeingAdded = new HashSet<>();
 
@@ -36,7 +36,7 @@ public final class MemberAdmission {
       OpenLog log,
       MessageSender messageSender,
       LeadershipManager leadershipManager,
-      TwoMemberFailover failover,
+      PairFailover failover,
       Predicate<String> hasDiskProblem) {
     this.hasDiskProblem = hasDiskProblem;
     this.context = context;

@@ -45,7 +45,7 @@ public final class LeaderLossHandler {
   private final ClusterRules rules;
   private final OpenLog log;
   private final NodeWorker nodeWorker;
-  private final TwoMemberFailover failover;
+  private final PairFailover failover;
   private final Consumer<String> rebootOrPowerOff;
   private final BooleanSupplier isClosed;
   private FollowerState state = new FollowerState.Leaderless();
@@ -80,7 +80,7 @@ public final class LeaderLossHandler {
       ClusterRules rules,
       OpenLog log,
       NodeWorker nodeWorker,
-      TwoMemberFailover failover,
+      PairFailover failover,
       Consumer<String> rebootOrPowerOff,
       BooleanSupplier isClosed) {
     this.context = context;

@@ -75,7 +75,7 @@ public final class LocalController implements ActionDispatcher {
   }
 
   /** Returns a token of an unused term, so that results of earlier operations are not mistaken. */
-  static LeaderToken tokenAfter(LeaderToken latest) {
+  public static LeaderToken tokenAfter(LeaderToken latest) {
     return new LeaderToken(latest.epoch(), latest.term() + 1, 0);
   }
 

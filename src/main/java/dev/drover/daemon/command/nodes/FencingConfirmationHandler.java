@@ -8,7 +8,7 @@ import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.membership.VoterReachability;
-import dev.drover.daemon.noquorum.PowerOffConfirmation;
+import dev.drover.daemon.pair.PowerOffConfirmation;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.ConfirmPoweredOff;

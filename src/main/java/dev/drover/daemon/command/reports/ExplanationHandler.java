@@ -6,7 +6,7 @@ import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.QueryThread;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.noquorum.TwoMemberFailover;
+import dev.drover.daemon.pair.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.model.plan.Decision;

@@ -50,7 +50,7 @@ import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
-import dev.drover.daemon.noquorum.PowerOffConfirmation;
+import dev.drover.daemon.pair.PowerOffConfirmation;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.protocol.ArgumentBinding;
 import dev.drover.protocol.ClusterMessage.CommandRequest;

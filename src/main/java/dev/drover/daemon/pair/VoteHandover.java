@@ -1,10 +1,11 @@
-package dev.drover.daemon.noquorum;
+package dev.drover.daemon.pair;
 
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.daemon.noquorum.PausableLeadership;
 import dev.drover.protocol.ClusterMessage.VoteMessage;
 import dev.drover.protocol.ClusterMessage.VoteMessage.Step;
 import dev.drover.protocol.DiskProblem;

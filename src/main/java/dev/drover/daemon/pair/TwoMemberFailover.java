@@ -1,8 +1,7 @@
-package dev.drover.daemon.noquorum;
+package dev.drover.daemon.pair;
 
 import static dev.drover.daemon.execution.FencingService.RECONNECT_TIME;
 
-import dev.drover.controller.ClusterController;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -14,6 +13,9 @@ import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.daemon.noquorum.LostMember;
+import dev.drover.daemon.noquorum.PairFailover;
+import dev.drover.daemon.noquorum.PausableLeadership;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterState;
@@ -45,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * Lets the survivor of a two-member cluster continue alone after the other member was fenced, or
  * without that if every service is {@link SafeToRunTwice}. On the event loop only.
  */
-public final class TwoMemberFailover {
+public final class TwoMemberFailover implements PairFailover {
   /**
    * The other member is given up after it reported this often that it has no log. It reports once a
    * second, and an election takes far less time.
@@ -100,23 +102,6 @@ public final class TwoMemberFailover {
   private String lastContactProblem = "";
 
   /**
-   * The other member, which is known to be off unless the epoch follows a takeover without fencing.
-   *
-   * @param action what the fencing device has done, or {@code off} after a confirmation
-   * @param reason how that is known
-   * @param isConfirmed whether an operator has confirmed it, in place of fencing
-   * @param epoch the last epoch in which both took part
-   * @param replayLocalActions reports to the next leader what was done on this node meanwhile
-   */
-  public record LostMember(
-      String name,
-      String action,
-      String reason,
-      boolean isConfirmed,
-      long epoch,
-      Consumer<ClusterController> replayLocalActions) {}
-
-  /**
    * Creates a failover that does nothing yet.
    *
    * @param onAbsentMember begins the time in which an unreachable member may return
@@ -155,10 +140,7 @@ public final class TwoMemberFailover {
             context, replicatedState, rules, logSelection, nodeWorker, fencingService);
   }
 
-  /**
-   * Returns whether this member and one other are the only voters, and are meant to be. A larger
-   * cluster has two voters while a member that has lost its log is added again.
-   */
+  @Override
   public boolean isTwoMemberCluster() {
     RaftReplica replica = logSelection.replica();
     return replica != null && logSelection.intendedVoters() <= 2 && replica.isTwoMemberCluster();
@@ -201,13 +183,7 @@ public final class TwoMemberFailover {
     }
   }
 
-  /**
-   * Handles the status of the other member's log, which arrives once a second without a leader. A
-   * voter without its log cannot vote, so after a while it is treated as lost.
-   *
-   * @param isBeingAdded whether this member leads, and is sending its log to the other one
-   * @return whether the other member has no log, and still counts as a voter
-   */
+  @Override
   public boolean logStatusReceived(String peer, boolean asksToJoin, boolean isBeingAdded) {
     if (isTwoMemberCluster() && !isPartner(peer)) {
       return false;
@@ -277,7 +253,7 @@ public final class TwoMemberFailover {
     watchCatchUp(CATCH_UP_CHECKS);
   }
 
-  /** Handles that the other member has got its vote. Its earlier reports no longer count. */
+  @Override
   public void memberAdded() {
     noLogReports = 0;
   }
@@ -305,7 +281,7 @@ public final class TwoMemberFailover {
             && fencing.fencing().isAttemptRunning());
   }
 
-  /** Handles that the log has elected a leader, for which it needed the votes of both members. */
+  @Override
   public void leaderElected() {
     noLogReports = 0;
     PairState.Loss loss = state.currentLoss();
@@ -348,8 +324,8 @@ public final class TwoMemberFailover {
     recovery.end();
   }
 
-  /** Notes whether this node cannot complete its shutdown until a leader has it fenced. */
-  void setShutdownBlocked(boolean isBlocked) {
+  @Override
+  public void setShutdownBlocked(boolean isBlocked) {
     isShutdownBlocked = isBlocked;
   }
 
@@ -589,7 +565,7 @@ public final class TwoMemberFailover {
     return mayTakeOverWithoutFencing(replicatedState.current().state());
   }
 
-  /** Returns whether this node has worked for a member that has taken over after an epoch. */
+  @Override
   public boolean hasObeyedRival(long epoch) {
     long obeyed = nodeWorker.latestLeaderToken().epoch();
     return obeyed > epoch && LogIdentity.followsOtherTakeover(obeyed, epoch);
@@ -600,7 +576,7 @@ public final class TwoMemberFailover {
     return decidedNodes.contains(node) && !reachableNodes.contains(node);
   }
 
-  /** Returns whether heartbeats of a node arrive. */
+  @Override
   public boolean sendsHeartbeats(String node) {
     return heartbeats.sendsHeartbeats(node);
   }
@@ -798,7 +774,7 @@ public final class TwoMemberFailover {
     return state instanceof PairState.TakingVote taking ? taking.member() : null;
   }
 
-  /** Returns whether this member must not decide, because it is taking over from the other one. */
+  @Override
   public boolean isTakingOver() {
     return !(state instanceof PairState.Together || state instanceof PairState.Waiting);
   }
@@ -825,12 +801,7 @@ public final class TwoMemberFailover {
         && switching.loss().member().equals(node);
   }
 
-  /**
-   * Ends the failover, because this member leads.
-   *
-   * @param epoch the epoch in which this member leads now
-   * @return the other member if its loss has led to this epoch; otherwise null
-   */
+  @Override
   public @Nullable LostMember finish(long epoch) {
     if (state instanceof PairState.TakingVote taking && epoch > taking.epoch()) {
       state = new PairState.Together();

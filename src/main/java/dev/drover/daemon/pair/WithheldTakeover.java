@@ -1,6 +1,8 @@
-package dev.drover.daemon.leader;
+package dev.drover.daemon.pair;
 
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.NodeFlag;

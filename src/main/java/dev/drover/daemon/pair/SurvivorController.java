@@ -1,4 +1,4 @@
-package dev.drover.daemon.noquorum;
+package dev.drover.daemon.pair;
 
 import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
@@ -9,6 +9,7 @@ import dev.drover.controller.gate.RestartableServices;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.noquorum.LocalController;
 import dev.drover.model.fact.RestartsInPlace;
 import dev.drover.model.plan.Action;
 import dev.drover.model.status.ClusterState;

@@ -1,4 +1,4 @@
-package dev.drover.daemon.noquorum;
+package dev.drover.daemon.pair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package dev.drover.daemon.noquorum;
+package dev.drover.daemon.pair;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package dev.drover.daemon.noquorum;
+package dev.drover.daemon.pair;
 
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
@@ -6,6 +6,7 @@ import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.membership.VoterReachability;
+import dev.drover.daemon.noquorum.PausableLeadership;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.raft.replica.RaftReplica;

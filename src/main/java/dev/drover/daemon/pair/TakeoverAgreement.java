@@ -1,7 +1,9 @@
-package dev.drover.daemon.leader;
+package dev.drover.daemon.pair;
 
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.NodeFlag;

@@ -1,4 +1,4 @@
-package dev.drover.daemon.noquorum;
+package dev.drover.daemon.pair;
 
 import static dev.drover.model.status.Claim.Evidence.RUNNING;
 

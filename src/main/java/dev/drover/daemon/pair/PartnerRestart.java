@@ -1,8 +1,9 @@
-package dev.drover.daemon.noquorum;
+package dev.drover.daemon.pair;
 
 import dev.drover.daemon.membership.DaemonRestarts;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.messaging.NodeConnections;
+import dev.drover.daemon.noquorum.PausableLeadership;
 import dev.drover.raft.replica.RaftReplica;
 import java.util.List;
 

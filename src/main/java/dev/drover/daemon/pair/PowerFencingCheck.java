@@ -1,4 +1,4 @@
-package dev.drover.daemon.noquorum;
+package dev.drover.daemon.pair;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.NodeContext;

@@ -1,5 +1,6 @@
-package dev.drover.daemon.noquorum;
+package dev.drover.daemon.pair;
 
+import dev.drover.daemon.noquorum.LostMember;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ sealed interface PairState {
   record Fencing(Loss loss, TwoMemberFencing fencing) implements PairState {}
 
   /** The other member is off, or needs no fencing, and this one begins a new log. */
-  record SwitchingLog(Loss loss, TwoMemberFailover.LostMember member) implements PairState {}
+  record SwitchingLog(Loss loss, LostMember member) implements PairState {}
 
   /** The other member has given up its vote in this epoch, and this one begins a new log. */
   record TakingVote(String member, long epoch) implements PairState {}

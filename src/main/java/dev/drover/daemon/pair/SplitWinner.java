@@ -1,10 +1,12 @@
-package dev.drover.daemon.leader;
+package dev.drover.daemon.pair;
 
 import dev.drover.controller.EventLine;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.model.config.SafeToRunTwice;
