@@ -107,7 +107,7 @@ public final class ClusterMember
   private void nodesChanged() {
     if (!isClosed) {
       openLogIfDecided();
-      parts.failover.nodesChanged();
+      parts.pair.nodesChanged();
       parts.nodeListUpdater.proceed();
     }
   }
@@ -259,7 +259,7 @@ public final class ClusterMember
         (from, connection, message) -> healthReceived(from, message));
     messageHandlers.register(
         ClusterMessage.VoteMessage.class,
-        (from, connection, message) -> parts.voteHandover.messageReceived(from.name(), message));
+        (from, connection, message) -> parts.pair.voteMessageReceived(from.name(), message));
     messageHandlers.register(
         ClusterMessage.LeaderAnnouncement.class,
         (from, connection, message) -> leaderAnnounced(from.name(), message));
@@ -293,11 +293,8 @@ public final class ClusterMember
     String from = peer.name();
     parts.health.sendTo(from);
     parts.leadershipManager.logStatusReceived(from, status);
-    parts.splitWinner.statusReceived(status);
     // The status may make this member write to its disk, or restart. It is repeated.
-    if (parts.splitLoser.postponesRestart(from, status)
-        || !parts.disk.isWritable()
-        || parts.voteHandover.postponesRestart(from, parts.nodeWorker.isChangingResources())) {
+    if (!parts.pair.logStatusReceived(from, status) || !parts.disk.isWritable()) {
       return;
     }
     if (status.asksToJoin() && parts.leadershipManager.isLeaderElected()) {
@@ -308,7 +305,7 @@ public final class ClusterMember
       parts.memberAdmission.statusReceived(from, status);
     }
     if (!wasOpen && replica() != null) {
-      parts.failover.logOpened();
+      parts.pair.logOpened();
     }
   }
 
@@ -469,15 +466,7 @@ public final class ClusterMember
       isWithoutLog = true;
       parts.leadershipManager.leaderChanged(null);
     }
-    parts.voteHandover.check();
-    parts.failover.check();
-    parts.takeoverAgreement.check();
-    parts.withheldTakeover.check();
-    parts.splitWinner.check();
-    if (parts.disk.isWritable()) {
-      parts.splitLoser.check();
-    }
-    parts.partnerRestart.check();
+    parts.pair.check();
     parts.nodeListExchange.readLog();
     parts.nodeListUpdater.proceed();
   }
@@ -565,7 +554,7 @@ public final class ClusterMember
       return;
     }
     parts.membership.lossConfirmation().nodeReachable(peer.name());
-    parts.failover.nodeReachable(peer.name());
+    parts.pair.nodeReachable(peer.name());
     boolean hasJoined = !parts.membership.reachableNodes().contains(peer.name());
     parts.membership.reachableNodes().add(peer);
     ActiveLeader activeLeader = activeLeader();
@@ -593,7 +582,7 @@ public final class ClusterMember
     }
     context.loop().execute(() -> parts.alerts.nodeChanged(peer.name(), false));
     ActiveLeader activeLeader = activeLeader();
-    boolean isPartner = peer.role() == PeerRole.MEMBER && parts.failover.memberLost(peer.name());
+    boolean isPartner = peer.role() == PeerRole.MEMBER && parts.pair.memberLost(peer.name());
     if (!isPartner && activeLeader != null) {
       activeLeader.nodeLost(peer.name());
     }
@@ -612,7 +601,7 @@ public final class ClusterMember
           .rulesChanged(parts.rules.planner(Decider.LEADER), context.clock().instant());
     }
     activeLeader.configured(parts.replicatedState.current().state().configuration());
-    parts.takeoverAgreement.check();
+    parts.pair.configurationChanged();
   }
 
   @Override
@@ -650,7 +639,7 @@ public final class ClusterMember
    */
   CompletableFuture<Void> shutDownGracefully() {
     context.loop().execute(parts.health::announceExit);
-    context.loop().execute(parts.failover::shutdownRequested);
+    context.loop().execute(parts.pair::shutdownRequested);
     context.loop().execute(parts.leaderLossHandler::shutdownRequested);
     return parts.nodeWorker.requestShutdown();
   }
@@ -709,7 +698,7 @@ public final class ClusterMember
         votes.present() >= votes.majority(),
         context.statistics().lastDecisionTime(),
         parts.nodeWorker.executor().servingRoles(),
-        parts.partnerRestart.keepsRolesValid());
+        parts.pair.keepsRolesValid());
   }
 
   /** Returns what this member knows of the cluster now. */
@@ -741,8 +730,7 @@ public final class ClusterMember
     parts.failureDetector.close();
     parts.nodeWorker.close();
     parts.alerts.close();
-    parts.failover.close();
-    parts.powerFencing.close();
+    parts.pair.close();
     parts.readiness.close();
     warmUp.close();
     RaftReplica replica = parts.membership.log().replica();

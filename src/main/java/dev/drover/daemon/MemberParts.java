@@ -35,15 +35,11 @@ import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
-import dev.drover.daemon.pair.PartnerRestart;
+import dev.drover.daemon.pair.Pair;
 import dev.drover.daemon.pair.PowerFencingCheck;
-import dev.drover.daemon.pair.SplitLoser;
 import dev.drover.daemon.pair.SplitWinner;
-import dev.drover.daemon.pair.TakeoverAgreement;
 import dev.drover.daemon.pair.TwoMemberFailover;
-import dev.drover.daemon.pair.VoteHandover;
 import dev.drover.daemon.pair.VotePromise;
-import dev.drover.daemon.pair.WithheldTakeover;
 import dev.drover.daemon.readiness.LiveClusterReader;
 import dev.drover.daemon.readiness.ReadinessMonitor;
 import dev.drover.daemon.recording.DecisionRecorder;
@@ -72,21 +68,14 @@ final class MemberParts {
   final DiskMonitor disk;
   final FaultyNodes faultyNodes;
   final HealthExchange health;
-  final VoteHandover voteHandover;
   final FailureDetector failureDetector;
   final NodeWorker nodeWorker;
   final WatchdogLeaseRequester leaseRequester;
-  final TwoMemberFailover failover;
+  final Pair pair;
   final LeaderLossHandler leaderLossHandler;
-  final PowerFencingCheck powerFencing;
-  final PartnerRestart partnerRestart;
   final LeadershipManager leadershipManager;
   final LeadershipTransfer leadershipTransfer;
   final LogStatusExchange logStatusExchange;
-  final TakeoverAgreement takeoverAgreement;
-  final WithheldTakeover withheldTakeover;
-  final SplitWinner splitWinner;
-  final SplitLoser splitLoser;
   final MemberAdmission memberAdmission;
   final NodeListUpdater nodeListUpdater;
   final NodeListExchange nodeListExchange;
@@ -175,7 +164,7 @@ final class MemberParts {
 
     NetworkCheck networkCheck =
         new NetworkCheck(context, environment.hostProbe(), FencingService.RECONNECT_TIME);
-    failover =
+    TwoMemberFailover failover =
         new TwoMemberFailover(
             context,
             replicatedState,
@@ -224,14 +213,6 @@ final class MemberParts {
             () -> SplitWinner.changesAlone(replicatedState.current(), context.node()),
             health::announceExit,
             member::replicationFailed);
-    takeoverAgreement =
-        new TakeoverAgreement(
-            context, replicatedState, leadershipManager, messaging.protocolVersions());
-    withheldTakeover = new WithheldTakeover(context, leadershipManager, networkCheck);
-    splitWinner =
-        new SplitWinner(
-            context, replicatedState, membership, leadershipManager, logStatusExchange, nodeWorker);
-    splitLoser = new SplitLoser(context, log, failover, logStatusExchange, nodeWorker, health);
     memberAdmission =
         new MemberAdmission(
             context,
@@ -240,18 +221,23 @@ final class MemberParts {
             leadershipManager,
             failover,
             name -> health.problemOf(name) != null);
-    voteHandover =
-        new VoteHandover(
-            context, membership, health, promise, failover, member, sender, logStatusExchange);
 
-    powerFencing = new PowerFencingCheck(context, replicatedState, rules, fencing);
-    partnerRestart =
-        new PartnerRestart(
+    PowerFencingCheck powerFencing =
+        new PowerFencingCheck(context, replicatedState, rules, fencing);
+    pair =
+        new Pair(
+            context,
+            replicatedState,
             membership,
-            messaging.connections(),
+            messaging,
+            health,
+            networkCheck,
             failureDetector.restarts(),
-            failover,
+            nodeWorker,
             leadershipManager,
+            logStatusExchange,
+            promise,
+            failover,
             powerFencing);
 
     WorkingVotes workingVotes = new WorkingVotes(site.node(), log, messaging.linkStates(), health);

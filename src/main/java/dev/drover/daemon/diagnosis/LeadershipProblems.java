@@ -1,5 +1,8 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.controller.PairSituation;
+import dev.drover.controller.PairSituation.Circumstance;
+import dev.drover.controller.PairVerdict;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.membership.UnopenedLog;
 import dev.drover.format.report.ClusterStatusData.Votes;
@@ -211,27 +214,37 @@ final class LeadershipProblems extends ProblemSearch {
     String other = missing.get(0);
     String problem = replication.continueAloneProblem();
     String inPlace = NO_QUORUM.formatted(countedVotes(), ONLY_RESTARTS);
-    if (problem != null) {
+    boolean isSafeToRunTwice = SafeToRunTwice.permitsTakeover(observation.state().configuration());
+    PairVerdict verdict =
+        PairSituation.PARTNER_LOST
+            .with(Circumstance.STATE_IN_DOUBT, problem != null)
+            .with(Circumstance.NO_NETWORK, !replication.silentNetwork().isEmpty())
+            .with(Circumstance.SAFE_TO_RUN_TWICE, isSafeToRunTwice)
+            .with(Circumstance.NO_FENCING, !isToBeFenced(other))
+            .verdict();
+    if (verdict == PairVerdict.WAIT_STATE_IN_DOUBT) {
       addError(
           ProblemId.NO_QUORUM,
           "%s%s is back. %s does not continue alone: %s"
-              .formatted(text, other, replication.node(), problem.replace("`", "")),
+              .formatted(
+                  text,
+                  other,
+                  replication.node(),
+                  Objects.requireNonNull(problem).replace("`", "")),
           RemedyKind.CONFIRM_DATA_LOSS.of(other));
-    } else if (!replication.silentNetwork().isEmpty()) {
+    } else if (verdict == PairVerdict.WAIT_NO_NETWORK) {
       addError(
           ProblemId.REACH_LOST,
           "%s%s is back, or this node has a network: it does not %s %s, because none of %s answers"
               .formatted(
                   inPlace,
                   other,
-                  SafeToRunTwice.permitsTakeover(observation.state().configuration())
-                      ? "take over from"
-                      : "fence",
+                  isSafeToRunTwice ? "take over from" : "fence",
                   other,
                   ProblemText.join(
                       replication.silentNetwork().stream().map(Address::toString).toList())),
           RemedyKind.REPAIR_REACH.of(replication.silentNetwork().get(0).host(), other));
-    } else if (isToBeFenced(other)) {
+    } else if (verdict == PairVerdict.FENCE_FIRST) {
       addError(
           ProblemId.NO_QUORUM, "%s%s is back or fenced".formatted(inPlace, other), Remedy.NONE);
     } else {

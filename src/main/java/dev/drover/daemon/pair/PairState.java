@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What one of two members knows of the other one, and does about it. {@link TwoMemberFailover}
- * makes all transitions, which docs/architecture.md draws.
+ * makes all transitions, which {@link PairTransitions} lists.
  */
 sealed interface PairState {
   /** Why the other member is given up. */

@@ -13,7 +13,7 @@ import java.util.List;
  * vote, the other one continues alone only after it has cut the power of this machine. On the event
  * loop only.
  */
-public final class PartnerRestart {
+final class PartnerRestart {
 
   private final Membership membership;
   private final NodeConnections connections;
@@ -22,7 +22,7 @@ public final class PartnerRestart {
   private final PausableLeadership leadership;
   private final PowerFencingCheck powerFencing;
 
-  public PartnerRestart(
+  PartnerRestart(
       Membership membership,
       NodeConnections connections,
       DaemonRestarts restarts,
@@ -38,7 +38,7 @@ public final class PartnerRestart {
   }
 
   /** Keeps what is known of the pair up to date. Called once a second. */
-  public void check() {
+  void check() {
     List<String> voters = membership.voters().names();
     if (!failover.isTwoMemberCluster() || voters.size() != 2) {
       return;
@@ -53,7 +53,7 @@ public final class PartnerRestart {
   }
 
   /** Returns whether the roles on this node are valid even without a leader or a majority. */
-  public boolean keepsRolesValid() {
+  boolean keepsRolesValid() {
     RaftReplica replica = membership.log().replica();
     String formerVoter = failover.memberGivingUpVote();
     if (formerVoter != null) {

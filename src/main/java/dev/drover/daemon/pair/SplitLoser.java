@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * extra copies sooner. If the other member fails meanwhile, this one keeps its log and takes over.
  * On the event loop only.
  */
-public final class SplitLoser {
+final class SplitLoser {
   /** The other member has nothing more to do here if no operation has run for this long. */
   private static final Duration IDLE_TIME = Duration.ofSeconds(3);
 
@@ -47,7 +47,7 @@ public final class SplitLoser {
   private Instant restartAt = Instant.MIN;
   private @Nullable Long lastSerial;
 
-  public SplitLoser(
+  SplitLoser(
       NodeContext context,
       OpenLog log,
       TwoMemberFailover failover,
@@ -63,7 +63,7 @@ public final class SplitLoser {
   }
 
   /** Returns whether this member must not act on the status of the other member's log yet. */
-  public boolean postponesRestart(String other, ClusterMessage.LogStatus status) {
+  boolean postponesRestart(String other, ClusterMessage.LogStatus status) {
     RaftReplica replica = log.replica();
     if (replica != null && failover.isSuperseded() && status.epoch() <= replica.epoch()) {
       isWinningLogGone = true;
@@ -98,7 +98,7 @@ public final class SplitLoser {
   }
 
   /** Drops the log once the other member has no more work for this node. Called once a second. */
-  public void check() {
+  void check() {
     ClusterMessage.LogStatus winner = winningLog;
     if (winner == null || !failover.isSuperseded()) {
       return;

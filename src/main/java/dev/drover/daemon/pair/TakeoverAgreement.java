@@ -16,14 +16,14 @@ import java.util.List;
  * tell which of its entries the other member has, and after a restart not even its release. On the
  * event loop only.
  */
-public final class TakeoverAgreement {
+final class TakeoverAgreement {
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final LeadershipManager leadershipManager;
   private final NodeProtocolVersions versions;
 
-  public TakeoverAgreement(
+  TakeoverAgreement(
       NodeContext context,
       ReplicatedState replicatedState,
       LeadershipManager leadershipManager,
@@ -35,7 +35,7 @@ public final class TakeoverAgreement {
   }
 
   /** Sets or removes the flag. Called once a second, and after each change of the configuration. */
-  public void check() {
+  void check() {
     ActiveLeader leader = leadershipManager.activeLeader();
     if (leader == null) {
       return;

@@ -2,6 +2,9 @@ package dev.drover.daemon.pair;
 
 import static dev.drover.daemon.execution.FencingService.RECONNECT_TIME;
 
+import dev.drover.controller.PairSituation;
+import dev.drover.controller.PairSituation.Circumstance;
+import dev.drover.controller.PairVerdict;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -24,7 +27,6 @@ import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.recording.Decider;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
-import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -32,7 +34,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -177,9 +178,17 @@ public final class TwoMemberFailover implements PairFailover {
         .ifPresent(this::reportAbsent);
   }
 
+  /** Makes every change of the state. */
+  private void enter(PairState next) {
+    PairTransitions.requirePermitted(state, next);
+    state = next;
+  }
+
   private void giveUp(PairState.Loss loss) {
     if (state instanceof PairState.Together) {
-      tryToFence(new PairState.Waiting(loss, "", false));
+      PairState.Waiting waiting = new PairState.Waiting(loss, "", false);
+      enter(waiting);
+      tryToFence(waiting);
     }
   }
 
@@ -238,7 +247,7 @@ public final class TwoMemberFailover implements PairFailover {
     if (state instanceof PairState.Fencing fencing) {
       fencing.fencing().end();
     }
-    state = new PairState.TakingVote(peer, replica.epoch());
+    enter(new PairState.TakingVote(peer, replica.epoch()));
     Instant now = context.clock().instant();
     switchLog(
         () -> replica.continueAlone(peer, false, now),
@@ -298,7 +307,7 @@ public final class TwoMemberFailover implements PairFailover {
   private void endFailover(String peer) {
     Runnable end =
         () -> {
-          state = new PairState.Together();
+          enter(new PairState.Together());
           if (!reachableNodes.contains(peer)) {
             memberLost(peer); // it was lost again while the device worked
           } else {
@@ -412,31 +421,43 @@ public final class TwoMemberFailover implements PairFailover {
     PairState.Loss loss = waiting.loss();
     if (replica == null || !isPartner(loss.member())) {
       recovery.end();
-      state = new PairState.Together();
+      enter(new PairState.Together());
       return;
     }
-    // After a request to shut down, the other member may have removed this one and continued.
-    boolean hasNoLog = loss.cause() == PairState.Cause.NO_LOG;
-    Optional<String> problem =
-        nodeWorker.isShutdownRequested() && !(hasNoLog && isShutdownBlocked)
-            ? Optional.of("it is shutting down")
-            : replica.continueAloneProblem();
-    if (problem.isPresent()) {
-      keepWaiting(
-          waiting,
-          "`%s` is lost, and this member does not continue alone: %s"
-              .formatted(loss.member(), problem.get()),
-          false);
-      return;
+    boolean needsLeaderToShutDown = loss.cause() == PairState.Cause.NO_LOG && isShutdownBlocked;
+    Optional<String> stateProblem = replica.continueAloneProblem();
+    PairVerdict verdict =
+        PairSituation.PARTNER_LOST
+            .with(
+                Circumstance.SHUTTING_DOWN,
+                nodeWorker.isShutdownRequested() && !needsLeaderToShutDown)
+            .with(Circumstance.STATE_IN_DOUBT, stateProblem.isPresent())
+            .verdict();
+    switch (verdict) {
+      case WAIT_SHUTTING_DOWN -> refuseToContinue(waiting, "it is shutting down");
+      case WAIT_STATE_IN_DOUBT -> refuseToContinue(waiting, stateProblem.orElseThrow());
+      case FENCE_FIRST -> checkNetwork(waiting);
+      default -> throw new IllegalStateException(verdict + " before the check of the network");
     }
+  }
+
+  private void refuseToContinue(PairState.Waiting waiting, String reason) {
+    keepWaiting(
+        waiting,
+        "`%s` is lost, and this member does not continue alone: %s"
+            .formatted(waiting.loss().member(), reason),
+        false);
+  }
+
+  private void checkNetwork(PairState.Waiting waiting) {
+    PairState.Loss loss = waiting.loss();
     leadership.stopDeciding();
-    List<Address> addresses = context.site().networkCheckAddresses();
-    if (addresses.isEmpty()) {
+    if (!networkCheck.hasAddresses()) {
       startFencing(loss);
       return;
     }
     PairState checking = new PairState.CheckingNetwork(waiting);
-    state = checking;
+    enter(checking);
     networkCheck.check(
         isReachable -> {
           if (state != checking) {
@@ -447,38 +468,47 @@ public final class TwoMemberFailover implements PairFailover {
               && loss.cause() == PairState.Cause.UNREACHABLE) {
             // Without a network, this node could not tell whether the other one was well.
             recovery.end();
-            state = new PairState.Together();
+            enter(new PairState.Together());
             context.loop().schedule(RECONNECT_TIME, () -> reportIfStillAbsent(loss.member()));
-          } else if (isReachable && loss.cause() == PairState.Cause.UNREACHABLE) {
-            takeOverOrFence(waiting);
-          } else if (isReachable) {
-            startFencing(loss);
           } else {
-            keepWaiting(
-                waiting,
-                "none of %s answers: this node has no network, and fences no member"
-                    .formatted(addresses),
-                true);
-            recovery.begin(loss.member());
+            networkChecked(waiting, isReachable);
           }
         });
   }
 
-  private void takeOverOrFence(PairState.Waiting waiting) {
+  private void networkChecked(PairState.Waiting waiting, boolean hasNetwork) {
     PairState.Loss loss = waiting.loss();
     RaftReplica replica = Objects.requireNonNull(logSelection.replica());
-    replicatedState.assumeEntriesOf(replica, context.logger());
-    if (!mayTakeOverWithoutFencing(replicatedState.current().state())) {
-      startFencing(loss);
-    } else if (heartbeats.sendsHeartbeats(loss.member())) {
-      // Its copies could not be stopped, although the members are not apart.
-      keepWaiting(
-          waiting,
-          "`%s` cannot work, but still answers: this member does not take over"
-              .formatted(loss.member()),
-          false);
-    } else {
-      takeOverWithoutFencing(replica, loss);
+    if (hasNetwork) {
+      replicatedState.assumeEntriesOf(replica, context.logger());
+    }
+    boolean needsNoFencing =
+        loss.cause() == PairState.Cause.UNREACHABLE
+            && mayTakeOverWithoutFencing(replicatedState.current().state());
+    PairVerdict verdict =
+        PairSituation.PARTNER_LOST
+            .with(Circumstance.NO_NETWORK, !hasNetwork)
+            .with(Circumstance.SAFE_TO_RUN_TWICE, needsNoFencing)
+            .with(Circumstance.PARTNER_ANSWERS, heartbeats.sendsHeartbeats(loss.member()))
+            .verdict();
+    switch (verdict) {
+      case FENCE_FIRST -> startFencing(loss);
+      case TAKE_OVER -> takeOverWithoutFencing(replica, loss);
+      case WAIT_PARTNER_ANSWERS ->
+          keepWaiting(
+              waiting,
+              "`%s` cannot work, but still answers: this member does not take over"
+                  .formatted(loss.member()),
+              false);
+      case WAIT_NO_NETWORK -> {
+        keepWaiting(
+            waiting,
+            "none of %s answers: this node has no network, and fences no member"
+                .formatted(context.site().networkCheckAddresses()),
+            true);
+        recovery.begin(loss.member());
+      }
+      default -> throw new IllegalStateException(verdict + " after the check of the network");
     }
   }
 
@@ -603,7 +633,7 @@ public final class TwoMemberFailover implements PairFailover {
         || state instanceof PairState.Waiting
         || state instanceof PairState.CheckingNetwork) {
       recovery.end();
-      state = new PairState.Superseded();
+      enter(new PairState.Superseded());
       leadership.stopDeciding();
     }
     return isSuperseded();
@@ -624,7 +654,7 @@ public final class TwoMemberFailover implements PairFailover {
     if (!obstacle.equals(before.obstacle())) {
       context.logger().warn(obstacle);
     }
-    state = new PairState.Waiting(before.loss(), obstacle, isWithoutNetwork);
+    enter(new PairState.Waiting(before.loss(), obstacle, isWithoutNetwork));
   }
 
   /**
@@ -658,7 +688,7 @@ public final class TwoMemberFailover implements PairFailover {
     // A fencing that a leader has assigned would be joined, and then cancelled with its term.
     fencingService.cancelFencing(peer, "this member fences it without a leader");
     fencing.start();
-    state = new PairState.Fencing(loss, fencing);
+    enter(new PairState.Fencing(loss, fencing));
     if (fencing.isFencing()) {
       recovery.begin(peer);
     }
@@ -704,7 +734,7 @@ public final class TwoMemberFailover implements PairFailover {
 
   private void beginLogSwitch(
       PairState.Loss loss, LostMember member, Callable<LogIdentity> change) {
-    state = new PairState.SwitchingLog(loss, member);
+    enter(new PairState.SwitchingLog(loss, member));
     switchLog(
         change,
         problem -> {
@@ -738,10 +768,10 @@ public final class TwoMemberFailover implements PairFailover {
   void continueFromPreviousLog(String peer, String reason) throws IOException {
     long epoch = nodeWorker.latestLeaderToken().epoch();
     logSelection.continueFromPreviousLog(epoch, context.clock().instant());
-    state =
+    enter(
         new PairState.SwitchingLog(
             new PairState.Loss(peer, PairState.Cause.UNREACHABLE),
-            new LostMember(peer, "off", reason, true, epoch, next -> {}));
+            new LostMember(peer, "off", reason, true, epoch, next -> {})));
   }
 
   /**
@@ -804,13 +834,13 @@ public final class TwoMemberFailover implements PairFailover {
   @Override
   public @Nullable LostMember finish(long epoch) {
     if (state instanceof PairState.TakingVote taking && epoch > taking.epoch()) {
-      state = new PairState.Together();
+      enter(new PairState.Together());
     }
     if (!(state instanceof PairState.SwitchingLog switching)
         || epoch <= switching.member().epoch()) {
       return null;
     }
-    state = new PairState.Together();
+    enter(new PairState.Together());
     recovery.handOver();
     return switching.member();
   }

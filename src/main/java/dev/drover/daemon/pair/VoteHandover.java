@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * grants the request. Only the requester can release it from that promise, and does so once it will
  * never use the grant. So at most one of the two continues alone with a log.
  */
-public final class VoteHandover {
+final class VoteHandover {
   /** The time without a leader or a commit, besides three election timeouts. */
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(12);
 
@@ -57,7 +57,7 @@ public final class VoteHandover {
   private int secondsInContact;
   private Instant earliestRestart = Instant.MIN;
 
-  public VoteHandover(
+  VoteHandover(
       NodeContext context,
       Membership membership,
       HealthExchange health,
@@ -77,7 +77,7 @@ public final class VoteHandover {
   }
 
   /** Repeats this member's request or grant. Called once a second. */
-  public void check() {
+  void check() {
     RaftReplica replica = membership.log().replica();
     String logId = replica == null ? "" : replica.logIdentity().id().toString();
     List<String> others =
@@ -152,7 +152,7 @@ public final class VoteHandover {
    *
    * @param other the member that has sent the status of its log
    */
-  public boolean postponesRestart(String other, boolean isChangingResources) {
+  boolean postponesRestart(String other, boolean isChangingResources) {
     RaftReplica replica = membership.log().replica();
     return replica != null
         && promise.isGivenFor(replica.logIdentity())
@@ -162,7 +162,7 @@ public final class VoteHandover {
   }
 
   /** Handles a message of the other member. */
-  public void messageReceived(String from, VoteMessage message) {
+  void messageReceived(String from, VoteMessage message) {
     try {
       switch (message.step()) {
         case REQUEST -> requestReceived(from, message);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * member has had the time to reconnect. The flag stays if the configuration permits no takeover. On
  * the event loop only.
  */
-public final class WithheldTakeover {
+final class WithheldTakeover {
   private final NodeContext context;
   private final LeadershipManager leadershipManager;
   private final NetworkCheck networkCheck;
@@ -23,7 +23,7 @@ public final class WithheldTakeover {
   /** Identifies the present wait for the network; null if there is none. */
   private @Nullable Object presentWait;
 
-  public WithheldTakeover(
+  WithheldTakeover(
       NodeContext context, LeadershipManager leadershipManager, NetworkCheck networkCheck) {
     this.context = context;
     this.leadershipManager = leadershipManager;
@@ -31,7 +31,7 @@ public final class WithheldTakeover {
   }
 
   /** Begins or ends the wait for the network. Called once a second. */
-  public void check() {
+  void check() {
     if (findLostMember().isEmpty()) {
       presentWait = null;
     } else if (presentWait == null) {

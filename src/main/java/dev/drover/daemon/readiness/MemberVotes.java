@@ -1,5 +1,8 @@
 package dev.drover.daemon.readiness;
 
+import dev.drover.controller.PairSituation;
+import dev.drover.controller.PairSituation.Circumstance;
+import dev.drover.controller.PairVerdict;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.RemedyKind;
@@ -69,11 +72,18 @@ public record MemberVotes(
 
   /** Whether the other member continues only after it has fenced this node. */
   boolean needsFencing(String node) {
-    return isPair && voters.contains(node) && marks != Marks.REPLACE_FENCING;
+    return isPair && voters.contains(node) && verdictAfterLossOf(node) != PairVerdict.TAKE_OVER;
+  }
+
+  private PairVerdict verdictAfterLossOf(String node) {
+    return PairSituation.PARTNER_LOST
+        .with(Circumstance.SAFE_TO_RUN_TWICE, marks == Marks.REPLACE_FENCING)
+        .with(Circumstance.NO_FENCING, !powerFenceable.contains(node))
+        .verdict();
   }
 
   private Optional<ClusterProblem> findMissingFencing(String node) {
-    if (!needsFencing(node) || powerFenceable.contains(node)) {
+    if (!needsFencing(node) || verdictAfterLossOf(node) == PairVerdict.FENCE_FIRST) {
       return Optional.empty();
     }
     if (marks == Marks.INSUFFICIENT) {

@@ -1,5 +1,8 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.controller.PairSituation;
+import dev.drover.controller.PairSituation.Circumstance;
+import dev.drover.controller.PairVerdict;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.config.StatedWitnesses;
@@ -34,6 +37,18 @@ public enum PairObstacle {
 
   PairObstacle(String sentence) {
     this.sentence = sentence;
+  }
+
+  /** Returns what a verdict means for a simulated member; empty if that member continues. */
+  static Optional<PairObstacle> of(PairVerdict verdict) {
+    return switch (verdict) {
+      case TAKE_OVER -> Optional.empty();
+      case FENCE_FIRST -> Optional.of(FENCING_PENDING);
+      case WAIT_SHUTTING_DOWN, WAIT_STATE_IN_DOUBT -> Optional.of(BOOTED_ALONE);
+      case WAIT_NO_NETWORK -> Optional.of(NO_REACH);
+      case WAIT_ONLY_ISOLATED -> Optional.of(ONLY_ISOLATED);
+      case WAIT_PARTNER_ANSWERS, WAIT_NO_FENCING -> Optional.of(NOT_FENCED);
+    };
   }
 
   /** Returns what the daemons do, as a sentence without a full stop. */
@@ -73,10 +88,18 @@ public enum PairObstacle {
         members.size() == 2
             && StatedWitnesses.of(state.configuration()).orElse(List.of()).isEmpty();
     List<Action> actions = decision.transition().executedActions();
+    PairVerdict verdict =
+        PairSituation.PARTNER_LOST
+            .with(
+                Circumstance.SAFE_TO_RUN_TWICE,
+                SafeToRunTwice.permitsTakeover(state.configuration()))
+            .with(
+                Circumstance.NO_FENCING,
+                actions.stream().noneMatch(action -> action.kind() == Action.ExecutorKind.FENCE))
+            .verdict();
     return mayBePair
-            && !SafeToRunTwice.permitsTakeover(state.configuration())
+            && verdict == PairVerdict.WAIT_NO_FENCING
             && members.stream().anyMatch(member -> isLost(state, member.name()))
-            && actions.stream().noneMatch(action -> action.kind() == Action.ExecutorKind.FENCE)
             && actions.stream().anyMatch(action -> action.task().isStartOrPromote())
         ? Optional.of(NOT_FENCED)
         : Optional.empty();

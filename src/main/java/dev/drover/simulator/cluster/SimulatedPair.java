@@ -1,5 +1,7 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.controller.PairSituation;
+import dev.drover.controller.PairSituation.Circumstance;
 import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.gate.RestartableServices;
 import dev.drover.model.config.FencingTargetOptions;
@@ -191,22 +193,17 @@ public final class SimulatedPair {
       return Optional.empty();
     }
     String member = partition.members().get(0);
-    if (!partition.state().status().quorate()) {
-      return Optional.of(PairObstacle.BOOTED_ALONE);
-    }
-    if (!world.machines().hasReach(member)) {
-      return Optional.of(PairObstacle.NO_REACH);
-    }
-    if (SafeToRunTwice.permitsTakeover(partition.state().configuration())) {
-      return Optional.empty();
-    }
-    if (member.equals(isolatingMember)) {
-      return Optional.of(PairObstacle.ONLY_ISOLATED);
-    }
-    return Optional.of(
-        partition.leader().plansToFence(partnerOf(member))
-            ? PairObstacle.FENCING_PENDING
-            : PairObstacle.NOT_FENCED);
+    ClusterState state = partition.state();
+    return PairObstacle.of(
+        PairSituation.PARTNER_LOST
+            .with(Circumstance.STATE_IN_DOUBT, !state.status().quorate())
+            .with(Circumstance.NO_NETWORK, !world.machines().hasReach(member))
+            .with(
+                Circumstance.SAFE_TO_RUN_TWICE,
+                SafeToRunTwice.permitsTakeover(state.configuration()))
+            .with(Circumstance.PARTNER_ISOLATED, member.equals(isolatingMember))
+            .with(Circumstance.NO_FENCING, !partition.leader().plansToFence(partnerOf(member)))
+            .verdict());
   }
 
   /** Returns what keeps the daemon of a pair from running an operation now. */
