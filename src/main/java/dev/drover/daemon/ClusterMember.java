@@ -284,6 +284,8 @@ public final class ClusterMember
 
   private void healthReceived(PeerIdentity from, ClusterMessage.MemberHealth health) {
     parts.health.healthReceived(from, health);
+    parts.restartAllowance.setAnnounced(
+        from.name(), health.isExitPlanned() && !health.isShuttingDown());
     if (health.isExitPlanned()) {
       parts.failureDetector.restarts().exitAnnounced(from.name(), health.daemonId());
     }
@@ -351,6 +353,7 @@ public final class ClusterMember
     } else if (message instanceof ClusterMessage.CommandRequest command
         && MemberRequests.read(command) instanceof AnnounceExit
         && from.role() == PeerRole.WORKER) {
+      parts.restartAllowance.setAnnounced(from.name(), true);
       parts.faultyNodes.exitPlanned(from);
       parts
           .messaging
@@ -461,6 +464,7 @@ public final class ClusterMember
     parts.health.check(
         ownDeadlines.isAnyOverdue(
             parts.nodeWorker.executor().unfinishedOperations(), context.pauses().runningTime()));
+    parts.electingMajority.check();
     if (!isWithoutLog && replica() == null && parts.disk.problem() != null) {
       // No log will say so, and this member must work for the leader that announces itself.
       isWithoutLog = true;
@@ -637,8 +641,7 @@ public final class ClusterMember
    *
    * @return completes once no resource runs here any more
    */
-  CompletableFuture<Void> shutDownGracefully() {
-    context.loop().execute(parts.health::announceExit);
+  CompletableFuture<Void> shutDownGracefully() { context.loop().execute(parts.health::announceShutdown);
     context.loop().execute(parts.pair::shutdownRequested);
     context.loop().execute(parts.leaderLossHandler::shutdownRequested);
     return parts.nodeWorker.requestShutdown();

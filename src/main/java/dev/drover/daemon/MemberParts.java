@@ -30,10 +30,12 @@ import dev.drover.daemon.membership.MachineProbe;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.membership.NodeListExchange;
+import dev.drover.daemon.membership.RestartAllowance;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.Messaging;
+import dev.drover.daemon.noquorum.ElectingMajority;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
 import dev.drover.daemon.pair.Pair;
 import dev.drover.daemon.pair.PowerFencingCheck;
@@ -47,6 +49,8 @@ import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.watchdog.WatchdogLeaseRequester;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.raft.replica.LogStore;
 import dev.drover.state.ClusterStateMachine;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -68,10 +72,12 @@ final class MemberParts {
   final DiskMonitor disk;
   final FaultyNodes faultyNodes;
   final HealthExchange health;
-  final FailureDetector failureDetector;
+  final RestartAllowance restartAllowance;
+final FailureDetector failureDetector;
   final NodeWorker nodeWorker;
   final WatchdogLeaseRequester leaseRequester;
   final Pair pair;
+final ElectingMajority electingMajority;
   final LeaderLossHandler leaderLossHandler;
   final LeadershipManager leadershipManager;
   final LeadershipTransfer leadershipTransfer;
@@ -106,7 +112,7 @@ final class MemberParts {
     messaging = Messaging.create(context, member, RESPONSE_TIMEOUT);
     MessageSender sender = messaging.sender();
 
-    disk = new DiskMonitor(site.dataFolder(), environment::probeDisk);
+    disk = new DiskMonitor(site.dataFolder(), context.monotonicClock(), environment::probeDisk);
     context.nodes().writeOnlyIf(disk::isWritable);
     VotePromise promise =
         new VotePromise(environment.runtimeFolder(), site.dataFolder(), context.logger());
@@ -127,6 +133,9 @@ final class MemberParts {
     StartupLogSelection log = membership.log();
     faultyNodes = new FaultyNodes(context, member::reachabilityChanged, member::announceLeadership);
     health = new HealthExchange(context, membership, messaging, disk, faultyNodes);
+    restartAllowance =
+        new RestartAllowance(
+            context.pauses()::runningTime, () -> context.site().timeouts(), this::staysInCluster);
     failureDetector =
         new FailureDetector(
             context::site,
@@ -134,6 +143,7 @@ final class MemberParts {
             context.loop(),
             context.pauses(),
             environment.hostProbe(),
+            restartAllowance,
             context.logger(),
             peer ->
                 faultyNodes.isFaulty(peer)
@@ -178,6 +188,7 @@ final class MemberParts {
             peer -> member.reachabilityChanged(peer, false),
             member::fencingFailedWithoutLeader,
             member::isClosed);
+    electingMajority = new ElectingMajority(context, membership, messaging, health);
     leaderLossHandler =
         new LeaderLossHandler(
             context,
@@ -185,6 +196,7 @@ final class MemberParts {
             replicatedState,
             rules,
             log,
+            electingMajority,
             nodeWorker,
             failover,
             runtime::rebootOrPowerOff,
@@ -276,6 +288,8 @@ final class MemberParts {
             failover,
             nodeListUpdater,
             health,
+            leaderLossHandler,
+            electingMajority,
             workingVotes,
             new MachineProbe(environment.hostProbe(), failureDetector, log),
             readiness,
@@ -285,6 +299,12 @@ final class MemberParts {
     observer = new ClusterObserver(commands);
     new StartGuardDistributor(commands).start();
     commandRouter = new CommandRouter(commands, observer, failureDetector);
+  }
+
+  private boolean staysInCluster(String node) {
+    ClusterState state = replicatedState.current().state();
+    return state.status().findNode(node).filter(NodeState::belongsToCluster).isPresent()
+        && !LeadershipTransfer.nodesShuttingDown(state).contains(node);
   }
 
   private static ClusterStateMachine.ConfigurationReader configurationReader(DaemonLogger logger) {

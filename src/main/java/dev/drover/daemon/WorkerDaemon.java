@@ -358,11 +358,22 @@ public final class WorkerDaemon implements Daemon {
   }
 
   /**
-   * Tells the leader that the next exit is no crash. An older one counts none, and rejects this.
+   * Tells all members that the next exit is no crash, because any of them may lead before the next
+   * daemon connects.
    */
   private CompletableFuture<Void> announceExit() {
+    return CompletableFuture.allOf(
+        reachableMembers.stream()
+            .map(PeerIdentity::name)
+            .sorted()
+            .map(this::announceExitTo)
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletableFuture<Void> announceExitTo(String member) {
     CompletableFuture<Void> answered = new CompletableFuture<>();
-    askLeader(new AnnounceExit().sentFor(node), response -> answered.complete(null));
+    pendingRequests.send(
+        member, new AnnounceExit().sentFor(node), response -> answered.complete(null));
     return answered;
   }
 

@@ -69,6 +69,9 @@ public enum Capability {
   /** Nodes run examinations. */
   EXAMINATION(6),
 
+  /** Members tell each other whom they follow, and what they have done without a leader. */
+  LEADERLESS_QUESTIONS(6),
+
   /** Checks read block times. */
   BLOCK_TIME(6),
 

@@ -277,14 +277,21 @@ public sealed interface ClusterMessage {
 
   /**
    * From a member or witness to the others: answers a {@link LogStatus}, and is repeated each
-   * second while its disk has a problem.
+   * second while its disk is slow or has a problem.
    *
    * @param daemonId another one for each process
    * @param isExitPlanned whether the process is about to exit on purpose
    * @param isBlocked whether the member can do no work because of its disk, and must be fenced
+   * @param isShuttingDown whether no daemon follows the planned exit; false before version 6
+   * @param syncTimes null before version 6
    */
   record MemberHealth(
-      String daemonId, boolean isExitPlanned, @Nullable DiskProblem diskProblem, boolean isBlocked)
+      String daemonId,
+      boolean isExitPlanned,
+      @Nullable DiskProblem diskProblem,
+      boolean isBlocked,
+      boolean isShuttingDown,
+      @Nullable SyncTimes syncTimes)
       implements ClusterMessage {}
 
   /**

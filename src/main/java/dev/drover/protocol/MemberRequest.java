@@ -159,6 +159,14 @@ public sealed interface MemberRequest {
   @Verb("member-condition")
   record ShowCondition() implements MemberRequest {}
 
+  /** Asks a voter for the leader that it follows and reaches; the answer is empty without one. */
+  @Verb("member-followed-leader")
+  record ShowFollowedLeader() implements MemberRequest {}
+
+  /** Asks a member that decides for itself alone for the state of its node. */
+  @Verb("member-own-state")
+  record ShowOwnState() implements MemberRequest {}
+
   /** Asks the daemon of a node to stop. */
   @Verb("member-stop-daemon")
   record StopDaemon(String node) implements MemberRequest {
@@ -168,7 +176,7 @@ public sealed interface MemberRequest {
     }
   }
 
-  /** Tells the leader that the daemon of a worker node restarts. */
+  /** Tells a member that the daemon of a worker node restarts. */
   @Verb("plan-exit")
   record AnnounceExit() implements MemberRequest {}
 }

@@ -16,6 +16,8 @@ import dev.drover.protocol.MemberRequest.ListInstalledAgents;
 import dev.drover.protocol.MemberRequest.ReadMetadata;
 import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.MemberRequest.ShowCondition;
+import dev.drover.protocol.MemberRequest.ShowFollowedLeader;
+import dev.drover.protocol.MemberRequest.ShowOwnState;
 import dev.drover.protocol.MemberRequest.ShowUptime;
 import dev.drover.protocol.MemberRequest.StopDaemon;
 import dev.drover.protocol.MemberRequest.TryCheck;
@@ -65,6 +67,8 @@ public final class MemberRequests {
                 sent.get("failure")));
     add(CompileRules.class, sent -> new CompileRules(sent));
     add(ShowCondition.class, sent -> new ShowCondition());
+    add(ShowFollowedLeader.class, sent -> new ShowFollowedLeader());
+    add(ShowOwnState.class, sent -> new ShowOwnState());
     add(StopDaemon.class, sent -> new StopDaemon(sent.getOrDefault("node", "")));
     add(AnnounceExit.class, sent -> new AnnounceExit());
   }

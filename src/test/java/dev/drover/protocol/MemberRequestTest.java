@@ -56,6 +56,8 @@ class MemberRequestTest {
         "member-check-policy",
         Map.of("own.drl", "text"));
     assertSentAs(new MemberRequest.ShowCondition(), "member-condition", Map.of());
+    assertSentAs(new MemberRequest.ShowFollowedLeader(), "member-followed-leader", Map.of());
+    assertSentAs(new MemberRequest.ShowOwnState(), "member-own-state", Map.of());
     assertSentAs(new MemberRequest.StopDaemon("a"), "member-stop-daemon", Map.of("node", "a"));
     assertSentAs(new MemberRequest.AnnounceExit(), "plan-exit", Map.of());
   }

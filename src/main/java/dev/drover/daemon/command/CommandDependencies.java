@@ -14,6 +14,8 @@ import dev.drover.daemon.membership.MachineProbe;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.WorkingVotes;
 import dev.drover.daemon.messaging.Messaging;
+import dev.drover.daemon.noquorum.ElectingMajority;
+import dev.drover.daemon.noquorum.LeaderLossHandler;
 import dev.drover.daemon.pair.TwoMemberFailover;
 import dev.drover.daemon.readiness.ReadinessMonitor;
 import dev.drover.daemon.rules.ClusterRules;
@@ -30,6 +32,8 @@ public record CommandDependencies(
     TwoMemberFailover failover,
     NodeListUpdater nodeListUpdater,
     HealthExchange health,
+    LeaderLossHandler leaderLossHandler,
+    ElectingMajority electingMajority,
     WorkingVotes workingVotes,
     MachineProbe machineProbe,
     ReadinessMonitor readiness,

@@ -27,6 +27,7 @@ public final class DaemonStatistics {
   private final Map<String, LongAdder> heartbeatLossCounts = new ConcurrentHashMap<>();
   private final RunningChecks checks = new RunningChecks();
   private volatile @Nullable Instant lastDecisionTime;
+  private volatile Duration syncTime = Duration.ZERO;
 
   /**
    * Starts to count.
@@ -72,6 +73,15 @@ public final class DaemonStatistics {
       lastDecisionTime = clock.instant();
       return decision;
     };
+  }
+
+  /** Notes how long a sync to the data directory typically takes now. */
+  public void syncsMeasured(Duration typical) {
+    syncTime = typical;
+  }
+
+  public Duration syncTime() {
+    return syncTime;
   }
 
   /** Counts a decision that could not be recorded. */

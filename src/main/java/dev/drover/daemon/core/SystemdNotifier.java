@@ -63,7 +63,7 @@ public final class SystemdNotifier {
   private static SystemdNotifier forThisProcess(DaemonLogger daemonLogger) {
     return new SystemdNotifier(
         System.getenv(),
-        new LocalProgramRunner(ProcessLimits.defaults(1)),
+        LocalProgramRunner.withPriority(ProcessLimits.defaults(1)),
         new SystemTimer("timer"),
         daemonLogger);
   }

@@ -31,7 +31,7 @@ public final class SystemdRestartCheck {
    * not answer. Blocks.
    */
   public static boolean isRestarting() {
-    try (LocalProgramRunner programs = new LocalProgramRunner(ProcessLimits.defaults(1))) {
+    try (LocalProgramRunner programs = LocalProgramRunner.withPriority(ProcessLimits.defaults(1))) {
       return new SystemdRestartCheck(System.getenv(), programs).hasRestartJob();
     }
   }

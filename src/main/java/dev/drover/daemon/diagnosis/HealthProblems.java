@@ -8,13 +8,14 @@ import dev.drover.model.problem.ProblemId;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.protocol.DiskProblem;
+import dev.drover.protocol.SyncTimes;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Describes disks that have failed, a log that commits nothing, and daemons that keep restarting or
- * do not report.
+ * Describes disks that are slow or have failed, a log that commits nothing, and daemons that keep
+ * restarting or do not report.
  */
 public final class HealthProblems {
   /** Far longer than a commit or an election takes. */
@@ -30,9 +31,16 @@ public final class HealthProblems {
       DiskProblem problem = health.problemOf(member.name());
       if (problem != null) {
         problems.add(ofDisk(member.name(), problem));
+      } else {
+        health
+            .syncTimesOf(member.name())
+            .filter(SyncTimes::areSlow)
+            .ifPresent(times -> problems.add(ofSlowDisk(member.name(), times)));
       }
     }
-    if (isLeader && health.secondsWithoutCommit() > MAX_SECONDS_WITHOUT_COMMIT) {
+    if (isLeader
+        && health.secondsWithoutCommit()
+            > MAX_SECONDS_WITHOUT_COMMIT + health.electionDelay().toSeconds()) {
       problems.add(
           ClusterProblem.error(
               ProblemId.STATE_NOT_STORED,
@@ -79,6 +87,15 @@ public final class HealthProblems {
         problem.error() == null
             ? RemedyKind.READ_KERNEL_LOG.of(member)
             : RemedyKind.SHOW_MOUNT.of(member, problem.folder()));
+  }
+
+  private static ClusterProblem ofSlowDisk(String member, SyncTimes times) {
+    return ClusterProblem.warning(
+        ProblemId.DISK_SLOW,
+        member,
+        "The disk of %s is slow: a sync to %s takes %d ms, which delays elections and failovers. Reduce its load, or give that directory a disk of its own"
+            .formatted(member, times.folder(), times.typicalMillis()),
+        RemedyKind.SHOW_DISK_LOAD.of(member));
   }
 
   /** Returns the problem of a reachable node that has sent no report to the leader. */

@@ -181,7 +181,18 @@ final class LeadershipProblems extends ProblemSearch {
             .flatMap(other -> Stream.ofNullable(replication.addresses().get(other.name())))
             .findFirst()
             .orElse(null);
-    if (!observation.membersReachedWithin(ELECTION_TIME).isEmpty()) {
+    List<String> slowMembers =
+        observation.otherProblems().stream()
+            .filter(problem -> problem.id().equals(ProblemId.DISK_SLOW.text()))
+            .map(ClusterProblem::subject)
+            .toList();
+    if (!slowMembers.isEmpty()) {
+      addError(
+          ProblemId.NO_LEADER,
+          "The cluster has no leader, and slow syncs on %s delay the election: %s until it has ended"
+              .formatted(ProblemText.join(slowMembers), NOTHING_HAPPENS),
+          RemedyKind.SHOW_DISK_LOAD.of(slowMembers.get(0)));
+    } else if (!observation.membersReachedWithin(ELECTION_TIME).isEmpty()) {
       addError(
           ProblemId.NO_LEADER,
           "The cluster has no leader, because its members have only just reached each other: %s until they have elected one"

@@ -51,7 +51,7 @@ public final class MachineExecutor implements AutoCloseable {
   private final LocalExaminer examiner;
   private final FenceAgent fenceAgent;
   private final LocalProgramRunner fenceAgentPrograms =
-      new LocalProgramRunner(ProcessLimits.defaults(MAX_FENCE_AGENTS));
+      LocalProgramRunner.withPriority(ProcessLimits.defaults(MAX_FENCE_AGENTS));
   private final LocalProgramRunner rebootSupervisor =
       new LocalProgramRunner(ProcessLimits.defaults(1));
   private final LocalProgramRunner autostartQueries = new LocalProgramRunner(AUTOSTART_LIMITS);

@@ -1,15 +1,23 @@
 package dev.drover.daemon.membership;
 
 import dev.drover.protocol.DiskProblem;
+import dev.drover.protocol.SyncTimes;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether this member can write to its disk. It counts checks instead of reading a clock,
- * so that a pause of the process is not taken for a disk that hangs. Thread-safe, and never waits
- * for the disk.
+ * Finds out whether this member can write to its disk, and how fast. For hangs it counts checks
+ * instead of reading a clock, so that a pause of the process is not taken for a disk that hangs.
+ * Thread-safe, and never waits for the disk.
  */
 public final class DiskMonitor {
   private static final int PROBE_INTERVAL_SECONDS = 3;
@@ -26,7 +34,15 @@ public final class DiskMonitor {
   /** A disk that stays slow is used again after this time without a problem. */
   private static final int MAX_RECOVERY_SECONDS = 300;
 
+  private static final int MEASURED_PROBES = 5;
+
+  /** The first entry of a term takes several syncs, because it begins a new file. */
+  private static final int MAX_SYNCS_PER_ENTRY = 4;
+
   private final String folder;
+  private final InstantSource clock;
+  private final Deque<Long> probeMillis =
+      new ArrayDeque<>(Collections.nCopies(MEASURED_PROBES, 0L));
   private final Supplier<CompletableFuture<Void>> probe;
   private CompletableFuture<Void> nextSuccess = new CompletableFuture<>();
   private boolean isProbing;
@@ -42,9 +58,11 @@ public final class DiskMonitor {
   /**
    * Creates a monitor that has not probed the disk yet.
    *
+   * @param clock a clock that never jumps
    * @param probe writes to the disk, and completes when the data are synced
    */
-  public DiskMonitor(Path folder, Supplier<CompletableFuture<Void>> probe) {
+  public DiskMonitor(Path folder, InstantSource clock, Supplier<CompletableFuture<Void>> probe) {
+    this.clock = clock;
     this.folder = folder.toString();
     this.probe = probe;
   }
@@ -79,11 +97,18 @@ public final class DiskMonitor {
   private void startProbe() {
     if (!isProbing) {
       isProbing = true;
-      var unused = probe.get().whenComplete((done, failure) -> probeEnded(failure));
+      Instant start = clock.instant();
+      var unused = probe.get().whenComplete((done, failure) -> probeEnded(start, failure));
     }
   }
 
-  private synchronized void probeEnded(@Nullable Throwable failure) {
+  private synchronized void probeEnded(Instant start, @Nullable Throwable failure) {
+    Duration time = Duration.between(start, clock.instant());
+    // A longer probe was reported as a hang, or this process was paused.
+    if (failure == null && time.toSeconds() < REPORT_SECONDS) {
+      probeMillis.remove();
+      probeMillis.add(time.toMillis());
+    }
     isProbing = false;
     hasSucceeded = failure == null;
     error = failure == null ? null : String.valueOf(failure.getMessage());
@@ -99,7 +124,14 @@ public final class DiskMonitor {
 
   /** Notes for how long the log has waited for a sync. One file may hang while others do not. */
   synchronized void logWaits(int seconds) {
-    secondsWithoutLogSync = seconds;
+    long expected = syncTimes().allowance().multipliedBy(MAX_SYNCS_PER_ENTRY).toSeconds();
+    secondsWithoutLogSync = (int) Math.max(0, seconds - expected);
+  }
+
+  /** Returns how long the latest probes have taken. */
+  public synchronized SyncTimes syncTimes() {
+    List<Long> sorted = probeMillis.stream().sorted().toList();
+    return new SyncTimes(folder, sorted.get(MEASURED_PROBES / 2), sorted.get(MEASURED_PROBES - 1));
   }
 
   /**

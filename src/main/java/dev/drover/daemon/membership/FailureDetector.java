@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>If heartbeats are missing, this class opens a connection to the node's machine. A member
  * listens on a known port. A worker node listens nowhere, but its machine still rejects a
  * connection to the address from which it connected. If the machine answers, only the daemon is
- * missing, and it has some time to return: see {@link UnreachableDaemonState}. The probe starts
- * before the heartbeat timeout ends, so that a machine without power is lost as soon as the timeout
- * ends. No node is lost before its {@link NodeTimeout}.
+ * missing, and it has some time to return: see {@link UnreachableDaemonState} and {@link
+ * RestartAllowance}. The probe starts before the heartbeat timeout ends, so that a machine without
+ * power is lost as soon as the timeout ends. No node is lost before its {@link NodeTimeout}.
  *
  * <p>Only the probes run outside the event loop.
  */
@@ -52,6 +52,7 @@ public final class FailureDetector {
   private final Consumer<PeerIdentity> onLost;
   private final Duration heartbeatTimeout;
   private final DaemonRestarts restarts;
+  private final RestartAllowance allowance;
   private final Set<PeerIdentity> reachable = new LinkedHashSet<>();
 
   /** The addresses from which worker nodes connected, the newest last. */
@@ -91,6 +92,7 @@ public final class FailureDetector {
       NodeEventLoop loop,
       PauseDetector pauses,
       HostProbe hostProbe,
+      RestartAllowance allowance,
       DaemonLogger daemonLogger,
       Predicate<PeerIdentity> isFaulty,
       Consumer<PeerIdentity> onLost) {
@@ -100,6 +102,7 @@ public final class FailureDetector {
     this.loop = loop;
     this.pauses = pauses;
     this.hostProbe = hostProbe;
+    this.allowance = allowance;
     this.daemonLogger = daemonLogger;
     this.onLost = onLost;
     this.heartbeatTimeout = site.get().heartbeat().timeout();
@@ -146,7 +149,10 @@ public final class FailureDetector {
 
   /** Handles a new connection, which either node may have opened. */
   public void connected(PeerIdentity peer, String host) {
-    endedDaemons.remove(peer);
+    if (endedDaemons.remove(peer) && peer.role() == PeerRole.WORKER) {
+      // The new daemon of a member says so itself.
+      allowance.setAnnounced(peer.name(), false);
+    }
     if (peer.role() != PeerRole.WORKER || !Address.isHost(host)) {
       return;
     }
@@ -165,6 +171,7 @@ public final class FailureDetector {
       daemonLogger.log(peer.name() + " is reachable");
       reachable.add(peer);
       restarts.daemonReturned(peer.name());
+      allowance.absenceEnded(peer.name());
       // a probe of this absence must not decide about the next one
       probes.remove(peer);
     } else {
@@ -174,6 +181,7 @@ public final class FailureDetector {
         probes.remove(peer);
       }
       silentSince.put(peer, pauses.runningTime().minus(heartbeatTimeout));
+      allowance.absenceBegan(peer.name());
       int absence = absences.merge(peer, 1, Integer::sum);
       awaitReturn(peer, absence, Duration.ZERO, null);
     }
@@ -186,6 +194,7 @@ public final class FailureDetector {
         silentMachines.remove(peer);
         unanswered.remove(peer);
         absences.merge(peer, 1, Integer::sum);
+        allowance.nodeLost(peer.name());
         onLost.accept(peer);
       }
     }
@@ -250,11 +259,16 @@ public final class FailureDetector {
         Collections.max(
             List.of(heartbeatTimeout, Duration.between(silentSince.getOrDefault(peer, now), now)));
     Duration left =
-        Collections.max(List.of(returnTimeout.minus(waited), nodeTimeout.get().minus(silence)));
+        Collections.max(
+            List.of(
+                returnTimeout.minus(waited),
+                timeToRestart(peer, daemon, waited),
+                nodeTimeout.get().minus(silence)));
     silentMachines.remove(peer);
     if (left.isNegative() || left.isZero() || isFaulty.test(peer)) {
       unanswered.remove(peer);
       restarts.restartFailed(peer.name());
+      allowance.nodeLost(peer.name());
       onLost.accept(peer);
       return;
     }
@@ -281,6 +295,17 @@ public final class FailureDetector {
             awaitReturn(peer, absence, waited.plus(interval), latest);
           }
         });
+  }
+
+  private Duration timeToRestart(
+      PeerIdentity peer, UnreachableDaemonState daemon, Duration waited) {
+    if (daemon == UnreachableDaemonState.UNREACHABLE || daemon == UnreachableDaemonState.HUNG) {
+      return Duration.ZERO;
+    }
+    Duration announced = allowance.timeLeft(peer.name());
+    return peer.role() == PeerRole.WORKER
+        ? Collections.max(List.of(announced, allowance.timeForWorker(peer.name()).minus(waited)))
+        : announced;
   }
 
   /** Returns the time until the next probe, so that the last one ends just after the timeout. */

@@ -7,15 +7,18 @@ import dev.drover.daemon.messaging.Messaging;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.MemberHealth;
 import dev.drover.protocol.DiskProblem;
+import dev.drover.protocol.SyncTimes;
 import dev.drover.raft.LogProgress;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerIdentity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +28,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the other members about the problems of this member's disk, and collects theirs. A leader
- * whose disk has failed transfers its leadership. Both happen on a thread of their own, because a
- * disk that hangs may block the event loop.
+ * Tells the other members about the speed and the problems of this member's disk, and collects
+ * theirs. A leader whose disk has failed transfers its leadership. Both happen on a thread of their
+ * own, because a disk that hangs may block the event loop.
  */
 public final class HealthExchange implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -38,6 +41,9 @@ public final class HealthExchange implements AutoCloseable {
 
   /** A leader resigns so long after that timeout. Together they exceed the limit of a decision. */
   private static final int BLOCKED_LEADER_SECONDS = 13;
+
+  /** About so many syncs follow each other from the loss of a leader to the next commit. */
+  private static final int SYNCS_PER_ELECTION = 10;
 
   private record Report(MemberHealth health, Instant receivedAt) {}
 
@@ -63,6 +69,7 @@ public final class HealthExchange implements AutoCloseable {
   private final Map<String, Report> reports = new TreeMap<>();
   private volatile View view = new View(List.of(), null, Set.of(), Set.of());
   private volatile boolean isExitPlanned;
+  private volatile boolean isShuttingDown;
   private volatile boolean isVoteStuck;
   private volatile boolean hasOverdueOperation;
   private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
@@ -76,7 +83,7 @@ public final class HealthExchange implements AutoCloseable {
   private int secondsWithoutSync;
   private int secondsWithBlockedLoop;
 
-  /** Whether the last report of the health thread named a problem. */
+  /** Whether the last report of the health thread named a problem or a slow sync. */
   private boolean hasReportedProblem;
 
   /** Creates an exchange that has not started. */
@@ -132,15 +139,18 @@ public final class HealthExchange implements AutoCloseable {
     watchLogSyncs();
     disk.check();
     DiskProblem problem = disk.problem();
-    if (problem == null && !hasReportedProblem) {
+    SyncTimes syncTimes = disk.syncTimes();
+    context.statistics().syncsMeasured(Duration.ofMillis(syncTimes.typicalMillis()));
+    boolean needsReport = problem != null || !syncTimes.allowance().isZero();
+    if (!needsReport && !hasReportedProblem) {
       return;
     }
-    hasReportedProblem = problem != null;
+    hasReportedProblem = needsReport;
     boolean hasFailed = problem != null && problem.hasLasted();
     // A disk that rejects writes holds up no operation; a slow fencing device may.
     boolean holdsOperation = hasOverdueOperation && problem != null && problem.error() == null;
     boolean isBlocked = hasFailed && (!isLoopResponsive || isVoteStuck || holdsOperation);
-    MemberHealth health = new MemberHealth(daemonId, isExitPlanned, problem, isBlocked);
+    MemberHealth health = ownHealth(problem, isBlocked);
     // A blocked event loop does not learn of a member that connects for the first time.
     List<String> recipients = new ArrayList<>(view.recipients());
     messaging.connections().nodesThatAnnounced(Capability.HEALTH).stream()
@@ -150,6 +160,11 @@ public final class HealthExchange implements AutoCloseable {
     if (hasFailed) {
       resign();
     }
+  }
+
+  private MemberHealth ownHealth(@Nullable DiskProblem problem, boolean isBlocked) {
+    return new MemberHealth(
+        daemonId, isExitPlanned, problem, isBlocked, isShuttingDown, disk.syncTimes());
   }
 
   /** Runs on the health thread, so that a paused event loop does not keep an old problem alive. */
@@ -194,10 +209,14 @@ public final class HealthExchange implements AutoCloseable {
   }
 
   private void updateView() {
+    RaftReplica replica = membership.log().replica();
+    if (replica != null) {
+      replica.expectSyncsOf(slowestSync());
+    }
     view =
         new View(
             recipients().toList(),
-            membership.log().replica(),
+            replica,
             votersWithoutProblem(true),
             votersWithoutProblem(false));
   }
@@ -242,16 +261,22 @@ public final class HealthExchange implements AutoCloseable {
     // The first operation of a new leader may block the event loop before its next check.
     updateView();
     if (understandsHealth(member) && disk.problem() == null) {
-      messaging.sender().send(member, new MemberHealth(daemonId, isExitPlanned, null, false));
+      messaging.sender().send(member, ownHealth(null, false));
     }
   }
 
   /** Tells the other members that the next exit of this daemon is not a crash. */
   public void announceExit() {
     isExitPlanned = true;
-    MemberHealth health = new MemberHealth(daemonId, true, disk.problem(), false);
+    MemberHealth health = ownHealth(disk.problem(), false);
     // Over all links: there may be no time left to notice that one has failed.
     messaging.connections().sendFromAnyThread(recipients().toList(), health);
+  }
+
+  /** Tells the other members that this daemon will exit, and that no other one follows. */
+  public void announceShutdown() {
+    isShuttingDown = true;
+    announceExit();
   }
 
   /** Notes whether this member was asked for its vote, and cannot give it up. */
@@ -267,6 +292,26 @@ public final class HealthExchange implements AutoCloseable {
       context.logger().warn(problem.describe(from.name()));
     }
     reports.put(from.name(), new Report(health, context.monotonicClock().instant()));
+  }
+
+  /** Returns the times of a member's syncs. Other members keep reporting only slow ones. */
+  public Optional<SyncTimes> syncTimesOf(String member) {
+    return member.equals(context.node())
+        ? Optional.of(disk.syncTimes())
+        : Optional.ofNullable(reports.get(member)).map(report -> report.health().syncTimes());
+  }
+
+  private Duration slowestSync() {
+    return context.site().memberNames().stream()
+        .flatMap(member -> syncTimesOf(member).stream())
+        .map(SyncTimes::allowance)
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
+  }
+
+  /** Returns how much slow disks delay an election and its first commit; zero if all are fast. */
+  public Duration electionDelay() {
+    return slowestSync().multipliedBy(SYNCS_PER_ELECTION);
   }
 
   /** Returns the problem of a member's disk; null if none is known. */

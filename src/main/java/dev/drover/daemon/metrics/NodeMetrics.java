@@ -100,6 +100,10 @@ final class NodeMetrics {
         "drover_last_decision_timestamp_seconds",
         "When this node made its last decision as the leader",
         () -> seconds(statistics.lastDecisionTime()));
+    gauge(
+        "drover_data_sync_seconds",
+        "The median time of the latest syncs to the data directory of this node",
+        () -> statistics.syncTime().toMillis() / 1000.0);
     FunctionCounter.builder(
             "drover_recordings_lost", statistics, DaemonStatistics::lostRecordingCount)
         .description("The decisions that this node could not record")

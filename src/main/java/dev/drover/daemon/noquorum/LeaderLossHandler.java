@@ -9,6 +9,7 @@ import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.recording.Decider;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,7 @@ public final class LeaderLossHandler {
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
   private final OpenLog log;
+  private final ElectingMajority electingMajority;
   private final NodeWorker nodeWorker;
   private final PairFailover failover;
   private final Consumer<String> rebootOrPowerOff;
@@ -79,6 +82,7 @@ public final class LeaderLossHandler {
       ReplicatedState replicatedState,
       ClusterRules rules,
       OpenLog log,
+      ElectingMajority electingMajority,
       NodeWorker nodeWorker,
       PairFailover failover,
       Consumer<String> rebootOrPowerOff,
@@ -88,6 +92,7 @@ public final class LeaderLossHandler {
     this.replicatedState = replicatedState;
     this.rules = rules;
     this.log = log;
+    this.electingMajority = electingMajority;
     this.nodeWorker = nodeWorker;
     this.failover = failover;
     this.rebootOrPowerOff = rebootOrPowerOff;
@@ -97,6 +102,7 @@ public final class LeaderLossHandler {
   /** Handles that this member was elected. */
   public void leadershipGained() {
     changeCount++;
+    electingMajority.leaderFound();
     enter(new FollowerState.Led());
   }
 
@@ -115,6 +121,7 @@ public final class LeaderLossHandler {
     boolean hasDecidedAlone = state.localController() != null;
     if (name != null) {
       context.logger().log(context.node() + " follows " + name);
+      electingMajority.leaderFound();
       enter(new FollowerState.Led());
       if (hasDecidedAlone) {
         // The leader may have led all the time, and not know that this node was cut off.
@@ -123,6 +130,7 @@ public final class LeaderLossHandler {
       return;
     }
     context.logger().log("the cluster has no leader");
+    electingMajority.leaderLost();
     if (!hasDecidedAlone) {
       state = new FollowerState.Leaderless();
     }
@@ -161,8 +169,11 @@ public final class LeaderLossHandler {
     if (count != changeCount || isClosed.getAsBoolean()) {
       return;
     }
+    Duration interval = ANNOUNCEMENT_TIMEOUT;
     if (announcementCount > before && state.localController() == null) {
       followWithoutLog();
+    } else if (state instanceof FollowerState.Leaderless && electingMajority.isPresent()) {
+      interval = ElectingMajority.POLL_INTERVAL;
     } else if (state.localController() == null) {
       state = new FollowerState.Leaderless();
       replicatedState.assumeEntriesOf(log.replica(), context.logger());
@@ -173,7 +184,7 @@ public final class LeaderLossHandler {
       }
     }
     long announcements = announcementCount;
-    context.loop().schedule(ANNOUNCEMENT_TIMEOUT, () -> checkLeaderless(count, announcements));
+    context.loop().schedule(interval, () -> checkLeaderless(count, announcements));
   }
 
   private void followWithoutLog() {
@@ -202,6 +213,12 @@ public final class LeaderLossHandler {
   /** Returns the reachable leader whose log does not arrive here; null if there is none. */
   public @Nullable String leaderWithoutLog() {
     return state instanceof FollowerState.LedWithoutLog led ? led.leader() : null;
+  }
+
+  /** Returns the state of this node while it decides for itself alone, which no log has. */
+  public Optional<NodeState> ownState() {
+    return Optional.ofNullable(state.localController())
+        .flatMap(local -> local.state().status().findNode(context.node()));
   }
 
   private int replicationPort() {

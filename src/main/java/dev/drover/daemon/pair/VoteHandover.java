@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * never use the grant. So at most one of the two continues alone with a log.
  */
 final class VoteHandover {
-  /** The time without a leader or a commit, besides three election timeouts. */
+  /** The time without a leader or a commit, besides three election timeouts and slow syncs. */
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(12);
 
   /** The member with the higher priority asks so much earlier: only a voter wins a later split. */
@@ -138,7 +138,10 @@ final class VoteHandover {
         context.node().equals(leadership.leader())
             ? health.secondsWithoutCommit()
             : secondsWithoutLeader;
-    Duration timeout = STALL_TIMEOUT.plus(context.site().electionTimeout().max().multipliedBy(3));
+    Duration timeout =
+        STALL_TIMEOUT
+            .plus(context.site().electionTimeout().max().multipliedBy(3))
+            .plus(health.electionDelay().multipliedBy(2));
     long overdue = Math.min(stalled, secondsInContact) - timeout.toSeconds();
     return overdue >= HEAD_START_SECONDS || (overdue >= 0 && !failover.isFavoured(partner))
         ? "nothing was committed for %d s".formatted(timeout.toSeconds())

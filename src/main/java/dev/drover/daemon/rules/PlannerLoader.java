@@ -3,6 +3,7 @@ package dev.drover.daemon.rules;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
+import dev.drover.executor.process.DaemonPriority;
 import dev.drover.format.DurableFiles;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
@@ -113,7 +114,9 @@ public final class PlannerLoader {
 
   private TransitionPlanner load(
       Map<String, String> files, Function<Path, TransitionPlanner> loader) {
-    return files.isEmpty() ? loader.apply(shippedRules) : InMemoryRuleLoader.load(files, loader);
+    return files.isEmpty()
+        ? loader.apply(shippedRules)
+        : DaemonPriority.computeWithout(() -> InMemoryRuleLoader.load(files, loader));
   }
 
   /**

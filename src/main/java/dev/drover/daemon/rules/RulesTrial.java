@@ -4,6 +4,7 @@ import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.SnapshotCopies;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
+import dev.drover.executor.process.DaemonPriority;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.format.DaemonThreads;
 import dev.drover.model.status.ClusterState;
@@ -126,10 +127,12 @@ public final class RulesTrial {
 
   private static TimeLimitedProgram.Result run(
       List<String> command, byte[] input, List<String> arguments) {
-    List<String> commandLine = new ArrayList<>(command);
+    List<String> commandLine = new ArrayList<>(DaemonPriority.resetCommand());
+    commandLine.addAll(command);
     commandLine.addAll(arguments);
     try {
       int maxOutput = IsolatedChecks.MAX_STATES * MAX_RESULT_SIZE + MAX_TEXT_LENGTH;
+
       return TimeLimitedProgram.run(commandLine, input, TIMEOUT, maxOutput);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

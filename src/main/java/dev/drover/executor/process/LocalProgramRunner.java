@@ -61,6 +61,7 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
 
   private final ProcessLimits limits;
   private final ProgramRegistry registry;
+  private final boolean keepsPriority;
   private final ThreadPoolExecutor threads;
   private final Set<SupervisedProgram> programs = ConcurrentHashMap.newKeySet();
 
@@ -71,6 +72,12 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
 
   /** Creates a supervisor that registers its programs while they run. */
   public LocalProgramRunner(ProcessLimits limits, ProgramRegistry registry) {
+    this(limits, registry, false);
+  }
+
+  private LocalProgramRunner(
+      ProcessLimits limits, ProgramRegistry registry, boolean keepsPriority) {
+    this.keepsPriority = keepsPriority;
     this.registry = registry;
     this.limits = limits;
     this.threads =
@@ -82,6 +89,11 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
             new ArrayBlockingQueue<>(limits.maxWaiting()),
             DaemonThreads.named("program"));
     threads.allowCoreThreadTimeOut(true);
+  }
+
+  /** Creates a supervisor whose programs keep the {@link DaemonPriority}. They start no service. */
+  public static LocalProgramRunner withPriority(ProcessLimits limits) {
+    return new LocalProgramRunner(limits, ProgramRegistry.NONE, true);
   }
 
   @Override
@@ -158,7 +170,7 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
         if (problem != null) {
           return withoutRunning(EndKind.NOT_STARTED, problem);
         }
-        process = ProcessGroup.launch(program);
+        process = ProcessGroup.launch(program, keepsPriority);
       } catch (IOException | IllegalArgumentException e) {
         return withoutRunning(EndKind.NOT_STARTED, String.valueOf(e.getMessage()));
       }

@@ -28,8 +28,11 @@ public final class ProcessGroup {
    * Starts a program. A process that the JVM starts does not lead a group, so {@code setsid} does
    * not fork. The program keeps its process ID, which is also the ID of the group.
    */
-  static Process launch(Program program) throws IOException {
+  static Process launch(Program program, boolean keepsPriority) throws IOException {
     List<String> command = new ArrayList<>(RESET_OOM_SCORE);
+    if (!keepsPriority) {
+      command.addAll(DaemonPriority.resetCommand());
+    }
     command.addAll(List.of("setsid", "--wait"));
     command.addAll(program.command());
     ProcessBuilder builder = new ProcessBuilder(command);

@@ -65,6 +65,7 @@ public enum ProblemId {
   CERTIFICATE_EXPIRED,
   DISK_SPACE_LOW,
   DISK_FAILED,
+  DISK_SLOW,
 
   // The cluster
   CLUSTER_MAINTENANCE,

@@ -25,6 +25,9 @@ public interface GroupView {
   /** Checks that the group has not closed because of a failure. */
   boolean isAlive();
 
+  /** Returns the latest term that this member knows, which may not be on its disk yet. */
+  long term();
+
   /** Returns the term in which this member leads, after its first own entry was committed. */
   Optional<EpochAndTerm> ownTerm();
 

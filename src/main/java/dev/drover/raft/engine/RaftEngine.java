@@ -41,4 +41,7 @@ public interface RaftEngine {
 
   /** Creates a thread, which the caller shuts down. */
   ScheduledExecutorService newThread(String name);
+
+  /** Reads a clock that never jumps. */
+  long nanoTime();
 }

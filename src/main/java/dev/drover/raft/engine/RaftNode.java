@@ -27,6 +27,9 @@ public interface RaftNode extends Closeable {
 
     /** Checks whether a vote may be granted or requested for a log that ends at a position. */
     boolean mayElect(LogPosition last);
+
+    /** Returns the pacer of elections, which knows the present term. */
+    ElectionPacer elections();
   }
 
   /**

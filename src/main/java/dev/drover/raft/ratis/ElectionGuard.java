@@ -56,14 +56,16 @@ final class ElectionGuard implements InvocationHandler {
           new LogPosition(append.getLeaderTerm(), committed));
     } else if (request instanceof RequestVoteRequestProto vote) {
       var last = vote.getCandidateLastEntry();
-      if (!listener.mayElect(new LogPosition(last.getTerm(), last.getIndex()))) {
+      boolean isTooEarly = vote.getPreVote() && listener.elections().isAwaitingResult();
+      if (isTooEarly || !listener.mayElect(new LogPosition(last.getTerm(), last.getIndex()))) {
         if (target instanceof RaftServerRpc) {
           // A sole voter that was adding the second wins unless that one rejects it.
           var rejection = RequestVoteReplyProto.newBuilder();
           rejection.getServerReplyBuilder().setReplyId(vote.getServerRequest().getReplyId());
           return rejection.build();
         }
-        throw new IOException("the candidate may lack committed entries");
+        throw new IOException(
+            isTooEarly ? "an election is in progress" : "the candidate may lack committed entries");
       }
     } else if (request instanceof InstallSnapshotRequestProto snapshot
         && target instanceof RaftServer server) {

@@ -95,6 +95,11 @@ public final class RatisEngine implements RaftEngine {
   }
 
   @Override
+  public long nanoTime() {
+    return System.nanoTime();
+  }
+
+  @Override
   public ScheduledExecutorService newThread(String name) {
     return Executors.newSingleThreadScheduledExecutor(DaemonThreads.named(name));
   }

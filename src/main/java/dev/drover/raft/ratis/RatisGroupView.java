@@ -48,6 +48,11 @@ public final class RatisGroupView implements GroupView {
     return division.getInfo().isAlive();
   }
 
+  @Override
+  public long term() {
+    return division.getInfo().getCurrentTerm();
+  }
+
   public RatisStateMachine stateMachine() {
     return (RatisStateMachine) division.getStateMachine();
   }

@@ -65,7 +65,8 @@ final class RatisNode implements RaftNode {
             listener,
             () -> new RatisStateMachine(stateMachine, listener, pendingAppends::admit));
     this.group = server.group(origin.logIdentity());
-    this.linkFailover = new ReplicationLinkFailover(dependencies, server, this::group);
+    this.linkFailover =
+        new ReplicationLinkFailover(dependencies, server, this::group, listener.elections());
     this.requestThreads =
         Executors.newCachedThreadPool(
             DaemonThreads.named("raft-changes-" + dependencies.self().name()));
@@ -91,7 +92,7 @@ final class RatisNode implements RaftNode {
 
   @Override
   public CompletableFuture<Void> transferLeadership(RaftMember successor) {
-    long timeout = settings.maxElectionTimeout().toMillis();
+    long timeout = listener.elections().roundTime().toMillis();
     return send(group, openGroup -> server.transferLeadership(openGroup, successor, timeout));
   }
 

@@ -7,6 +7,7 @@ import dev.drover.raft.ratis.RatisServer.ListenAddresses;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -69,6 +70,9 @@ final class RatisProperties {
   private static final Duration SINGLE_MEMBER_ELECTION_MIN = Duration.ofMillis(1);
 
   private static final Duration SINGLE_MEMBER_ELECTION_MAX = Duration.ofMillis(5);
+
+  /** Longer than a candidate waits. It cancels its requests when its election ends. */
+  private static final Duration VOTE_TIMEOUT = Duration.ofMinutes(1);
 
   private RatisProperties() {}
 
@@ -144,6 +148,20 @@ final class RatisProperties {
         .maxInboundMetadataSize(MAX_METADATA_BYTES)
         .keepAliveTime(KEEP_ALIVE_TIME.toMillis(), TimeUnit.MILLISECONDS)
         .keepAliveTimeout(KEEP_ALIVE_TIME.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Creates a transport whose vote requests can wait for a slow disk. Appends read the same
+   * property later, and keep its short value, after which a lost response is noticed.
+   */
+  static <T> T withVoteTimeout(RaftProperties properties, Supplier<T> createTransport) {
+    TimeDuration usual = RaftServerConfigKeys.Rpc.requestTimeout(properties);
+    RaftServerConfigKeys.Rpc.setRequestTimeout(properties, toTimeDuration(VOTE_TIMEOUT));
+    try {
+      return createTransport.get();
+    } finally {
+      RaftServerConfigKeys.Rpc.setRequestTimeout(properties, usual);
+    }
   }
 
   /** Makes the next group that is opened start its election at once. */

@@ -60,6 +60,7 @@ public final class RatisServer implements Closeable {
   private final AtomicLong lastCallId = new AtomicLong();
   private final RaftProperties properties;
   private final RaftServer server;
+  private final RaftNode.Listener listener;
   private final PeerAddressUpdater addressUpdater;
   private final List<String> missingListenAddresses;
 
@@ -76,6 +77,7 @@ public final class RatisServer implements Closeable {
     if (listenAddresses.available().isEmpty()) {
       throw new BindException(listenFailureMessage(listenAddresses.unavailable()));
     }
+    this.listener = listener;
     missingListenAddresses = listenAddresses.unavailable();
     addressUpdater = new PeerAddressUpdater(replicaDependencies);
     addressUpdater.registerLinks();
@@ -96,6 +98,8 @@ public final class RatisServer implements Closeable {
             .build();
     try {
       server.start();
+      CandidateTimeout.install(division(origin.logIdentity()), listener);
+      CandidateTimeout.includeFirstElection(division(origin.logIdentity()));
       updateAddresses();
     } catch (ExitUtils.ExitException e) {
       server.close();
@@ -150,8 +154,11 @@ public final class RatisServer implements Closeable {
   }
 
   public RatisGroupView group(LogIdentity logIdentity) throws IOException {
-    return new RatisGroupView(
-        logIdentity, server.getDivision(RatisConversions.toGroup(logIdentity.id())));
+    return new RatisGroupView(logIdentity, division(logIdentity));
+  }
+
+  private RaftServer.Division division(LogIdentity logIdentity) throws IOException {
+    return server.getDivision(RatisConversions.toGroup(logIdentity.id()));
   }
 
   /** Closes a group, and keeps its files. */
@@ -173,6 +180,7 @@ public final class RatisServer implements Closeable {
                 nextCallId(),
                 RatisConversions.toGroup(origin.logIdentity().id(), origin.initialMembers()),
                 false)));
+    CandidateTimeout.install(division(origin.logIdentity()), listener);
     return group(origin.logIdentity());
   }
 

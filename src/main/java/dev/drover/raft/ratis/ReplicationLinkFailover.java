@@ -3,6 +3,7 @@ package dev.drover.raft.ratis;
 import dev.drover.format.DaemonThreads;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.ReplicaDependencies;
+import dev.drover.raft.engine.ElectionPacer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicationLinkFailover implements AutoCloseable {
   private final RatisServer ratisServer;
   private final Supplier<@Nullable RatisGroupView> group;
+  private final ElectionPacer elections;
   private final Duration silenceLimit;
   private final ScheduledExecutorService executor;
   private final PerMemberBackoff retryBackoff;
@@ -30,7 +32,9 @@ final class ReplicationLinkFailover implements AutoCloseable {
   ReplicationLinkFailover(
       ReplicaDependencies replicaDependencies,
       RatisServer ratisServer,
-      Supplier<@Nullable RatisGroupView> group) {
+      Supplier<@Nullable RatisGroupView> group,
+      ElectionPacer elections) {
+    this.elections = elections;
     this.ratisServer = ratisServer;
     this.group = group;
     this.silenceLimit =
@@ -57,7 +61,10 @@ final class ReplicationLinkFailover implements AutoCloseable {
       // the group is closing
       return;
     }
-    silent.forEach(this::switchLink);
+    // A new connection would fail the request for a vote that a slow disk is storing.
+    if (!elections.isAwaitingResult()) {
+      silent.forEach(this::switchLink);
+    }
   }
 
   private void switchLink(RaftMember member) {

@@ -93,7 +93,10 @@ final class ResendingLogAppender extends GrpcLogAppender {
         public GrpcServices newRaftServerRpc(RaftServer server) {
           var listener = parameters.getNonNull(ElectionGuard.LISTENER_KEY, RaftNode.Listener.class);
           RaftServer guarded = ElectionGuard.wrap(RaftServer.class, server, listener);
-          return ElectionGuard.wrap(GrpcServices.class, super.newRaftServerRpc(guarded), listener);
+          GrpcServices transport =
+              RatisProperties.withVoteTimeout(
+                  server.getProperties(), () -> super.newRaftServerRpc(guarded));
+          return ElectionGuard.wrap(GrpcServices.class, transport, listener);
         }
 
         @Override

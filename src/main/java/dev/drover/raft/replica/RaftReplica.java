@@ -9,6 +9,7 @@ import dev.drover.raft.LogProgress;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.RaftSettings;
 import dev.drover.raft.ReplicaDependencies;
+import dev.drover.raft.engine.ElectionPacer;
 import dev.drover.raft.engine.GroupView;
 import dev.drover.raft.engine.RaftNode;
 import dev.drover.raft.log.LogFolder;
@@ -50,6 +51,7 @@ public final class RaftReplica implements AutoCloseable {
   private final Function<LogIdentity, Optional<String>> obstacle;
 
   private final LeadershipNotifier leadershipNotifier;
+  private final ElectionPacer elections;
 
   /** Null only while the constructor runs, which starts threads that read it. */
   private volatile @Nullable RaftNode node;
@@ -82,6 +84,9 @@ public final class RaftReplica implements AutoCloseable {
     this.logIdentity = origin.logIdentity();
     this.isCatchingUp = origin.initialMembers().isEmpty() && logFolder.isCatchingUp();
     this.catchUpTarget = isCatchingUp ? logFolder.readCatchUpTarget() : LogPosition.UNKNOWN;
+    this.elections =
+        new ElectionPacer(
+            replicaDependencies.settings().maxElectionTimeout(), store.engine()::nanoTime);
     this.leadershipNotifier =
         new LeadershipNotifier(
             store.engine().newThread("raft-watch-" + replicaDependencies.self().name()),
@@ -240,6 +245,11 @@ public final class RaftReplica implements AutoCloseable {
    */
   public List<String> missingListenAddresses() {
     return node().missingListenAddresses();
+  }
+
+  /** Adapts elections to the time of a sync on the slowest voter; zero if all are fast. */
+  public void expectSyncsOf(Duration time) {
+    elections.expectSyncsOf(time);
   }
 
   /** Returns the epoch of this member's log. */
@@ -603,6 +613,8 @@ public final class RaftReplica implements AutoCloseable {
       return LeadershipStatus.NO_LEADER;
     }
     Optional<EpochAndTerm> epochAndTerm = openGroup.ownTerm();
+    elections.termSeen(openGroup.term());
+    epochAndTerm.ifPresent(own -> elections.leaderSeen(own.term()));
     String leader = openGroup.leader();
     boolean isElected =
         epochAndTerm.isPresent() || replicaDependencies.self().name().equals(leader);
@@ -627,6 +639,9 @@ public final class RaftReplica implements AutoCloseable {
   private final class GroupListener implements RaftNode.Listener {
     @Override
     public synchronized void beforeAppend(UUID group, LogPosition committed) throws IOException {
+      if (group.equals(logIdentity.id())) {
+        elections.leaderSeen(committed.term());
+      }
       if (isCatchingUp
           && catchUpTarget.equals(LogPosition.UNKNOWN)
           && group.equals(logIdentity.id())) {
@@ -638,6 +653,15 @@ public final class RaftReplica implements AutoCloseable {
     @Override
     public boolean mayElect(LogPosition last) {
       return !isCatchingUp || last.reaches(catchUpTarget);
+    }
+
+    @Override
+    public ElectionPacer elections() {
+      GroupView openGroup = group();
+      if (openGroup != null) {
+        elections.termSeen(openGroup.term());
+      }
+      return elections;
     }
 
     @Override

@@ -48,6 +48,7 @@ class FailureDetectorTest {
               loop,
               new PauseDetector(InstantSource.fixed(Instant.EPOCH)),
               (address, timeout) -> CompletableFuture.completedFuture(HostProbe.Result.REFUSED),
+              new RestartAllowance(InstantSource.system(), site::timeouts, node -> true),
               daemonLogger,
               peer -> false,
               peer -> losses.countDown());

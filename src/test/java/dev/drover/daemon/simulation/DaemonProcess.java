@@ -273,7 +273,11 @@ public final class DaemonProcess implements DaemonEnvironment {
   @Override
   public CompletableFuture<Void> probeDisk() {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    diskThread.execute(() -> endProbe(done));
+    if (machine.syncTime().isZero()) {
+      diskThread.execute(() -> endProbe(done));
+    } else {
+      diskThread.after(machine.syncTime(), () -> endProbe(done));
+    }
     return done;
   }
 

@@ -316,6 +316,9 @@ public final class FaultInjector {
               argument.isEmpty()
                   ? SimulatedMachine.DiskFault.HUNG
                   : SimulatedMachine.DiskFault.FROZEN);
+      case SLOW_SYNCS -> add(machine.syncTimes, Duration.ofMillis(Long.parseLong(argument)));
+      case RESTART_SLOWLY ->
+          once(() -> machine.restartSlowly(Duration.ofSeconds(Long.parseLong(argument))));
       case READ_ONLY_DISK -> add(machine.diskFaults, SimulatedMachine.DiskFault.READ_ONLY);
       case DAMAGE_SNAPSHOT -> once(() -> loseLogCopy(machine, machine::damageSnapshot));
       case CRASH_LOOP -> crashRepeatedly(machine, argument);

@@ -20,6 +20,8 @@ public enum Mix {
   TWICE(Set.of(Setup.Feature.SAFE_TWICE)),
   /** Validators with a handover, halts, lag and wrong clocks: see {@link SignerMix}. */
   SIGNER(Set.of(Setup.Feature.ANY_FAULTS, Setup.Feature.NO_HANDOVER)),
+  /** Saturated disks and slow restarts: see {@link SlowMix}. */
+  SLOW(Set.of()),
   /** The warm-up of decisions and commits. */
   WARM(Set.of(Setup.Feature.WARM_UP)),
   /** A node timeout of 20 s. */

@@ -63,6 +63,7 @@ public final class Search implements Callable<Integer> {
               + " `checks` for health checks and role commands, `twice` for pairs without fencing,"
               + " `fencing` for faults of devices, `foreign` for starts from outside the cluster,"
               + " `signer` for validators whose votes are compared,"
+              + " `slow` for syncs of 0.3 to 4 s and slow restarts,"
               + " `warm` for the warm-up, `patience` for a long node timeout.")
   Set<Mix> mixes = EnumSet.noneOf(Mix.class);
 

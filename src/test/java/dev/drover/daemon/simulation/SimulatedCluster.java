@@ -301,6 +301,11 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     @Override
+    public Duration syncTime(String member) {
+      return machine(member).syncTime();
+    }
+
+    @Override
     public boolean hasSlowDisks() {
       return setup.has(Setup.Feature.SLOW_DISKS);
     }

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +59,9 @@ public final class SimulatedMachine implements Closeable {
   }
 
   final List<DiskFault> diskFaults = new ArrayList<>();
+
+  /** The times of a sync while the disk is saturated, of which the longest applies. */
+  final List<Duration> syncTimes = new ArrayList<>();
 
   /** The times after which each new daemon crashes; empty if it does not. */
   final List<Supplier<Duration>> daemonLifetimes = new ArrayList<>();
@@ -95,6 +99,7 @@ public final class SimulatedMachine implements Closeable {
 
   private @Nullable DaemonProcess process;
   private @Nullable Duration nextStartTime;
+  private Duration nextLaunchDelay = Duration.ZERO;
 
   SimulatedMachine(SimulatedCluster cluster, String name) {
     this.cluster = cluster;
@@ -120,6 +125,11 @@ public final class SimulatedMachine implements Closeable {
             });
   }
 
+  /** Returns how long a sync takes; zero unless the disk is saturated. */
+  Duration syncTime() {
+    return syncTimes.isEmpty() ? Duration.ZERO : Collections.max(syncTimes);
+  }
+
   public boolean isDiskHung() {
     return diskFaults.contains(DiskFault.HUNG) || diskFaults.contains(DiskFault.FROZEN);
   }
@@ -127,6 +137,7 @@ public final class SimulatedMachine implements Closeable {
   /** Whether its daemon is blocked by the disk, or has just crashed for the third time in a row. */
   boolean cannotWork() {
     return (process != null
+            && (syncTimes.isEmpty() || isDiskHung())
             && (process.threads.isBlocked(DaemonProcess.EVENT_LOOP)
                 || process.threads.isBlocked(DaemonProcess.AGENTS)))
         || (crashesInARow >= 3 && (process == null || process.isYoung()));
@@ -147,14 +158,21 @@ public final class SimulatedMachine implements Closeable {
   }
 
   /**
-   * Blocks the thread of the daemon that writes to a hung disk. A thread in virtual time cannot
-   * stop within a task, so it stops after it. The file system asks for the time at each access.
+   * Blocks the thread of the daemon that writes to a slow or hung disk. A thread in virtual time
+   * cannot stop within a task, so it stops after it. The file system asks for the time at each
+   * access.
    */
   private FileTime diskAccessed() {
     if (process != null
         && isDiskHung()
         && StackWalker.getInstance().walk(frames -> frames.anyMatch(this::blocks))) {
       process.threads.blockRunningThread(this::isDiskHung);
+    } else if (process != null
+        && !syncTimes.isEmpty()
+        && StackWalker.getInstance().walk(frames -> frames.anyMatch(this::blocks))) {
+      // A durable write syncs its file, and then the directory.
+      long endMillis = time.millis() + 2 * syncTime().toMillis();
+      process.threads.blockRunningThread(() -> time.millis() < endMillis);
     }
     return FileTime.fromMillis(1_000_000_000_000L + time.millis());
   }
@@ -363,7 +381,8 @@ public final class SimulatedMachine implements Closeable {
       cluster.log(name, "the daemon ends");
       countCrash();
       endProcess();
-      startDaemonAfter(RESTART_PAUSE);
+      startDaemonAfter(RESTART_PAUSE.plus(nextLaunchDelay));
+      nextLaunchDelay = Duration.ZERO;
     }
   }
 
@@ -438,6 +457,12 @@ public final class SimulatedMachine implements Closeable {
   /** Does {@code systemctl restart}. */
   public void restart() {
     endGracefully(Daemon::prepareRestart);
+  }
+
+  /** Restarts the daemon on a starved machine, where Java takes some time to open its port. */
+  void restartSlowly(Duration delay) {
+    nextLaunchDelay = delay;
+    restart();
   }
 
   private void endGracefully(Function<Daemon, CompletableFuture<Void>> prepare) {

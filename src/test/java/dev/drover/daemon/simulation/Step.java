@@ -168,6 +168,10 @@ public record Step(
     HANG_DISK,
     /** Writes to the node's disk fail until the step ends. */
     READ_ONLY_DISK,
+    /** Each sync of the node's disk takes the milliseconds in the argument until the step ends. */
+    SLOW_SYNCS,
+    /** Restarts the daemon, which takes longer to open its port by the seconds in the argument. */
+    RESTART_SLOWLY,
     /** Kills the daemon, and damages the latest snapshot of its log. */
     DAMAGE_SNAPSHOT,
     /** Each daemon exits after the seconds in the argument, or after up to 3 s without one. */

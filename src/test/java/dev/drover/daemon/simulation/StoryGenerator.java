@@ -27,6 +27,13 @@ public final class StoryGenerator {
   }
 
   public static Story generate(long seed, Set<Mix> mixes) {
+    Story story = draw(seed, mixes);
+    return mixes.contains(Mix.SLOW)
+        ? inOrder(story.setup(), new SlowMix(seed).addTo(story))
+        : story;
+  }
+
+  private static Story draw(long seed, Set<Mix> mixes) {
     Dice dice = new Dice(new SplittableRandom(seed).split());
     if (mixes.contains(Mix.SIGNER)) {
       SignerMix signerMix = new SignerMix(seed, dice);

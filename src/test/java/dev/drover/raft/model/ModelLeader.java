@@ -220,10 +220,18 @@ final class ModelLeader {
             member ->
                 voters.contains(member.name()) || matchIndex(member.name()) >= log.votersIndex())) {
       add(null, new ModelLog.Voters(running.voters(), voters.current()));
-    } else if (time.millis() >= running.deadlineMillis()) {
+    } else if (time.millis() >= running.deadlineMillis() && !isAnyStoringSlowly(running)) {
       endVoterChange();
       running.done().completeExceptionally(new IOException("a new voter does not catch up"));
     }
+  }
+
+  /** As in Ratis, a new voter has more time while it answers heartbeats. */
+  private boolean isAnyStoringSlowly(VoterChange running) {
+    return running.voters().stream()
+        .map(RaftMember::name)
+        .filter(name -> !log.voters().contains(name) && !node.raft.machines.syncTime(name).isZero())
+        .anyMatch(name -> hasResponded(name, node.settings.maxElectionTimeout()));
   }
 
   private void endVoterChange() {
@@ -233,7 +241,7 @@ final class ModelLeader {
 
   void transferTo(String member) {
     successor = member;
-    transferDeadlineMillis = time.millis() + node.settings.maxElectionTimeout().toMillis();
+    transferDeadlineMillis = time.millis() + node.roundMillis();
     followers.forEach(this::replicate);
   }
 

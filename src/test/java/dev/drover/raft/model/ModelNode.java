@@ -71,6 +71,11 @@ final class ModelNode implements RaftNode, GroupView {
   private @Nullable VoteRequest election;
   private long lastLeaderMillis;
   private long electionMillis;
+  private long votesAwaitedMillis;
+
+  /** Whether this member has won, and is syncing its own vote before it leads. */
+  private boolean isAboutToLead;
+
   private int knownCommitIndex;
   private boolean hasMajorityContact;
   private boolean isOpen = true;
@@ -118,6 +123,12 @@ final class ModelNode implements RaftNode, GroupView {
                     settings.maxElectionTimeout().toMillis());
   }
 
+  private boolean awaitsVotes() {
+    return election != null
+        && election.ballot() != Ballot.PRE_VOTE
+        && time.millis() < votesAwaitedMillis;
+  }
+
   private void checkElectionTimeout() {
     if (!isAlive()) {
       return;
@@ -125,7 +136,9 @@ final class ModelNode implements RaftNode, GroupView {
     if (time.millis() >= electionMillis) {
       postponeElection();
       if (leadership == null && log.voters().isCurrent(name)) {
-        startElection(Ballot.PRE_VOTE);
+        if (!isAboutToLead && !awaitsVotes()) {
+          startElection(Ballot.PRE_VOTE);
+        }
       } else if (leadership == null ? hasBeenVoter : hasCommittedOwnRemoval()) {
         // Ratis closes the log of a member that was removed while the log was open.
         hasFailed = true;
@@ -133,6 +146,31 @@ final class ModelNode implements RaftNode, GroupView {
       }
     }
     thread.after(Duration.ofMillis(electionMillis - time.millis()), this::checkElectionTimeout);
+  }
+
+  /** Runs a task after some syncs. Only those of a saturated disk take time. */
+  private void afterSlowSyncs(int count, Runnable task) {
+    if (syncTime().isZero()) {
+      task.run();
+      return;
+    }
+    ModelLog written = log;
+    thread.after(
+        syncTime().multipliedBy(count),
+        () -> {
+          if (isAlive() && log == written) {
+            task.run();
+          }
+        });
+  }
+
+  private Duration syncTime() {
+    return raft.machines.syncTime(name);
+  }
+
+  /** Returns how long an election, and so a transfer of the leadership, may take. */
+  long roundMillis() {
+    return listener.elections().roundTime().toMillis();
   }
 
   private void startElection(Ballot ballot) {
@@ -146,32 +184,53 @@ final class ModelNode implements RaftNode, GroupView {
       raft.machines.electionStarted(name);
     }
     VoteRequest request = new VoteRequest(self, log.term, log.lastTerm(), log.lastIndex(), ballot);
-    Set<String> votes = new HashSet<>();
     election = request;
+    if (ballot == Ballot.PRE_VOTE) {
+      requestVotes(request);
+    } else {
+      votesAwaitedMillis =
+          electionMillis + syncTime().plus(listener.elections().extraVoteTime()).toMillis();
+      afterSlowSyncs(1, () -> requestVotes(request));
+    }
+  }
+
+  private void requestVotes(VoteRequest request) {
+    Set<String> votes = new HashSet<>();
     log.voters()
         .all()
         .map(RaftMember::name)
         .distinct()
-        .filter(voter -> !voter.equals(name) && mayElect(request))
-        .forEach(
-            voter ->
-                raft.send(
-                    this,
-                    voter,
-                    other -> {
-                      boolean isGranted = other.vote(request);
-                      long term = other.log.term;
-                      raft.send(
-                          other,
-                          name,
-                          candidate -> {
-                            candidate.seeTerm(term);
-                            if (isGranted) {
-                              candidate.countVote(request, votes, voter);
-                            }
-                          });
-                    }));
+        .filter(voter -> !voter.equals(name) && mayElect(request) && !isTooEarly(request))
+        .forEach(voter -> raft.send(this, voter, other -> other.answer(request, votes)));
     countVote(request, votes, name);
+  }
+
+  private void answer(VoteRequest request, Set<String> votes) {
+    if (isTooEarly(request)) {
+      return;
+    }
+    boolean isGranted = vote(request);
+    long term = log.term;
+    Runnable respond =
+        () ->
+            raft.send(
+                this,
+                request.candidate().name(),
+                candidate -> {
+                  candidate.seeTerm(term);
+                  if (isGranted) {
+                    candidate.countVote(request, votes, name);
+                  }
+                });
+    if (request.ballot() == Ballot.PRE_VOTE) {
+      respond.run();
+    } else {
+      afterSlowSyncs(2, respond);
+    }
+  }
+
+  private boolean isTooEarly(VoteRequest request) {
+    return request.ballot() == Ballot.PRE_VOTE && listener.elections().isAwaitingResult();
   }
 
   @SuppressWarnings("ReferenceEquality") // two pre-votes may have equal requests
@@ -181,10 +240,18 @@ final class ModelNode implements RaftNode, GroupView {
       if (request.ballot() == Ballot.PRE_VOTE) {
         startElection(Ballot.VOTE);
       } else {
-        leadership = new ModelLeader(this);
-        setLeader(name);
-        leadership.start();
+        isAboutToLead = true;
+        afterSlowSyncs(1, () -> lead(request.term()));
       }
+    }
+  }
+
+  private void lead(long term) {
+    if (isAboutToLead && term == log.term) {
+      isAboutToLead = false;
+      leadership = new ModelLeader(this);
+      setLeader(name);
+      leadership.start();
     }
   }
 
@@ -233,6 +300,7 @@ final class ModelNode implements RaftNode, GroupView {
   }
 
   void becomeFollower() {
+    isAboutToLead = false;
     election = null;
     ModelLeader ended = leadership;
     leadership = null;
@@ -295,7 +363,9 @@ final class ModelNode implements RaftNode, GroupView {
     }
     hasBeenVoter |= log.voters().isCurrent(name);
     int matchIndex = index;
-    if (!syncsOfHungDisk.isEmpty() && request.entries().isEmpty()) {
+    boolean awaitsDisk =
+        !syncsOfHungDisk.isEmpty() || (!syncTime().isZero() && log.syncedIndex < log.lastIndex());
+    if (awaitsDisk && request.entries().isEmpty()) {
       // As in Ratis, the response to a heartbeat does not wait for the disk.
       respond(request, true, Math.min(matchIndex, log.syncedIndex));
       return;
@@ -328,9 +398,12 @@ final class ModelNode implements RaftNode, GroupView {
       task.run();
       return;
     }
+    // As in Ratis, the first entry of a term begins a new file.
+    int syncs = log.get(log.syncedIndex).term() == log.lastTerm() ? 1 : 3;
     ModelLog written = log;
     thread.after(
-        time.between(1, raft.machines.hasSlowDisks() || time.chance(0.02) ? 200 : 8),
+        time.between(1, raft.machines.hasSlowDisks() || time.chance(0.02) ? 200 : 8)
+            .plus(syncTime().multipliedBy(syncs)),
         () -> {
           if (isAlive() && log == written && raft.machines.isDiskHung(name)) {
             syncsOfHungDisk.add(task);
@@ -423,7 +496,7 @@ final class ModelNode implements RaftNode, GroupView {
     }
     leadership.transferTo(successor.name());
     CompletableFuture<Void> done = new CompletableFuture<>();
-    awaitLeader(successor.name(), time.millis() + settings.maxElectionTimeout().toMillis(), done);
+    awaitLeader(successor.name(), time.millis() + roundMillis(), done);
     return done;
   }
 
@@ -484,6 +557,11 @@ final class ModelNode implements RaftNode, GroupView {
   @Override
   public boolean isAlive() {
     return isOpen && !hasFailed;
+  }
+
+  @Override
+  public long term() {
+    return log.term;
   }
 
   @Override

@@ -57,6 +57,11 @@ public final class ModelRaft {
       return false;
     }
 
+    /** Returns how long each sync takes on a saturated disk; zero on any other. */
+    default Duration syncTime(String member) {
+      return Duration.ZERO;
+    }
+
     /** Returns whether a member's state machine is held up, so that it applies no entry. */
     default boolean isApplyingPaused(String member) {
       return false;
@@ -282,6 +287,11 @@ public final class ModelRaft {
     @Override
     public Optional<Long> readTerm(LogFolder folder, LogIdentity identity) {
       return Optional.ofNullable(disk(member).get(identity.id())).map(log -> log.term);
+    }
+
+    @Override
+    public long nanoTime() {
+      return time.nanos();
     }
 
     @Override

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -30,7 +32,7 @@ class VoteSyncInterceptorTest {
   }
 
   private <Q, R> void sendReply(
-      VoteSyncInterceptor voteSync, MethodDescriptor<Q, R> method, R reply) {
+      VoteSyncInterceptor voteSync, MethodDescriptor<Q, R> method, Q request, R reply) {
     ServerCall<Q, R> call =
         new ServerCall<>() {
           @Override
@@ -63,14 +65,19 @@ class VoteSyncInterceptorTest {
             return method;
           }
         };
-    voteSync.interceptCall(
-        call,
-        new Metadata(),
-        (wrapped, headers) -> {
-          wrapped.sendMessage(reply);
-          wrapped.close(Status.OK, new Metadata());
-          return new ServerCall.Listener<>() {};
-        });
+    voteSync
+        .interceptCall(
+            call,
+            new Metadata(),
+            (wrapped, headers) ->
+                new ServerCall.Listener<Q>() {
+                  @Override
+                  public void onMessage(Q received) {
+                    wrapped.sendMessage(reply);
+                    wrapped.close(Status.OK, new Metadata());
+                  }
+                })
+        .onMessage(request);
   }
 
   private void recordSync(Path folder) {
@@ -82,6 +89,7 @@ class VoteSyncInterceptorTest {
     sendReply(
         new VoteSyncInterceptor(groupsFolder, this::recordSync),
         RaftServerProtocolServiceGrpc.getRequestVoteMethod(),
+        RequestVoteRequestProto.getDefaultInstance(),
         RequestVoteReplyProto.getDefaultInstance());
     assertEquals(List.of("forced group/current", "sent", "closed OK"), steps);
   }
@@ -95,6 +103,7 @@ class VoteSyncInterceptorTest {
               throw new IOException("no space");
             }),
         RaftServerProtocolServiceGrpc.getRequestVoteMethod(),
+        RequestVoteRequestProto.getDefaultInstance(),
         RequestVoteReplyProto.getDefaultInstance());
     assertEquals(List.of("closed INTERNAL"), steps);
   }
@@ -104,7 +113,19 @@ class VoteSyncInterceptorTest {
     sendReply(
         new VoteSyncInterceptor(groupsFolder, this::recordSync),
         RaftServerProtocolServiceGrpc.getAppendEntriesMethod(),
+        AppendEntriesRequestProto.getDefaultInstance(),
         AppendEntriesReplyProto.getDefaultInstance());
+    assertEquals(List.of("sent", "closed OK"), steps);
+  }
+
+  @Test
+  void answersPreVoteWithoutSync() {
+    sendReply(
+        new VoteSyncInterceptor(groupsFolder, this::recordSync),
+        RaftServerProtocolServiceGrpc.getRequestVoteMethod(),
+        RequestVoteRequestProto.newBuilder().setPreVote(true).build(),
+        RequestVoteReplyProto.getDefaultInstance());
+
     assertEquals(List.of("sent", "closed OK"), steps);
   }
 }

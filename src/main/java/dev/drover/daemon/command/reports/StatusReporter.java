@@ -8,6 +8,7 @@ import dev.drover.daemon.command.ReaderResponseMasking;
 import dev.drover.daemon.command.agents.AgentQueryHandler;
 import dev.drover.daemon.command.surveys.CheckStateSurvey;
 import dev.drover.daemon.command.surveys.ClusterObserver;
+import dev.drover.daemon.command.surveys.OwnStateSurvey;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.diagnosis.ClusterObservation;
@@ -91,10 +92,19 @@ public final class StatusReporter {
    */
   public void respond(
       ShowStatus command, @Nullable ActiveLeader activeLeader, Consumer<CommandResponse> respond) {
-    ClusterState state =
-        activeLeader == null
-            ? observer.stateWithoutLeader()
-            : activeLeader.clusterController().state();
+    if (activeLeader == null) {
+      new OwnStateSurvey(dependencies)
+          .complete(observer.stateWithoutLeader(), state -> respond(command, state, null, respond));
+    } else {
+      respond(command, activeLeader.clusterController().state(), activeLeader, respond);
+    }
+  }
+
+  private void respond(
+      ShowStatus command,
+      ClusterState state,
+      @Nullable ActiveLeader activeLeader,
+      Consumer<CommandResponse> respond) {
     CompletableFuture<List<CheckState>> checks = findCheckStates(command, state);
     Function<RunningMachines, ClusterStatusData> data =
         statusData(command, state, activeLeader, checks::join);

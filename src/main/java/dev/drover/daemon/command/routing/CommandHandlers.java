@@ -42,6 +42,7 @@ import dev.drover.daemon.command.surveys.ClusterObserver;
 import dev.drover.daemon.command.surveys.ExaminationHandler;
 import dev.drover.daemon.command.surveys.FencingDeviceTester;
 import dev.drover.daemon.command.surveys.NodeSurvey;
+import dev.drover.daemon.command.surveys.OwnStateSurvey;
 import dev.drover.daemon.command.surveys.PrivateParameterSurvey;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -61,6 +62,8 @@ import dev.drover.protocol.MemberRequest.CompileRules;
 import dev.drover.protocol.MemberRequest.NodeQuestion;
 import dev.drover.protocol.MemberRequest.RecordDeviceTest;
 import dev.drover.protocol.MemberRequest.ShowCondition;
+import dev.drover.protocol.MemberRequest.ShowFollowedLeader;
+import dev.drover.protocol.MemberRequest.ShowOwnState;
 import dev.drover.protocol.MemberRequest.StopDaemon;
 import dev.drover.protocol.MemberRequests;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
@@ -112,6 +115,8 @@ final class CommandHandlers {
     QueryThread queryThread = new QueryThread("operator-queries", context);
     NodeSurvey survey = new NodeSurvey(dependencies);
     localNode = dependencies.localNode();
+    this.electingMajority = dependencies.electingMajority();
+    this.ownStates = new OwnStateSurvey(dependencies);
     replicatedState = dependencies.replicatedState();
     StoredConfiguration stored =
         new StoredConfiguration(context, replicatedState, appender, versions);
@@ -202,6 +207,10 @@ final class CommandHandlers {
       localNode.stopRequests().handle(stop, command.requester(), respond);
     } else if (request instanceof ShowCondition) {
       showCondition(respond);
+    } else if (request instanceof ShowFollowedLeader) {
+      respond.accept(electingMajority.showFollowedLeader());
+    } else if (request instanceof ShowOwnState) {
+      respond.accept(ownStates.answer());
     } else if (request instanceof CompileRules rules) {
       checkRules(rules, respond);
     } else if (request instanceof RecordDeviceTest test) {

@@ -300,9 +300,9 @@ public final class ClusterObserver {
   }
 
   /**
-   * Returns the last replicated state, with what the survivor of a pair has done since, and with
-   * the nodes marked as lost that are unreachable. A minority has no leader to expect, so it also
-   * marks worker nodes, and nodes that still have time to return.
+   * Returns the last replicated state, with what this member has done alone since, and with the
+   * nodes marked as lost that are unreachable. A minority has no leader to expect, so it also marks
+   * worker nodes, and nodes that still have time to return.
    */
   public ClusterState stateWithoutLeader() {
     StatusDraft draft = new StatusDraft(replicatedState.current().state());
@@ -311,6 +311,7 @@ public final class ClusterObserver {
         .survivorState()
         .flatMap(own -> own.status().findNode(context.node()))
         .ifPresent(draft::replaceNode);
+    dependencies.leaderLossHandler().ownState().ifPresent(draft::replaceNode);
     draft.setQuorum(false);
     boolean isPair = dependencies.failover().isTwoMemberCluster();
     Set<String> lost = new LinkedHashSet<>(context.site().memberNames());

@@ -8,7 +8,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
-import dev.drover.protocol.MemberRequest.NodeQuestion;
+import dev.drover.protocol.MemberRequest;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ public final class NodeSurvey {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** A question to one node. */
-  public record Question(String node, NodeQuestion request) {}
+  public record Question(String node, MemberRequest request) {}
 
   private final NodeEventLoop loop;
   private final ReachableNodes reachableNodes;

@@ -17,6 +17,7 @@ import dev.drover.model.fact.FindingText;
 import dev.drover.model.fact.MissingSecretFile;
 import dev.drover.model.fact.WithoutReach;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MemberRequest;
 import dev.drover.protocol.MemberRequest.DescribeUnits;
 import dev.drover.protocol.MemberRequest.FindAutostarted;
 import dev.drover.protocol.MemberRequest.FindMissingAgents;
@@ -185,7 +186,7 @@ public final class ObservationSurvey {
       Configuration configuration,
       ObservationCollector collector) {
     String node = question.node();
-    NodeQuestion request = question.request();
+    MemberRequest request = question.request();
     if (request instanceof FindMissingAgents) {
       InstalledAgentInventory.readMissingAgents(answer)
           .forEach((agent, similar) -> collector.addMissing(agent, node, similar));
