@@ -66,6 +66,7 @@ import dev.drover.protocol.MemberRequest.ShowFollowedLeader;
 import dev.drover.protocol.MemberRequest.ShowOwnState;
 import dev.drover.protocol.MemberRequest.StopDaemon;
 import dev.drover.protocol.MemberRequests;
+import dev.drover.daemon.noquorum.ElectingMajority;
 import dev.drover.protocol.OperatorRequest.ShowEvents;
 import dev.drover.protocol.OperatorRequest.TestDevice;
 import dev.drover.protocol.ResponseData;
@@ -74,6 +75,8 @@ import java.util.function.Consumer;
 /** Creates the handlers of one member, to which {@link CommandTable} assigns the commands. */
 final class CommandHandlers {
   final CommandDependencies.LocalNode localNode;
+  final ElectingMajority electingMajority;
+  final OwnStateSurvey ownStates;
   final ReplicatedState replicatedState;
   final StatusReporter status;
   final ExplanationHandler explanations;
