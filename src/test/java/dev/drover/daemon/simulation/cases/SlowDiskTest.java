@@ -124,8 +124,8 @@ class SlowDiskTest {
 
       cluster.awaitLog("web on n1: stop succeeded");
 
-      assertThat(statusOn(cluster, "n1")).contains(":web): Stopped");
-      assertThat(statusOn(cluster, "n2")).contains(":web): Stopped");
+      assertThat(statusOn(cluster, "n1")).contains("web (ocf:simulated:service): Stopped");
+      assertThat(statusOn(cluster, "n2")).contains("web (ocf:simulated:service): Stopped");
     }
   }
 

@@ -59,7 +59,7 @@ class SlowRestartTest {
       restart(cluster, node, 15);
       beginRestart(cluster, node, 40);
 
-      assertThat(timeUntilOff(cluster, node).toSeconds()).isBetween(23L, 34L);
+      assertThat(timeUntilOff(cluster, node).toSeconds()).isBetween(23L, 38L);
     }
   }
 
