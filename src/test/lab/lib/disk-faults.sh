@@ -31,7 +31,7 @@ preload_hang_sync() {
   for victim in $(node_names); do
     in_node "$victim" bash -c '[ -e /var/lib/hang-sync.so ] || cat >/var/lib/hang-sync.so' <"$LAB_RUN/hang-sync.so"
   done
-  change_every_node '[ -e /run/lab/daemon.env ]' 'echo export LD_PRELOAD=/var/lib/hang-sync.so >/run/lab/daemon.env'
+  change_every_node 'grep -qs hang-sync.so /proc/[0-9]*/maps' 'echo export LD_PRELOAD=/var/lib/hang-sync.so >/run/lab/daemon.env'
 }
 
 # Moves the data directory of each node to a small file system in memory.

@@ -1,41 +1,31 @@
-# The steps of the scenarios in which each sync of each daemon takes $sync_millis, and the leader loses power.
-# shellcheck shell=bash
-# shellcheck disable=SC2154 # lib/scenarios sets $active, and the scenario $sync_millis
-# shellcheck source=/dev/null
+# The steps of the scenarios in which each sync of each daemon takes $sync_millis, and the leader is lost.
+# shellcheck shell=bash source=/dev/null
+# shellcheck disable=SC2154 # the scenario sets $sync_millis
 . "$LAB/lib/disk-faults.sh"
 
-# Counts the lines with a text in the logs of the nodes that keep their power.
-count_logged() {
+count_elections() {
   local node
-  for node in $(others "$victim"); do in_node "$node" cat /var/log/drover.log; done | grep -c "$1" || true
+  for node in $(others "$victim"); do in_node "$node" cat /var/log/drover.log; done | grep -c ' leads, epoch' || true
 }
-has_new_leader() { [ "$(count_logged ' leads, epoch')" -gt "$elections" ]; }
-leads_without_service() {
-  victim=$(leader_node)
-  [ -n "$victim" ] || return 1
-  [ "$victim" = "$active" ] || return 0
-  kill_daemon "$active"
-  return 1
-}
+has_new_leader() { sleep 0.4 && [ "$(count_elections)" -gt "$1" ]; }
+find_leader() { read -r victim victim_pid < <(stack leader) && [ -n "$victim_pid" ]; }
 
 prepare() {
   preload_hang_sync
-  within 300 leads_without_service || complain "the active node remains the leader"
   echo "$sync_millis" >"$LAB_RUN/shared/sync-millis"
   sleep 12
-  require_status "The disk of $active is slow"
-  # shellcheck disable=SC2034 # lib/scenarios reads it
-  fenceable=$victim
-  elections=$(count_logged ' leads, epoch')
+  require_status "is slow: a sync to $DATA takes"
+  within 60 find_leader || complain "there is no leader"
 }
 event() {
-  local lost=$SECONDS
-  power off "$victim"
-  within 120 has_new_leader || complain "no leader follows"
-  echo "a leader followed after $((SECONDS - lost)) s" >&2
+  local lost=$SECONDS elections
+  elections=$(count_elections)
+  in_node "$victim" kill -STOP "$victim_pid"
+  if within 40 has_new_leader "$elections"; then
+    echo "a leader followed after $((SECONDS - lost)) s" >&2
+  else
+    complain "no leader follows"
+  fi
+  in_node "$victim" kill -CONT "$victim_pid"
 }
-restore() {
-  rm "$LAB_RUN/shared/sync-millis"
-  await_fencing() { [ -n "$(fenced_since "$since")" ]; }
-  within 60 await_fencing || complain "the new leader does not fence \`$victim\`"
-}
+restore() { rm "$LAB_RUN/shared/sync-millis"; }

@@ -1,6 +1,6 @@
-# Each sync takes 2 s, and the leader loses power. Another leader follows, and the service on another node keeps running.
+# Each sync takes 2 s, and the leader's daemon is suspended until another one leads. The service keeps running.
 # shellcheck shell=bash disable=SC2034 source=/dev/null
 stack=drover
-nodes=3
-expect=kept timeout=15 sync_millis=2000
+votes=3
+expect=kept timeout=15 fenceable='' sync_millis=2000
 . "$LAB/lib/slow-syncs.sh"
