@@ -641,7 +641,8 @@ public final class ClusterMember
    *
    * @return completes once no resource runs here any more
    */
-  CompletableFuture<Void> shutDownGracefully() { context.loop().execute(parts.health::announceShutdown);
+  CompletableFuture<Void> shutDownGracefully() {
+    context.loop().execute(parts.health::announceShutdown);
     context.loop().execute(parts.pair::shutdownRequested);
     context.loop().execute(parts.leaderLossHandler::shutdownRequested);
     return parts.nodeWorker.requestShutdown();

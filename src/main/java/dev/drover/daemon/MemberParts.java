@@ -73,11 +73,11 @@ final class MemberParts {
   final FaultyNodes faultyNodes;
   final HealthExchange health;
   final RestartAllowance restartAllowance;
-final FailureDetector failureDetector;
+  final FailureDetector failureDetector;
   final NodeWorker nodeWorker;
   final WatchdogLeaseRequester leaseRequester;
   final Pair pair;
-final ElectingMajority electingMajority;
+  final ElectingMajority electingMajority;
   final LeaderLossHandler leaderLossHandler;
   final LeadershipManager leadershipManager;
   final LeadershipTransfer leadershipTransfer;
