@@ -17,15 +17,19 @@ prepare() {
   require_status "is slow: a sync to $DATA takes"
   within 60 find_leader || complain "there is no leader"
 }
-event() {
+# expect_new_leader SECONDS COMMAND…: runs the command, after which another node than the victim must begin to lead.
+expect_new_leader() {
   local lost=$SECONDS elections
   elections=$(count_elections)
-  in_node "$victim" kill -STOP "$victim_pid"
-  if within 40 has_new_leader "$elections"; then
+  "${@:2}"
+  if within "$1" has_new_leader "$elections"; then
     echo "a leader followed after $((SECONDS - lost)) s" >&2
   else
     complain "no leader follows"
   fi
+}
+event() {
+  expect_new_leader 40 in_node "$victim" kill -STOP "$victim_pid"
   in_node "$victim" kill -CONT "$victim_pid"
 }
 restore() { rm "$LAB_RUN/shared/sync-millis"; }

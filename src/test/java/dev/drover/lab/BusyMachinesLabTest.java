@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs real daemons with slow disks and a busy processor; only with {@code -Ddrover.lab}. */
 @Tag(TestLevel.LAB)
@@ -26,10 +26,10 @@ class BusyMachinesLabTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"slow-syncs-600", "slow-syncs-2000"})
-  void leaderFollowsDespiteSlowSyncs(String scenario) throws Exception {
+  @CsvSource({"slow-syncs-600, 3", "slow-syncs-2000, 3", "slow-syncs-pair, 2"})
+  void leaderFollowsDespiteSlowSyncs(String scenario, String nodes) throws Exception {
     assertSucceeds(
-        "run", "--stack", "drover", "--nodes", "3", "--scenario", scenario, "--runs", "3");
+        "run", "--stack", "drover", "--nodes", nodes, "--scenario", scenario, "--runs", "3");
   }
 
   @Test
