@@ -28,7 +28,7 @@ final class ModelCluster extends TestCluster implements ModelRaft.Machines {
 
   @Override
   RaftEngine newEngine(TestNode node) {
-    return raft.engine(node.name(), new VirtualProcess(time));
+    return raft.engine(node.name(), new VirtualProcess(time, node.name()));
   }
 
   @Override

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The threads of one process, which can be paused and killed together. */
 public final class VirtualProcess {
+  final String machine;
   private final VirtualTime time;
   private final Map<String, List<VirtualThread>> threads = new LinkedHashMap<>();
   private final Set<VirtualThread> blockedThreads = new HashSet<>();
@@ -23,7 +24,8 @@ public final class VirtualProcess {
   private boolean isPaused;
   private @Nullable String pausedThread;
 
-  public VirtualProcess(VirtualTime time) {
+  public VirtualProcess(VirtualTime time, String machine) {
+    this.machine = machine;
     this.time = time;
   }
 

@@ -23,6 +23,7 @@ public final class VirtualThread extends AbstractExecutorService
   private final VirtualTime time;
   private final VirtualProcess process;
   private final String name;
+  private final RandomStream wakeUps;
   private final Deque<Runnable> readyTasks = new ArrayDeque<>();
   private boolean isAwake;
   private boolean isShutDown;
@@ -31,6 +32,7 @@ public final class VirtualThread extends AbstractExecutorService
     this.time = time;
     this.process = process;
     this.name = name;
+    this.wakeUps = time.random("thread", process.machine, name);
   }
 
   @Override
@@ -69,7 +71,7 @@ public final class VirtualThread extends AbstractExecutorService
   void wakeUp() {
     if (!isAwake && !readyTasks.isEmpty()) {
       isAwake = true;
-      time.afterNanos(time.random().nextLong(MAX_WAKE_UP_NANOS), this::runNext);
+      time.afterNanos(wakeUps.nextLong(MAX_WAKE_UP_NANOS), this::runNext);
     }
   }
 

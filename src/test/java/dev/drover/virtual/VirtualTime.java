@@ -1,10 +1,11 @@
 package dev.drover.virtual;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
-import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import java.util.random.RandomGenerator;
 
 /** Runs events one after the other in virtual time. The same seed gives the same order. */
 public final class VirtualTime {
@@ -18,16 +19,21 @@ public final class VirtualTime {
   }
 
   private final PriorityQueue<Event> events = new PriorityQueue<>();
-  private final RandomGenerator random;
+  private final Map<List<String>, RandomStream> streams = new HashMap<>();
+  private final long seed;
   private long nanos;
   private long eventCount;
 
   public VirtualTime(long seed) {
-    random = new SplittableRandom(seed);
+    this.seed = seed;
   }
 
-  public RandomGenerator random() {
-    return random;
+  /**
+   * Returns the stream with a key, such as {@code "disk", "n1"}. Each link, disk and agent has its
+   * own, so that one more message does not change all later delays.
+   */
+  public RandomStream random(String... key) {
+    return streams.computeIfAbsent(List.of(key), parts -> new RandomStream(seed, parts));
   }
 
   /** Returns the time since the start. */
@@ -42,15 +48,6 @@ public final class VirtualTime {
   /** Returns the milliseconds since the start. */
   public long millis() {
     return nanos / 1_000_000;
-  }
-
-  /** Returns a random duration in a range of milliseconds. */
-  public Duration between(long minMillis, long maxMillis) {
-    return Duration.ofNanos(random.nextLong(minMillis * 1_000_000, maxMillis * 1_000_000 + 1));
-  }
-
-  public boolean chance(double probability) {
-    return random.nextDouble() < probability;
   }
 
   public void after(Duration delay, Runnable task) {

@@ -100,7 +100,9 @@ public final class ChangingNodes {
     cluster.progress.disturbed();
     NodeList.Change running = next.change();
     if (running != null && running.phase() == NodeList.Phase.AWAITED) {
-      cluster.time.after(cluster.time.between(500, 15_000), () -> install(running.node(), next));
+      cluster.time.after(
+          cluster.time.random("installation", running.node()).between(500, 15_000),
+          () -> install(running.node(), next));
     }
   }
 

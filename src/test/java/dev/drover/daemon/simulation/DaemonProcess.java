@@ -79,7 +79,7 @@ public final class DaemonProcess implements DaemonEnvironment {
     this.certificateTime =
         Instant.ofEpochMilli(
             machine.site.nodeList().certifiedSince().getOrDefault(machine.name, 0L));
-    this.threads = new VirtualProcess(cluster.time);
+    this.threads = new VirtualProcess(cluster.time, machine.name);
     this.networkThread = threads.newThread("network");
     this.diskThread = threads.newThread("disk");
   }
@@ -110,7 +110,7 @@ public final class DaemonProcess implements DaemonEnvironment {
 
       @Override
       public RandomGenerator random() {
-        return time.random();
+        return time.random("daemon", machine.name).split();
       }
 
       @Override
@@ -161,7 +161,7 @@ public final class DaemonProcess implements DaemonEnvironment {
         SimulatedNetwork.Dialer dialer = new SimulatedNetwork.Dialer();
         // Any link may become the oldest one, which carries the messages.
         networkThread.after(
-            cluster.time.between(0, 50),
+            cluster.time.random("dial", machine.name, address.getHostString()).between(0, 50),
             () -> cluster.network.dial(DaemonProcess.this, address, listener, backoff, dialer));
         return dialer;
       }

@@ -3,6 +3,7 @@ package dev.drover.daemon.simulation;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.transport.Frame;
+import dev.drover.virtual.RandomStream;
 import dev.drover.virtual.VirtualTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +22,16 @@ public final class FaultInjector {
       MessageCodec.kindOf(new ClusterMessage.OperationAssignmentMessage(null));
   private static final Set<String> CHANGING_TASKS = Set.of("start", "stop", "promote", "demote");
 
+  /** The source of the lines of the trace that describe steps. */
+  private static final String SOURCE = "story";
+
+  record DroppedStep(Step step, String reason) {
+    @Override
+    public String toString() {
+      return "the step `%s` was dropped, because %s".formatted(step, reason);
+    }
+  }
+
   /** Ends a step that has no lasting effect. */
   private static final Runnable NOTHING = () -> {};
 
@@ -29,6 +40,7 @@ public final class FaultInjector {
   private final SimulatedNetwork network;
   private final Operator operator;
   private final List<Step> waitingSteps = new ArrayList<>();
+  private final List<DroppedStep> droppedSteps = new ArrayList<>();
   private final List<String> withoutPowerSupply = new ArrayList<>();
 
   final OngoingFaults ongoing;
@@ -62,13 +74,43 @@ public final class FaultInjector {
     later(
         Duration.ofMillis(step.atMillis() - time.millis()),
         () -> {
-          if (step.trigger() == Step.Trigger.NOW) {
+          if (step.trigger() == Step.Trigger.NOW && step.event() == null) {
             inject(step, step.node());
           } else {
             waitingSteps.add(step);
-            later(Step.TRIGGER_WAIT, () -> waitingSteps.remove(step));
+            later(
+                Step.TRIGGER_WAIT,
+                () -> {
+                  if (waitingSteps.remove(step)) {
+                    drop(step, "its trigger did not occur");
+                  }
+                });
           }
         });
+  }
+
+  /** Returns the steps that were not carried out. */
+  List<DroppedStep> droppedSteps() {
+    return List.copyOf(droppedSteps);
+  }
+
+  private void drop(Step step, String reason) {
+    DroppedStep dropped = new DroppedStep(step, reason);
+    droppedSteps.add(dropped);
+    cluster.log(SOURCE, dropped.toString());
+  }
+
+  /** Injects the steps that wait for a line of the trace, before any time passes. */
+  void logged(String source, String line) {
+    if (source.equals(SOURCE)) {
+      return;
+    }
+    for (Step step : List.copyOf(waitingSteps)) {
+      if (step.event() != null && step.event().matches(source + ": " + line)) {
+        waitingSteps.remove(step);
+        later(Duration.ZERO, () -> inject(step, source));
+      }
+    }
   }
 
   private void later(Duration delay, Runnable task) {
@@ -105,10 +147,11 @@ public final class FaultInjector {
         .ifPresent(
             step -> {
               waitingSteps.remove(step);
+              RandomStream delays = time.random("trigger", trigger.name());
               later(
                   trigger == Step.Trigger.ASSIGNMENT
                       ? Duration.ZERO
-                      : time.between(0, time.chance(0.5) ? 30 : 2_000),
+                      : delays.between(0, delays.chance(0.5) ? 30 : 2_000),
                   () -> inject(step, subject));
             });
   }
@@ -124,7 +167,7 @@ public final class FaultInjector {
           case Step.HYPERVISOR -> cluster.hypervisor.lastHost();
           default -> step.node();
         };
-    cluster.log("story", step + (node.equals(step.node()) ? "" : " (" + node + ")"));
+    cluster.log(SOURCE, step + (node.equals(step.node()) ? "" : " (" + node + ")"));
     cluster.progress.disturbed();
     listener.accept(step, cluster.machine(node));
     Runnable undo = begin(step, cluster.machine(node));
@@ -132,7 +175,7 @@ public final class FaultInjector {
       later(
           Duration.ofMillis(step.durationMillis()),
           () -> {
-            cluster.log("story", "end of " + step);
+            cluster.log(SOURCE, "end of " + step);
             cluster.progress.disturbed();
             undo.run();
           });
@@ -188,7 +231,7 @@ public final class FaultInjector {
       case KILL_AND_START_SLOWLY -> once(() -> machine.killDaemonAndStartWithin(duration));
       case PAUSE_DAEMON -> once(() -> machine.pause(null, duration));
       case PAUSE_EVENT_LOOP -> once(() -> machine.pause(DaemonProcess.EVENT_LOOP, duration));
-      case WIPE_DISK -> once(() -> loseLogCopy(machine, machine::wipeDisk));
+      case WIPE_DISK -> once(() -> loseLogCopy(step, machine, machine::wipeDisk));
       case FILL_DISK -> {
         machine.setDiskFull(true);
         yield () -> machine.setDiskFull(false);
@@ -226,7 +269,8 @@ public final class FaultInjector {
                 (from, to, link) ->
                     link == number
                         && to.equals(node)
-                        && (time.millis() >= silentFrom || time.chance(0.7))));
+                        && (time.millis() >= silentFrom
+                            || time.random("fading link", from, to).chance(0.7))));
       }
       case LOSE_PACKETS ->
           add(network.losses, (from, to, link) -> from.equals(node) || to.equals(node));
@@ -279,8 +323,8 @@ public final class FaultInjector {
                           "value",
                           "INFINITY"),
                       () -> {}));
-      case STANDBY -> setMode(node, "standby");
-      case MAINTENANCE -> setMode(node, "maintenance");
+      case STANDBY -> setMode(step, node, "standby");
+      case MAINTENANCE -> setMode(step, node, "maintenance");
       case CLEANUP ->
           once(
               () ->
@@ -292,13 +336,13 @@ public final class FaultInjector {
       case SET_ATTRIBUTE -> once(() -> operator.setPermanentAttribute(node));
       case SET_TRANSIENT_ATTRIBUTE -> once(() -> operator.setTransientAttribute(node, argument));
       case FENCE -> once(() -> operator.change("", "fence-node", Map.of("node", node), () -> {}));
-      case CONFIRM_OFF -> confirmOff(machine);
+      case CONFIRM_OFF -> confirmOff(step, machine);
       case CHANGE_NODES -> once(() -> cluster.nodes.change(argument, node));
       case CONFIGURE -> once(() -> operator.apply(node, editedFile(argument), () -> {}));
       case CONFIGURE_FOR_GOOD -> once(() -> operator.insistOn(editedFile(argument)));
       case FOLLOW_STATUS -> once(cluster.progress::followStatus);
-      case MOVE_IF_UNMANAGED -> once(() -> moveIfUnmanaged(argument, machine));
-      case CONFIRM_ACCEPTING_LOSS -> once(() -> confirmAcceptingLoss(machine));
+      case MOVE_IF_UNMANAGED -> once(() -> moveIfUnmanaged(step, machine));
+      case CONFIRM_ACCEPTING_LOSS -> once(() -> confirmAcceptingLoss(step, machine));
       case CONFIRM_UNCHECKED -> once(() -> confirmUnchecked(node));
       case LOSE_LOG -> once(machine::wipeDisk);
       case MOVE_BY_HAND -> once(() -> moveByHand(argument, machine));
@@ -320,7 +364,7 @@ public final class FaultInjector {
       case RESTART_SLOWLY ->
           once(() -> machine.restartSlowly(Duration.ofSeconds(Long.parseLong(argument))));
       case READ_ONLY_DISK -> add(machine.diskFaults, SimulatedMachine.DiskFault.READ_ONLY);
-      case DAMAGE_SNAPSHOT -> once(() -> loseLogCopy(machine, machine::damageSnapshot));
+      case DAMAGE_SNAPSHOT -> once(() -> loseLogCopy(step, machine, machine::damageSnapshot));
       case CRASH_LOOP -> crashRepeatedly(machine, argument);
       case RESTART -> once(machine::restart);
       case SHUT_DOWN -> {
@@ -333,7 +377,7 @@ public final class FaultInjector {
 
   private void powerOn(SimulatedMachine machine) {
     if (!hasNoPowerSupply(machine.name)) {
-      machine.powerOn(time.between(1_000, 5_000));
+      machine.powerOn(time.random("boot", machine.name).between(1_000, 5_000));
     }
   }
 
@@ -341,7 +385,7 @@ public final class FaultInjector {
    * Destroys a log if the cluster can continue from the others: all must have the latest one,
    * except that one of a pair can continue from an outdated one.
    */
-  private void loseLogCopy(SimulatedMachine machine, Runnable loss) {
+  private void loseLogCopy(Step step, SimulatedMachine machine, Runnable loss) {
     List<String> voters = cluster.nodes.voterNames();
     Predicate<String> keepsCopy =
         cluster.nodes.isPair() && cluster.nodes.list().version() == 0
@@ -351,6 +395,8 @@ public final class FaultInjector {
         && voters.contains(machine.name)
         && voters.stream().allMatch(voter -> voter.equals(machine.name) || keepsCopy.test(voter))) {
       loss.run();
+    } else {
+      drop(step, "the other members could not replace that log");
     }
   }
 
@@ -360,15 +406,16 @@ public final class FaultInjector {
         machine.daemonLifetimes,
         () ->
             seconds.isEmpty()
-                ? time.between(100, 3_000)
+                ? time.random("crash loop", machine.name).between(100, 3_000)
                 : Duration.ofSeconds(Long.parseLong(seconds)));
   }
 
   /** An operator who has found a machine off keeps it off until the command has ended. */
-  private Runnable confirmOff(SimulatedMachine machine) {
+  private Runnable confirmOff(Step step, SimulatedMachine machine) {
     if (machine.isOn()
         || !hasNoPowerSupply(machine.name)
         || !cluster.setup.nodeNames().contains(machine.name)) {
+      drop(step, "the machine is not a node that has lost its power");
       return NOTHING;
     }
     later(
@@ -382,8 +429,10 @@ public final class FaultInjector {
     return once(() -> operator.change("", "fence-confirm", Map.of("node", machine.name), () -> {}));
   }
 
-  private void confirmAcceptingLoss(SimulatedMachine machine) {
-    if (!machine.isOn()) {
+  private void confirmAcceptingLoss(Step step, SimulatedMachine machine) {
+    if (machine.isOn()) {
+      drop(step, "the machine is on");
+    } else {
       for (String member : cluster.nodes.memberNames()) {
         operator.sendAndTrace(member, "fence-confirm", Map.of("node", machine.name, "lose", ""));
       }
@@ -412,7 +461,8 @@ public final class FaultInjector {
   /**
    * A careful operator waits until the cluster has let go of a service, and can see all machines.
    */
-  private void moveIfUnmanaged(String service, SimulatedMachine target) {
+  private void moveIfUnmanaged(Step step, SimulatedMachine target) {
+    String service = step.argument();
     ClusterFile file = cluster.changes.file();
     if (!file.manages(service)
         && file.wants(service)
@@ -426,6 +476,8 @@ public final class FaultInjector {
         && cluster.machines().stream().noneMatch(each -> each.services.isChanging())) {
       cluster.log(target.name, service + " is moved here by hand");
       moveByHand(service, target);
+    } else {
+      drop(step, "a move by hand was not safe");
     }
   }
 
@@ -436,12 +488,13 @@ public final class FaultInjector {
   private ClusterFile withOtherPreference() {
     List<String> nodes = cluster.setup.nodeNames();
     return editedFile(cluster.changes.file().edits())
-        .edit("score=" + time.random().nextInt(1, 60))
-        .edit("prefer=" + nodes.get(time.random().nextInt(nodes.size())));
+        .edit("score=" + time.random("preference").nextInt(1, 60))
+        .edit("prefer=" + nodes.get(time.random("preference").nextInt(nodes.size())));
   }
 
-  private Runnable setMode(String node, String mode) {
+  private Runnable setMode(Step step, String node, String mode) {
     if (!cluster.setup.nodeNames().contains(node)) {
+      drop(step, "the machine runs no resources");
       return NOTHING;
     }
     operator.change(node, "amend", Operator.nodeAttribute(node, mode, "true"), () -> {});

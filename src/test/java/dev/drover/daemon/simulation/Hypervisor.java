@@ -39,9 +39,10 @@ public final class Hypervisor {
       lastHost = host.name;
       if (!isVmRunning) {
         isVmRunning = true;
-        guest.get().powerOn(cluster.time.between(1_000, 5_000));
+        guest.get().powerOn(cluster.time.random("hypervisor").between(1_000, 5_000));
       }
-    } else if (state == SimulatedServices.State.STOPPING && cluster.time.chance(0.5)) {
+    } else if (state == SimulatedServices.State.STOPPING
+        && cluster.time.random("hypervisor").chance(0.5)) {
       // The agent asks the guest to shut down before it destroys it.
       guest.get().shutDown();
     } else if (cluster.machines().stream()

@@ -147,7 +147,7 @@ public final class Operator {
       String member =
           members.contains(preferred)
               ? preferred
-              : members.get(cluster.time.random().nextInt(members.size()));
+              : members.get(cluster.time.random("operator").nextInt(members.size()));
       send(
           member,
           mark,

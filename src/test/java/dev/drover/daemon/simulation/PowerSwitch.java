@@ -3,6 +3,7 @@ package dev.drover.daemon.simulation;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
+import dev.drover.virtual.RandomStream;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,6 +92,7 @@ public final class PowerSwitch {
   private final class Call {
     private final DaemonProcess caller;
     private final FenceAgentCall call;
+    private final RandomStream delays;
     private final String target;
     private final boolean isReboot;
     private final boolean isFencing;
@@ -105,6 +107,7 @@ public final class PowerSwitch {
       this.caller = caller;
       this.call = call;
       this.target = call.parameters().getOrDefault("plug", "");
+      this.delays = time.random("device", caller.machine.name, call.actionName(), target);
       this.isReboot = call.actionName().equals("reboot");
       this.isFencing = isReboot || call.actionName().equals("off");
     }
@@ -135,7 +138,10 @@ public final class PowerSwitch {
         send(this::continueAfterStatus);
       } else {
         time.after(
-            time.between(100, 1_500).plus(isFencing ? actionDelay : Duration.ZERO).plus(slowness()),
+            delays
+                .between(100, 1_500)
+                .plus(isFencing ? actionDelay : Duration.ZERO)
+                .plus(slowness()),
             this::actAtOnce);
       }
       return result;
@@ -173,7 +179,7 @@ public final class PowerSwitch {
     /** Sends one command, and repeats it while the device cannot be reached. */
     private void send(Runnable whenCarriedOut) {
       long deadline = time.millis() + RETRY_MILLIS;
-      time.after(time.between(50, 400).plus(slowness()), () -> send(whenCarriedOut, deadline));
+      time.after(delays.between(50, 400).plus(slowness()), () -> send(whenCarriedOut, deadline));
     }
 
     private void send(Runnable whenCarriedOut, long deadline) {
@@ -189,7 +195,7 @@ public final class PowerSwitch {
         fail("the switch cannot be reached");
       } else {
         isRetrying = true;
-        time.after(time.between(1_000, 3_000), () -> send(whenCarriedOut, deadline));
+        time.after(delays.between(1_000, 3_000), () -> send(whenCarriedOut, deadline));
       }
     }
 
@@ -234,7 +240,7 @@ public final class PowerSwitch {
               : 0;
       if (behaviour == Behaviour.WORKS) {
         time.after(
-            time.between(0, 1_000).plus(isFencing ? resultDelay : Duration.ZERO),
+            delays.between(0, 1_000).plus(isFencing ? resultDelay : Duration.ZERO),
             () ->
                 result.complete(
                     new FenceAgentResult(EndKind.EXITED, exitCode, "", "", Duration.ZERO)));

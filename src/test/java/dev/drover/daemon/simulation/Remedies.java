@@ -177,7 +177,7 @@ final class Remedies {
     cluster.faults.ongoing.endAll(kind -> kind != Kind.STANDBY && kind != Kind.MAINTENANCE);
     for (SimulatedMachine machine : cluster.machines()) {
       if (cluster.nodes.isListed(machine)) {
-        machine.powerOn(cluster.time.between(1_000, 5_000));
+        machine.powerOn(cluster.time.random("boot", machine.name).between(1_000, 5_000));
         machine.start();
       }
     }

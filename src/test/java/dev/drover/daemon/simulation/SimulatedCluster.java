@@ -206,7 +206,9 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /** Boots all machines, and applies the configuration once they are up. */
   public void boot() {
-    machines.values().forEach(machine -> machine.powerOn(time.between(0, 1_000)));
+    machines
+        .values()
+        .forEach(machine -> machine.powerOn(time.random("boot", machine.name).between(0, 1_000)));
     time.after(Duration.ofSeconds(7), () -> operator.insistOn(new ClusterFile(setup)));
   }
 
@@ -277,6 +279,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
   void log(String source, String line) {
     trace.accept(BigDecimal.valueOf(time.millis(), 3) + " " + source + ": " + line);
+    faults.logged(source, line);
   }
 
   @Override

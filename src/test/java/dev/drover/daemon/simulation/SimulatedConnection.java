@@ -7,6 +7,7 @@ import dev.drover.transport.Disconnection;
 import dev.drover.transport.Disconnection.DisconnectReason;
 import dev.drover.transport.Frame;
 import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.virtual.RandomStream;
 import dev.drover.virtual.VirtualTime;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -88,7 +89,9 @@ public final class SimulatedConnection implements Connection {
   private void enqueue(Frame frame) {
     unsent.add(frame);
     if (unsent.size() == 1) {
-      time.after(time.between(0, 1), () -> transmit(FIRST_RETRANSMISSION));
+      RandomStream delays =
+          time.random("link", process.machine.name, remoteHost(), Integer.toString(frame.kind()));
+      time.after(delays.between(0, 1), () -> transmit(FIRST_RETRANSMISSION));
     }
   }
 

@@ -274,10 +274,10 @@ public final class SimulatedMachine implements Closeable {
     int nextBoot = boot;
     // The firmware does not answer on the network.
     time.after(
-        time.between(5_000, 20_000),
+        time.random("boot", name).between(5_000, 20_000),
         () -> {
           if (boot == nextBoot) {
-            powerOn(time.between(1_000, 5_000));
+            powerOn(time.random("boot", name).between(1_000, 5_000));
           }
         });
   }
@@ -295,11 +295,14 @@ public final class SimulatedMachine implements Closeable {
 
   private void startProcess() {
     DaemonProcess started = new DaemonProcess(cluster, this);
-    Duration startTime = nextStartTime == null ? time.between(1_000, 4_000) : nextStartTime;
+    Duration startTime =
+        nextStartTime == null
+            ? time.random("daemon start", name).between(1_000, 4_000)
+            : nextStartTime;
     process = started;
     nextStartTime = null;
     started.networkThread.after(
-        time.between(200, 600),
+        time.random("daemon start", name).between(200, 600),
         () -> {
           started.isPortOpen = site.role() != PeerRole.WORKER;
           cluster.faults.triggered(Step.Trigger.DAEMON_START, name);

@@ -90,7 +90,8 @@ public final class SimulatedNetwork {
   /** Returns whether one packet arrives. */
   boolean delivers(String from, String to, int link) {
     return !anyDrops(cuts, from, to, link)
-        && !(anyDrops(losses, from, to, link) && time.chance(0.1));
+        && !(anyDrops(losses, from, to, link)
+            && time.random("loss", from, to, Integer.toString(link)).chance(0.1));
   }
 
   private boolean worksBothWays(String one, String other, int link) {
@@ -158,7 +159,9 @@ public final class SimulatedNetwork {
           target != null && target.machine().isPortOpen()
               ? HostProbe.Result.ACCEPTED
               : HostProbe.Result.REFUSED;
-      from.networkThread.after(time.between(0, 2), () -> done.complete(result));
+      from.networkThread.after(
+          time.random("probe", from.machine.name, address.host()).between(0, 2),
+          () -> done.complete(result));
     } else {
       from.networkThread.after(
           wait, () -> attemptProbe(from, address, wait, attemptsLeft - 1, done));

@@ -9,6 +9,7 @@ import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.SignerConflict;
 import dev.drover.model.task.Task;
+import dev.drover.virtual.RandomStream;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -239,7 +240,7 @@ public final class SimulatedServices {
     }
     agents.add(agent);
     agent.begin();
-    return () -> time.after(time.between(0, 300), agent::cancel);
+    return () -> time.after(agent.delays().between(0, 300), agent::cancel);
   }
 
   private final class Agent {
@@ -266,6 +267,10 @@ public final class SimulatedServices {
       this.service = ClusterFile.serviceOf(InstanceName.primitiveOf(call.resource()));
       this.whenEnded = whenEnded;
       this.before = state(service);
+    }
+
+    RandomStream delays() {
+      return time.random("agent", machine.name, service, call.task().text());
     }
 
     private void begin() {
@@ -305,7 +310,7 @@ public final class SimulatedServices {
         step(
             callTimes.getOrDefault(
                 call.task() + " " + service,
-                isQuick ? time.between(5, 50) : time.between(50, isSlow ? 12_000 : 1_500)),
+                isQuick ? delays().between(5, 50) : delays().between(50, isSlow ? 12_000 : 1_500)),
             this::act);
       }
       step(
@@ -347,7 +352,7 @@ public final class SimulatedServices {
       int exitCode = fails ? fail() : succeed();
       during = null;
       isSending = false;
-      Runnable exit = () -> step(time.between(0, 30), () -> end(toResult(exitCode)));
+      Runnable exit = () -> step(delays().between(0, 30), () -> end(toResult(exitCode)));
       if (cluster.setup.setsPromotionScore(service) && call.task() != Task.NOTIFY) {
         setPromotionScore(exit);
       } else {

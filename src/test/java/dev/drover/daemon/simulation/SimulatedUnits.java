@@ -64,7 +64,8 @@ public final class SimulatedUnits {
     String service = ClusterFile.serviceOf(InstanceName.primitiveOf(call.resource()));
     Runnable watcher =
         () -> {
-          Duration delay = cluster.time.between(5, MAX_NOTICE_MILLIS);
+          Duration delay =
+              cluster.time.random("units", daemon.machine.name).between(5, MAX_NOTICE_MILLIS);
           daemon.networkThread.after(delay, whenStarted);
         };
     watchers.put(service, watcher);

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fault, or something that an operator does.
@@ -14,9 +15,16 @@ import java.util.regex.Pattern;
  * @param node a machine, {@link #LEADER}, {@link #HOST} or {@link #SUBJECT}
  * @param argument depends on the kind; empty if it has none
  * @param durationMillis when the fault ends; 0 if it has no end
+ * @param event the line of the trace that the step waits for in place of a trigger, or null
  */
 public record Step(
-    long atMillis, Trigger trigger, Kind kind, String node, String argument, long durationMillis) {
+    long atMillis,
+    Trigger trigger,
+    Kind kind,
+    String node,
+    String argument,
+    long durationMillis,
+    @Nullable EventPattern event) {
   static final Duration TRIGGER_WAIT = Duration.ofSeconds(30);
 
   /** The member that led last. */
@@ -196,7 +204,17 @@ public record Step(
 
   private static final Pattern FORMAT =
       Pattern.compile(
-          "([\\d.]+)s (?:on ([a-z-]+) )?([a-z-]+) (\\S+)(?: (?!for )(\\S+))?(?: for ([\\d.]+)s)?");
+          "([\\d.]+)s (?:on ([a-z-]+|\"[^\"]+\") )?([a-z-]+) (\\S+)(?: (?!for )(\\S+))?(?: for ([\\d.]+)s)?");
+
+  public Step(
+      long atMillis,
+      Trigger trigger,
+      Kind kind,
+      String node,
+      String argument,
+      long durationMillis) {
+    this(atMillis, trigger, kind, node, argument, durationMillis, null);
+  }
 
   /** Reads a line such as {@code 12.5s on operation kill-daemon subject}. */
   public static Step parse(String line) {
@@ -205,13 +223,16 @@ public record Step(
       throw new IllegalArgumentException(
           "found `" + line + "`, expected `TIME [on TRIGGER] KIND NODE [ARGUMENT] [for TIME]`");
     }
+    String awaited = Objects.requireNonNullElse(words.group(2), word(Trigger.NOW));
+    boolean isEvent = awaited.startsWith("\"");
     return new Step(
         millis(words.group(1)),
-        words.group(2) == null ? Trigger.NOW : constant(Trigger.class, words.group(2)),
+        isEvent ? Trigger.NOW : constant(Trigger.class, awaited),
         constant(Kind.class, words.group(3)),
         words.group(4),
         Objects.requireNonNullElse(words.group(5), ""),
-        words.group(6) == null ? 0 : millis(words.group(6)));
+        words.group(6) == null ? 0 : millis(words.group(6)),
+        isEvent ? new EventPattern(awaited.replace("\"", "")) : null);
   }
 
   private static long millis(String seconds) {
@@ -234,6 +255,7 @@ public record Step(
   public String toString() {
     return seconds(atMillis)
         + (trigger == Trigger.NOW ? "" : " on " + word(trigger))
+        + (event == null ? "" : " on " + event)
         + " "
         + word(kind)
         + " "

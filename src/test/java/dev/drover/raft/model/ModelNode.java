@@ -13,6 +13,7 @@ import dev.drover.raft.engine.GroupView;
 import dev.drover.raft.engine.RaftNode;
 import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogIdentity;
+import dev.drover.virtual.RandomStream;
 import dev.drover.virtual.VirtualProcess;
 import dev.drover.virtual.VirtualThread;
 import dev.drover.virtual.VirtualTime;
@@ -71,6 +72,7 @@ final class ModelNode implements RaftNode, GroupView {
   private @Nullable VoteRequest election;
   private long lastLeaderMillis;
   private long electionMillis;
+  private long electionTimeoutMillis;
   private long votesAwaitedMillis;
 
   /** Whether this member has won, and is syncing its own vote before it leads. */
@@ -115,12 +117,15 @@ final class ModelNode implements RaftNode, GroupView {
   }
 
   private void postponeElection() {
-    electionMillis =
-        time.millis()
-            + time.random()
-                .nextLong(
-                    settings.minElectionTimeout().toMillis(),
-                    settings.maxElectionTimeout().toMillis());
+    // A timeout is kept until it expires, so that it does not depend on the number of messages.
+    if (time.millis() >= electionMillis) {
+      electionTimeoutMillis =
+          time.random("election", name)
+              .nextLong(
+                  settings.minElectionTimeout().toMillis(),
+                  settings.maxElectionTimeout().toMillis());
+    }
+    electionMillis = time.millis() + electionTimeoutMillis;
   }
 
   private boolean awaitsVotes() {
@@ -401,8 +406,9 @@ final class ModelNode implements RaftNode, GroupView {
     // As in Ratis, the first entry of a term begins a new file.
     int syncs = log.get(log.syncedIndex).term() == log.lastTerm() ? 1 : 3;
     ModelLog written = log;
+    RandomStream disk = time.random("disk", name);
     thread.after(
-        time.between(1, raft.machines.hasSlowDisks() || time.chance(0.02) ? 200 : 8)
+        disk.between(1, raft.machines.hasSlowDisks() || disk.chance(0.02) ? 200 : 8)
             .plus(syncTime().multipliedBy(syncs)),
         () -> {
           if (isAlive() && log == written && raft.machines.isDiskHung(name)) {
@@ -443,7 +449,8 @@ final class ModelNode implements RaftNode, GroupView {
   void commit(int index) {
     if (index > commitIndex) {
       commitIndex = index;
-      thread.after(time.between(0, time.chance(0.02) ? 200 : 2), this::apply);
+      RandomStream delays = time.random("state machine", name);
+      thread.after(delays.between(0, delays.chance(0.02) ? 200 : 2), this::apply);
     }
   }
 
@@ -530,7 +537,7 @@ final class ModelNode implements RaftNode, GroupView {
     log = copier.copy(origin);
     hasMajorityContact = false;
     thread.after(
-        time.between(50, 170),
+        time.random("leadership", name).between(50, 170),
         () -> {
           if (isAlive() && leadership == null) {
             startElection(Ballot.VOTE);

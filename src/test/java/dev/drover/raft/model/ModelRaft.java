@@ -185,7 +185,8 @@ public final class ModelRaft {
     if (receiver == null || !machines.canReplicate(sender.name, to)) {
       return;
     }
-    long arrival = lastArrivals.merge(to, time.nanos() + time.between(0, 2).toNanos(), Math::max);
+    Duration latency = time.random("replication", sender.name, to).between(0, 2);
+    long arrival = lastArrivals.merge(to, time.nanos() + latency.toNanos(), Math::max);
     UUID group = sender.log.identity.id();
     receiver.thread.after(
         Duration.ofNanos(arrival - time.nanos()),
@@ -258,7 +259,8 @@ public final class ModelRaft {
         throw new DamagedLogException(folder.groupFolder(log.identity.id()), "wrong checksum");
       }
       // Some of the entries that were not synced are lost.
-      log.truncateAfter(time.random().nextInt(log.syncedIndex, log.lastIndex() + 1));
+      log.truncateAfter(
+          time.random("unsynced entries", member).nextInt(log.syncedIndex, log.lastIndex() + 1));
       log.syncedIndex = log.lastIndex();
       Files.createDirectories(folder.groupFolder(log.identity.id()));
       ModelNode node =
