@@ -43,7 +43,8 @@ final class DoubleRunCheck {
       }
       if (!cluster.changes.latestFile().marks(service)) {
         cluster.violate(Guarantee.ACTIVE_ONCE, service + " runs twice, and has lost its mark");
-      } else if (cluster.time.millis() - apartMillis > limit(STOP_MILLIS) && !isStopHindered()) {
+      } else if (cluster.time.millis() - apartMillis > limit(STOP_MILLIS)
+          && !isStopHindered(service)) {
         cluster.violate(Guarantee.ACTIVE_ONCE, service + " still runs twice after the split");
       }
     }
@@ -64,9 +65,10 @@ final class DoubleRunCheck {
     return cluster.setup.memberNames().stream().map(cluster::machine);
   }
 
-  private boolean isStopHindered() {
+  private boolean isStopHindered(String service) {
     return cluster.faults.ongoing.wasInMaintenanceWithin(Duration.ofMillis(STOP_MILLIS))
-        || cluster.machines().stream().anyMatch(machine -> machine.services.hasFailedToStop);
+        || cluster.machines().stream()
+            .anyMatch(machine -> machine.services.failedStops.contains(service));
   }
 
   /** A member whose daemon cannot work is apart from the other one, too. */

@@ -128,7 +128,7 @@ public final class FencingCheck {
 
   /** Whether a machine may be fenced although it answers. Without a vote, it needs no log. */
   boolean isFaulty(SimulatedMachine machine) {
-    return machine.services.hasFailedToStop
+    return machine.services.hasFailedToStop()
         || isRequested(machine)
         || hasFailureThatFences(machine)
         || machine.cannotWork()
@@ -322,7 +322,7 @@ public final class FencingCheck {
     boolean isRetry = lastRequest != null && time.millis() - lastRequest < 3_000;
     long wellMillis = time.millis() - lastCauses.getOrDefault(target, 0L);
     SimulatedMachine machine = cluster.machine(target);
-    if (isProtectedByPriority(machine) && !machine.services.hasFailedToStop) {
+    if (isProtectedByPriority(machine) && !machine.services.hasFailedToStop()) {
       cluster.violate(
           Violation.Guarantee.FENCING_JUSTIFIED,
           "%s fences %s, which runs web, before the priority delay has passed"
@@ -340,7 +340,7 @@ public final class FencingCheck {
         && !isRequested(machine)
         && !machine.cannotWork()
         && !hasFailureThatFences(machine)
-        && !machine.services.hasFailedToStop) {
+        && !machine.services.hasFailedToStop()) {
       cluster.violate(
           Violation.Guarantee.FENCING_JUSTIFIED,
           "%s fences %s, which has had no cause for %d s"

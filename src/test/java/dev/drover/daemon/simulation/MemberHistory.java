@@ -1,12 +1,13 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.daemon.ClusterMember;
-import dev.drover.raft.replica.RaftReplica;
+import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -36,6 +37,8 @@ final class MemberHistory {
 
   private final Set<String> formerVoters = new HashSet<>();
 
+  private String lastLeader = "n1";
+
   MemberHistory(SimulatedCluster cluster) {
     this.cluster = cluster;
   }
@@ -45,14 +48,15 @@ final class MemberHistory {
     for (String name : cluster.nodes.voterNames()) {
       observeContact(cluster.machine(name));
     }
-    boolean isLed =
-        cluster.activeLeader().isPresent() && cluster.machine(cluster.lastLeader()).isRunning();
+    Optional<SimulatedMachine> leader =
+        cluster.partitions.electedIn(List.copyOf(cluster.machines()));
+    boolean isLed = leader.isPresent();
+    leader.ifPresent(elected -> lastLeader = elected.name);
     for (SimulatedMachine machine : cluster.machines()) {
       if (shutdowns.containsKey(machine.name)) {
         observeShutdown(machine);
       }
-      if (!machine.isRunning()
-          || !cluster.network.isConnected(cluster.lastLeader(), machine.name)) {
+      if (!machine.isRunning() || !cluster.network.isConnected(lastLeader, machine.name)) {
         absentNodes.add(machine.name);
       } else if (isLed && absentNodes.remove(machine.name)) {
         secondsInCluster.put(machine.name, 1);
@@ -88,16 +92,8 @@ final class MemberHistory {
     boolean hasLeader =
         machine.isRunning()
             && hasLog
-            && machine
-                .member()
-                .map(ClusterMember::replica)
-                .map(RaftReplica::leader)
-                // An elected member leads only after its first commit.
-                .filter(
-                    leader ->
-                        !leader.equals(machine.name)
-                            || machine.member().map(ClusterMember::activeLeader).isPresent())
-                .isPresent();
+            && machine.site.role() == PeerRole.MEMBER
+            && cluster.raft.leadsOrFollows(machine.name);
     int seconds = hasLeader ? secondsWithLeader.getOrDefault(machine.name, 0) + 1 : 0;
     secondsWithLeader.put(machine.name, seconds);
     if (seconds >= 3 && !machine.process().isEnding) {

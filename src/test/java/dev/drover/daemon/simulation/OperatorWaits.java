@@ -1,20 +1,16 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.model.status.ClusterState;
-import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.NodeList;
+import dev.drover.transport.peer.PeerRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Finds, in the true state of the machines, the waits for an operator that docs/guarantees.md lists
- * or links to.
- */
+/** Finds the {@link Wait} for an operator that applies to the true state of the machines. */
 final class OperatorWaits {
   /** What ends a wait. */
   enum Remedy {
@@ -35,38 +31,42 @@ final class OperatorWaits {
   }
 
   /** A wait, and the members that an operator asks for their status. */
-  record Wait(String reason, Remedy remedy, List<SimulatedMachine> members) {}
+  record Waiting(Wait reason, Remedy remedy, List<SimulatedMachine> members) {}
 
   private final SimulatedCluster cluster;
   private final Setup setup;
   private final Partitions partitions;
+  private final StoredLogs logs;
 
   OperatorWaits(SimulatedCluster cluster) {
     this.cluster = cluster;
     this.setup = cluster.setup;
     this.partitions = cluster.partitions;
+    this.logs = new StoredLogs(cluster);
   }
 
-  Optional<Wait> find() {
+  Optional<Waiting> find() {
     List<SimulatedMachine> group = partitions.survivors().orElse(null);
     List<SimulatedMachine> survivors =
         partitions.healthyMachines().stream().filter(this::hasLostChangingPartner).toList();
     if (group == null && !survivors.isEmpty()) {
-      return wait("one of a pair was lost in a change of voters", Remedy.CONFIRMATION, survivors);
+      return wait(Wait.CHANGE_OF_NODES, Remedy.CONFIRMATION, survivors);
     } else if (group == null || partitions.areOverlapping()) {
-      String reason = group == null ? "votes are missing" : "the partitions overlap";
-      return Optional.of(new Wait(reason, Remedy.REPAIR, List.of()));
+      Wait reason = group == null ? Wait.NO_MAJORITY : Wait.PARTIAL_NETWORK;
+      return Optional.of(new Waiting(reason, Remedy.REPAIR, List.of()));
     }
     return findWaitOf(group);
   }
 
   /** Finds why a group that has the votes need not recover. */
-  Optional<Wait> findWaitOf(List<SimulatedMachine> group) {
+  Optional<Waiting> findWaitOf(List<SimulatedMachine> group) {
     List<SimulatedMachine> members = Partitions.membersOf(group);
     OngoingFaults faults = cluster.faults.ongoing;
     List<SimulatedMachine> impaired =
         cluster.machines().stream().filter(machine -> faults.isImpaired(machine.name)).toList();
-    boolean isLed = Partitions.leaderIn(group).or(() -> Partitions.leaderIn(impaired)).isPresent();
+    Optional<SimulatedMachine> elected =
+        partitions.electedIn(group).or(() -> partitions.electedIn(impaired));
+    boolean isLed = elected.isPresent();
     List<SimulatedMachine> absent =
         cluster.machines().stream()
             .filter(machine -> cluster.nodes.isListed(machine) && !group.contains(machine))
@@ -85,23 +85,18 @@ final class OperatorWaits {
                                 member -> cluster.network.isLinked(member.name, partner.name)));
     boolean isInMaintenance =
         !cluster.changes.file().manages("web")
-            || Partitions.leaderIn(group)
-                .or(() -> Partitions.leaderIn(impaired))
-                .filter(leader -> hasNodeInMaintenance(leader.state()))
-                .isPresent();
+            || elected.filter(this::hasStoredMaintenanceOfNode).isPresent();
     boolean cannotFence =
         lacksDevice(members, absent) || !partitions.reachesPowerSwitch(isAlone ? withLog : group);
     if (faults.has(Kind.AGENT_FAILS, Kind.AGENT_HANGS)) {
-      return wait("an agent keeps failing", Remedy.REPAIR, members);
+      return wait(Wait.FAILING_AGENT, Remedy.REPAIR, members);
     } else if (isLed && !cluster.nodes.isPair() && needsUnusableVote(group, impaired)) {
-      return wait("the leader needs a member that cannot store entries", Remedy.REPAIR, members);
-    } else if (isLed && impaired.stream().anyMatch(OperatorWaits::isOnlyVoterWithHungDisk)) {
-      return wait("the disk of the only voter hangs", Remedy.REPAIR, members);
-    } else if (isAlone
-        && !cluster.history.hasHadContact(withLog.get(0))
-        && !isReadyToContinueAlone(withLog.get(0))) {
+      return wait(Wait.NO_MAJORITY, Remedy.REPAIR, members);
+    } else if (isLed && impaired.stream().anyMatch(this::isOnlyVoterWithHungDisk)) {
+      return wait(Wait.ONLY_VOTER_HANGS, Remedy.REPAIR, members);
+    } else if (isAlone && !cluster.history.hasHadContact(withLog.get(0))) {
       return wait(
-          "one of a pair has not been in the cluster",
+          Wait.BOOTED_ALONE,
           isPartnerImpaired ? Remedy.CONFIRMATION_OR_REPAIR : Remedy.CONFIRMATION,
           withLog);
     } else if (isAlone
@@ -110,7 +105,7 @@ final class OperatorWaits {
       // If it has kept its vote after all, it waits for its network first.
       Remedy remedy =
           lacksNetwork(withLog) ? Remedy.CONFIRMATION_OR_RECONNECTION : Remedy.CONFIRMATION;
-      return wait("one of a pair has given up its vote", remedy, withLog);
+      return wait(Wait.NO_VOTE, remedy, withLog);
     } else if (isAlone && (cannotFence || isAllInMaintenance(withLog.get(0)))) {
       Remedy remedy = Remedy.CONFIRMATION;
       if (isPartnerImpaired && faults.has(Kind.BLOCK_REPLICATION)) {
@@ -118,21 +113,25 @@ final class OperatorWaits {
       } else if (lacksNetwork(withLog)) {
         remedy = Remedy.CONFIRMATION_OR_RECONNECTION;
       }
-      return wait("one of a pair does not fence the other", remedy, withLog);
+      return wait(cannotFence ? lackOfFencing() : Wait.PAIR_IN_MAINTENANCE, remedy, withLog);
     } else if (!isLed && hasBootedWithoutFormerPartner(members)) {
-      return wait("a pair grows or shrinks", Remedy.CONFIRMATION_OR_REPAIR, members);
+      return wait(Wait.BOOTED_ALONE, Remedy.CONFIRMATION_OR_REPAIR, members);
     } else if (isLed && isInMaintenance) {
-      return wait("maintenance", Remedy.END_OF_MAINTENANCE, members);
+      return wait(Wait.STANDBY_OR_MAINTENANCE, Remedy.END_OF_MAINTENANCE, members);
     } else if (cannotFence) {
-      return wait("fencing fails", Remedy.CONFIRMATION_OR_REPAIR, members);
+      return wait(lackOfFencing(), Remedy.CONFIRMATION_OR_REPAIR, members);
     } else if (isLed && absent.stream().anyMatch(this::lacksLease)) {
-      return wait("a lost node has no lease", Remedy.CONFIRMATION_OR_REPAIR, members);
+      return wait(Wait.NO_LEASE, Remedy.CONFIRMATION_OR_REPAIR, members);
     } else if (isLed && absent.stream().anyMatch(this::wasRemovedInMaintenance)) {
-      return wait("a leaving node may run unmanaged services", Remedy.CONFIRMATION, members);
+      return wait(Wait.CHANGE_OF_NODES, Remedy.CONFIRMATION, members);
     } else if (isLed && absent.stream().anyMatch(this::keepsShutdownLock)) {
-      return wait("a node that was shut down keeps its resources", Remedy.REPAIR, members);
+      return wait(Wait.SHUTDOWN_LOCK, Remedy.REPAIR, members);
     }
     return Optional.empty();
+  }
+
+  private Wait lackOfFencing() {
+    return setup.has(Feature.SAFE_TWICE) ? Wait.PAIR_WITHOUT_FENCING : Wait.FENCING_FAILS;
   }
 
   private boolean lacksNetwork(List<SimulatedMachine> members) {
@@ -145,43 +144,27 @@ final class OperatorWaits {
       return cluster.faults.ongoing.has(
           Kind.DEVICE_FAILS, Kind.DEVICE_HANGS, Kind.DEVICE_ACTS_SILENTLY);
     }
-    boolean lacksMark =
-        members.stream()
-            .flatMap(machine -> machine.member().stream())
-            .map(running -> running.replicatedState().current().snapshot().configurationText())
-            .anyMatch(text -> !cluster.changes.fileWithText(text).marksAllServices());
+    boolean lacksMark = members.stream().anyMatch(member -> !storedFile(member).marksAllServices());
     return (lacksMark && !absent.isEmpty())
         || absent.stream().anyMatch(machine -> machine.isOn() && machine.cannotWork());
   }
 
-  private static Optional<Wait> wait(String reason, Remedy remedy, List<SimulatedMachine> members) {
-    return Optional.of(new Wait(reason, remedy, members));
+  private static Optional<Waiting> wait(
+      Wait reason, Remedy remedy, List<SimulatedMachine> members) {
+    return Optional.of(new Waiting(reason, remedy, members));
   }
 
   /** Whether a member's log is amid a change of voters, and its partner is off or has no log. */
   private boolean hasLostChangingPartner(SimulatedMachine machine) {
-    return machine.member().map(ClusterMember::replica).stream()
-        .anyMatch(
-            replica ->
-                cluster.machines().stream()
-                    .filter(other -> other != machine && replica.isChangingPairWith(other.name))
-                    .anyMatch(other -> !other.isOn() || cluster.history.isWiped(other.name)));
+    return machine.site.role() == PeerRole.MEMBER
+        && cluster.machines().stream()
+            .filter(
+                other -> other != machine && cluster.raft.isChangingPair(machine.name, other.name))
+            .anyMatch(other -> !other.isOn() || cluster.history.isWiped(other.name));
   }
 
-  /** The history counts a contact only after some seconds, but the member may do so at once. */
-  private static boolean isReadyToContinueAlone(SimulatedMachine machine) {
-    return !machine.process().isEnding
-        && machine.member().map(ClusterMember::replica).stream()
-            .anyMatch(replica -> replica.isComplete() && replica.continueAloneProblem().isEmpty());
-  }
-
-  private static boolean isOnlyVoterWithHungDisk(SimulatedMachine machine) {
-    return machine.isDiskHung()
-        && machine
-            .member()
-            .map(ClusterMember::replica)
-            .filter(RaftReplica::isOnlyVoter)
-            .isPresent();
+  private boolean isOnlyVoterWithHungDisk(SimulatedMachine machine) {
+    return machine.isDiskHung() && cluster.raft.isOnlyVoter(machine.name);
   }
 
   /**
@@ -221,21 +204,17 @@ final class OperatorWaits {
   /** Whether no resource is managed, so that nobody is fenced. */
   private boolean isAllInMaintenance(SimulatedMachine member) {
     return cluster.changes.file().option("maintenance-mode", "false").equals("true")
-        || member.member().stream()
-            // The change may not be committed, but a member without a leader assumes that it is.
-            .map(running -> running.replicatedState().current().snapshot().configurationText())
-            .map(cluster.changes::fileWithText)
-            .anyMatch(file -> file.option("maintenance-mode", "false").equals("true"))
-        || knowsOfMaintenance(member);
+        // The change may not be committed, but a member without a leader assumes that it is.
+        || storedFile(member).option("maintenance-mode", "false").equals("true")
+        || hasStoredMaintenanceOfNode(member);
   }
 
-  private boolean knowsOfMaintenance(SimulatedMachine member) {
-    return member.member().stream()
-        .map(running -> running.replicatedState().current().state())
-        .anyMatch(this::hasNodeInMaintenance);
+  private ClusterFile storedFile(SimulatedMachine member) {
+    return cluster.changes.fileWithText(logs.replay(member.name).snapshot().configurationText());
   }
 
-  private boolean hasNodeInMaintenance(ClusterState state) {
+  private boolean hasStoredMaintenanceOfNode(SimulatedMachine member) {
+    ClusterState state = logs.replay(member.name).state();
     return setup.nodeNames().stream().anyMatch(node -> Operator.isInMaintenance(state, node));
   }
 

@@ -50,10 +50,10 @@ final class Partitions {
   Optional<List<SimulatedMachine>> survivors() {
     return groups().stream()
         .map(group -> group.stream().filter(machine -> !isStranded(machine, group)).toList())
-        .filter(group -> leaderIn(group).isPresent() || hasVotes(group))
+        .filter(group -> electedIn(group).isPresent() || hasVotes(group))
         .max(
             Comparator.<List<SimulatedMachine>, Boolean>comparing(
-                    group -> leaderIn(group).isPresent())
+                    group -> electedIn(group).isPresent())
                 .thenComparing(
                     group -> group.stream().noneMatch(cluster.pairHistories::leadsOtherLog))
                 .thenComparing(this::reachesPowerSwitch)
@@ -86,11 +86,11 @@ final class Partitions {
     if (cluster.nodes.list().version() == 0) {
       return false;
     }
-    NodeList own = machine.knownNodes();
+    NodeList own = machine.storedNodes();
     List<SimulatedMachine> informed =
         group.stream()
             .filter(other -> other.site.role() == PeerRole.MEMBER)
-            .filter(other -> other.knownNodes().version() > own.version())
+            .filter(other -> other.storedNodes().version() > own.version())
             .toList();
     return !informed.isEmpty()
         && informed.stream()
@@ -103,7 +103,7 @@ final class Partitions {
    */
   private boolean lacksVotesForAddedMembers(
       List<SimulatedMachine> members, List<SimulatedMachine> group) {
-    if (cluster.nodes.list().version() == 0 || leaderIn(group).isPresent()) {
+    if (cluster.nodes.list().version() == 0 || electedIn(group).isPresent()) {
       return false;
     }
     List<SimulatedMachine> informed =
@@ -128,6 +128,13 @@ final class Partitions {
 
   static List<SimulatedMachine> membersOf(List<SimulatedMachine> group) {
     return group.stream().filter(machine -> machine.site.role() == PeerRole.MEMBER).toList();
+  }
+
+  /** Returns the member that the replication has made its leader. */
+  Optional<SimulatedMachine> electedIn(List<SimulatedMachine> group) {
+    return membersOf(group).stream()
+        .filter(member -> member.isRunning() && cluster.raft.leads(member.name))
+        .findFirst();
   }
 
   static Optional<ActiveLeader> leaderIn(List<SimulatedMachine> group) {

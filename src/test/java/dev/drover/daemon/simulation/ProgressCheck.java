@@ -131,7 +131,7 @@ public final class ProgressCheck {
         .ifPresent(leader -> status.checkFailuresAreReal(leader.state()));
     Optional<String> inexcusable = findProblemDespiteWaits();
     Optional<String> problem = inexcusable.or(this::findProblem);
-    Optional<OperatorWaits.Wait> wait =
+    Optional<OperatorWaits.Waiting> wait =
         problem.isEmpty() || inexcusable.isPresent() || remedyCount == MAX_REMEDIES
             ? Optional.empty()
             : waits.find();

@@ -29,7 +29,8 @@ final class RecoveryCheck {
     }
     return group.stream()
         .filter(
-            machine -> cluster.raft.hasLatestLog(machine.name) && !machine.services.hasFailedToStop)
+            machine ->
+                cluster.raft.hasLatestLog(machine.name) && !machine.services.hasFailedToStop())
         .filter(this::stopsWithoutQuorum)
         .flatMap(
             machine ->

@@ -53,7 +53,7 @@ final class Remedies {
   }
 
   /** Ends a wait. Machines that are confirmed to be off stay so until a repair. */
-  void end(OperatorWaits.Wait wait) {
+  void end(OperatorWaits.Waiting wait) {
     end(wait, patience -> false);
   }
 
@@ -63,7 +63,7 @@ final class Remedies {
    *
    * @param postpone arranges another look at the status; false if the first look is that long ago
    */
-  void end(OperatorWaits.Wait wait, Predicate<Duration> postpone) {
+  void end(OperatorWaits.Waiting wait, Predicate<Duration> postpone) {
     cluster.log("operator", "the cluster waits: " + wait.reason());
     if (wait.remedy() == OperatorWaits.Remedy.REPAIR) {
       repair();
@@ -102,7 +102,7 @@ final class Remedies {
     return mayElect ? ELECTION_TIME : Duration.ZERO;
   }
 
-  private void follow(OperatorWaits.Wait wait, String member, List<String> commands) {
+  private void follow(OperatorWaits.Waiting wait, String member, List<String> commands) {
     boolean isMaintenance = wait.remedy() == OperatorWaits.Remedy.END_OF_MAINTENANCE;
     List<Matcher> advised = matches(isMaintenance ? END_OF_MAINTENANCE : CONFIRMATION, commands);
     boolean isRepairable =

@@ -110,7 +110,7 @@ final class RemoteNodeCauseCheck {
     boolean hasCause =
         before != State.STARTED
             || hasAgentFailed
-            || guest.services.hasFailedToStop
+            || guest.services.hasFailedToStop()
             || cluster.fencingCheck.hasFailureThatFences(guest)
             || (!guest.isRunning() && cluster.history.wasShutDownInMaintenance(guest.name))
             || cluster.fencingCheck.hadCauseSince(guest.name, since)

@@ -195,12 +195,10 @@ public final class SimulatedMachine implements Closeable {
     start();
   }
 
-  /** Returns the list of nodes that the daemon uses, or that the next one will find. */
-  NodeList knownNodes() {
+  /** Returns the list of nodes on the disk. */
+  NodeList storedNodes() {
     try {
-      return isRunning()
-          ? process().daemon.nodes().site().nodeList()
-          : NodeListFile.in(site.dataFolder()).applyTo(site).nodeList();
+      return NodeListFile.in(site.dataFolder()).applyTo(site).nodeList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

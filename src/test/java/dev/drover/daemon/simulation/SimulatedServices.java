@@ -80,8 +80,8 @@ public final class SimulatedServices {
   /** Only the sites of a {@link GivenFile} watch them. In others, monitors find a dead service. */
   final SimulatedProcesses processes = new SimulatedProcesses();
 
-  /** Whether a stop has failed since the machine was booted. */
-  boolean hasFailedToStop;
+  /** The services whose stop has failed since the machine was booted. */
+  final Set<String> failedStops = new HashSet<>();
 
   /** Whether {@code web} has died or failed here since the machine was booted. */
   boolean hasWebFailed;
@@ -134,6 +134,10 @@ public final class SimulatedServices {
 
   public boolean runs(String service) {
     return state(service) == State.STARTED || state(service) == State.PROMOTED;
+  }
+
+  boolean hasFailedToStop() {
+    return !failedStops.isEmpty();
   }
 
   /** Whether a service is promoted, or was so when its agent failed, and has not stopped since. */
@@ -211,7 +215,7 @@ public final class SimulatedServices {
     conflictingSigners.clear();
     activatedWithoutDaemon.clear();
     cluster.hypervisor.update(machine);
-    hasFailedToStop = false;
+    failedStops.clear();
     hasWebFailed = false;
   }
 
@@ -384,7 +388,9 @@ public final class SimulatedServices {
       }
       cluster.failedServices.add(service);
       hasWebFailed |= service.equals("web");
-      hasFailedToStop |= call.task() == Task.STOP;
+      if (call.task() == Task.STOP) {
+        failedStops.add(service);
+      }
       if (call.task() == Task.START) {
         failedStarts.add(service);
       }

@@ -1,12 +1,14 @@
 package dev.drover.raft.model;
 
 import dev.drover.raft.RaftMember;
+import dev.drover.raft.engine.GroupView;
 import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +95,13 @@ final class ModelLog {
 
   List<Entry> from(int index) {
     return List.copyOf(entries.subList(index, entries.size()));
+  }
+
+  List<GroupView.Entry> contents() {
+    return IntStream.rangeClosed(1, lastIndex())
+        .filter(index -> get(index).content() != null)
+        .mapToObj(index -> new GroupView.Entry(index, get(index).content()))
+        .toList();
   }
 
   /** Returns the latest voters, which count even before they are committed. */

@@ -1,7 +1,9 @@
 package dev.drover.raft.model;
 
 import dev.drover.format.DurableFiles;
+import dev.drover.raft.RaftMember;
 import dev.drover.raft.ReplicaDependencies;
+import dev.drover.raft.engine.GroupView;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.raft.engine.RaftNode;
 import dev.drover.raft.log.DamagedLogException;
@@ -28,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Holds the logs of all members, and carries their messages. {@code RaftContractTest} checks that
@@ -93,6 +96,7 @@ public final class ModelRaft {
   private final List<ModelLog> storedLogs = new ArrayList<>();
 
   private final Map<String, ModelNode> nodes = new HashMap<>();
+  private final Map<String, VirtualProcess> openers = new HashMap<>();
   private final Map<String, Long> lastArrivals = new HashMap<>();
   private final Map<UUID, Integer> commitIndexes = new HashMap<>();
 
@@ -161,6 +165,49 @@ public final class ModelRaft {
     return votersKnownTo(member).filter(voters -> voters.contains(candidate)).isPresent()
         && BY_LAST_ENTRY.compare(copyOf(member).orElseThrow(), copyOf(candidate).orElseThrow())
             <= 0;
+  }
+
+  /** Returns whether a member was elected, and has committed an entry since. */
+  public boolean leads(String member) {
+    return openLog(member).flatMap(ModelNode::ownTerm).isPresent();
+  }
+
+  public boolean leadsOrFollows(String member) {
+    return leads(member)
+        || openLog(member)
+            .map(ModelNode::leader)
+            .filter(leader -> !leader.equals(member))
+            .isPresent();
+  }
+
+  /** Returns whether a member's open log has no other voter. */
+  public boolean isOnlyVoter(String member) {
+    return openLog(member)
+        .map(node -> node.log.voters())
+        .filter(voters -> voters.current().size() == 1 && voters.isCurrent(member))
+        .isPresent();
+  }
+
+  /** Returns whether a member's open log is amid a change between this pair and three voters. */
+  public boolean isChangingPair(String member, String partner) {
+    return openLog(member).stream()
+        .map(node -> node.log.voters())
+        .filter(voters -> voters.current().size() + voters.previous().size() == 5)
+        .flatMap(voters -> Stream.of(voters.current(), voters.previous()))
+        .filter(voters -> voters.size() == 2 && voters.stream().noneMatch(RaftMember::isWitness))
+        .anyMatch(
+            pair ->
+                pair.stream().map(RaftMember::name).allMatch(List.of(member, partner)::contains));
+  }
+
+  /** Returns the entries for the state machine in a member's open log. */
+  public List<GroupView.Entry> entriesOf(String member) {
+    return openLog(member).map(node -> node.log.contents()).orElse(List.of());
+  }
+
+  private Optional<ModelNode> openLog(String member) {
+    return Optional.ofNullable(nodes.get(member))
+        .filter(node -> node.isAlive() && openers.get(member).isAlive());
   }
 
   private Optional<ModelLog> copyOf(String member) {
@@ -267,6 +314,7 @@ public final class ModelRaft {
           new ModelNode(
               ModelRaft.this, process, dependencies, log, next -> copy(folder, next), listener);
       nodes.put(member, node);
+      openers.put(member, process);
       return node;
     }
 

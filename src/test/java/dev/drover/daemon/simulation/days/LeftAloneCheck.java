@@ -3,6 +3,7 @@ package dev.drover.daemon.simulation.days;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.daemon.simulation.Violation.Guarantee;
+import dev.drover.daemon.simulation.Wait;
 import dev.drover.model.config.CheckConfig;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ final class LeftAloneCheck {
         || hasRebooted
         || isHarmed(former)
         || state.isAskedToLeave(former)
-        || Stream.of(Wait.values()).anyMatch(wait -> wait.allowsStop(state, former))) {
+        || Stream.of(Wait.values()).anyMatch(wait -> DayWaits.allowsStop(wait, state, former))) {
       return;
     }
     state.cluster.violate(

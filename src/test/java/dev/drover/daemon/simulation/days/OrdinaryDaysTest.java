@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Story;
 import dev.drover.daemon.simulation.Violation.Guarantee;
+import dev.drover.daemon.simulation.Wait;
 import dev.drover.levels.TestLevel;
 import dev.drover.policy.Sweeps;
 import java.io.IOException;

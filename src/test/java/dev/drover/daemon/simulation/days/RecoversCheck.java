@@ -4,6 +4,7 @@ import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.daemon.simulation.Violation.Guarantee;
+import dev.drover.daemon.simulation.Wait;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.CheckConfig;
 import java.util.Optional;
@@ -132,7 +133,8 @@ final class RecoversCheck {
             .filter(state::isHealthy)
             .filter(
                 machine ->
-                    Stream.of(Wait.values()).noneMatch(wait -> wait.holdsBack(state, machine)))
+                    Stream.of(Wait.values())
+                        .noneMatch(wait -> DayWaits.holdsBack(wait, state, machine)))
             .findFirst();
   }
 

@@ -2,28 +2,12 @@ package dev.drover.daemon.simulation.days;
 
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.daemon.simulation.Wait;
 import dev.drover.model.config.SettingSet;
 import java.util.List;
 
-/**
- * The reasons for which a healthy machine need not run the service. Each is a row of the table of
- * waits in docs/guarantees.md.
- */
-enum Wait {
-  FENCING_FAILS("[Fencing fails]"),
-  NO_MAJORITY("Half of the votes or more are missing"),
-  BOOTED_ALONE("One of two members has booted"),
-  NO_VOTE("One of two members has [given up its vote]"),
-  FAILED_START("A failed start has banned"),
-  STANDBY_OR_MAINTENANCE("A node is in standby or maintenance"),
-  LAGGING_BACKUP("With [no-lagging-backup]"),
-  HANDOVER("A signer with a [handover]"),
-  NO_CAPACITY("No node has the [capacity]"),
-  SLOW_START("The service is starting"),
-  PROMOTION_SCORES("An instance is starting"),
-  CHECK_STARTUP("The service hangs or stalls"),
-  INTERRUPTED_AGENT("The daemon crashes while an agent"),
-  PREFERRED_NODE("A constraint prefers another node");
+/** Tells whether a {@link Wait} applies to a machine on an ordinary day. */
+final class DayWaits {
 
   /** A member without quorum keeps its services for 10 s, of which an election may take a part. */
   private static final long QUORUM_GRACE_MILLIS = 6_000;
@@ -34,17 +18,12 @@ enum Wait {
   /** A switchover waits 60 s for its block, of which its step lasts 20 s. */
   private static final int SWITCHOVER_SECONDS = 40;
 
-  /** The words with which the row begins. */
-  final String row;
+  private DayWaits() {}
 
-  Wait(String row) {
-    this.row = row;
-  }
-
-  /** Whether this is a reason not to run the service on a healthy machine now. */
-  boolean holdsBack(TrueState state, SimulatedMachine machine) {
+  /** Whether a wait is a reason not to run the service on a healthy machine now. */
+  static boolean holdsBack(Wait wait, TrueState state, SimulatedMachine machine) {
     String main = state.service.main();
-    return switch (this) {
+    return switch (wait) {
       case FENCING_FAILS ->
           state.steps.lasts(Kind.DEVICE_FAILS)
               && state.file.markedServices().isEmpty()
@@ -79,13 +58,13 @@ enum Wait {
                   check ->
                       state.nodes.stream().anyMatch(each -> state.isSickDuringStartup(each, check)))
               .isPresent();
-      case INTERRUPTED_AGENT, PREFERRED_NODE -> false;
+      default -> false;
     };
   }
 
-  /** Whether this is a reason to stop the service on a machine to which nothing has happened. */
-  boolean allowsStop(TrueState state, SimulatedMachine machine) {
-    return switch (this) {
+  /** Whether a wait is a reason to stop the service on a machine to which nothing has happened. */
+  static boolean allowsStop(Wait wait, TrueState state, SimulatedMachine machine) {
+    return switch (wait) {
       case NO_MAJORITY -> state.millisWithoutMajority() >= QUORUM_GRACE_MILLIS;
       case INTERRUPTED_AGENT ->
           machine.isOn()
