@@ -4,6 +4,7 @@ import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +135,16 @@ public record AgentResult(
   /** Creates the result of an operation that could not be carried out. */
   public static AgentResult error(String reason, Duration duration) {
     return new AgentResult(withoutExitCode(OperationResult.ERROR, reason), "", duration);
+  }
+
+  /**
+   * Creates the result of a call that lacks a secret file. Rules can tell such a probe from one
+   * that has run.
+   */
+  public static AgentResult missingSecret(AgentCall call, String reason) {
+    boolean isProbe = call.task() == Task.MONITOR && call.interval().isZero();
+    int status = isProbe ? OperationResult.NO_SECRETS : OperationResult.ERROR;
+    return new AgentResult(withoutExitCode(status, reason), "", Duration.ZERO);
   }
 
   /** Creates the result of an operation that exceeded its timeout. */

@@ -126,7 +126,7 @@ public final class OcfAgent implements ResourceAgent {
     if (problem != null && configured.task() != Task.STOP && Files.isRegularFile(file)) {
       // After "not installed", a probed service would count as stopped.
       return ResourceAgent.completeWithoutRunning(
-          AgentResult.error(problem, Duration.ZERO), whenEnded);
+          AgentResult.missingSecret(configured, problem), whenEnded);
     }
     AgentCall call = configured.withParameters(secrets.parameters());
     return scriptRunner.run(

@@ -246,7 +246,9 @@ class OcfAgentTest {
     assertEquals("<hunter 22>\n", result.output());
     assertEquals("***", result.errorOutput().strip());
     Files.delete(file);
-    assertEquals(OperationResult.ERROR, runCall(probe).operationResult().status());
+    assertEquals(OperationResult.NO_SECRETS, runCall(probe).operationResult().status());
+    assertEquals(
+        OperationResult.ERROR, runCall(probe.withTask(Task.START)).operationResult().status());
     assertEquals("<>\n", runCall(probe.withTask(Task.STOP)).output());
   }
 }

@@ -54,6 +54,9 @@ public final class SimulatedServices {
   /** The tasks that fail at present, once for each fault: {@code start}, or {@code start:web}. */
   public final List<String> failingTasks = new ArrayList<>();
 
+  /** The services whose secret file is missing, so that their probe cannot run. */
+  public final Set<String> withoutSecret = new HashSet<>();
+
   /** The exit code of a call that fails. */
   public int failureCode = OcfExitCode.GENERIC_ERROR;
 
@@ -365,6 +368,10 @@ public final class SimulatedServices {
     }
 
     private AgentResult toResult(int exitCode) {
+      if (withoutSecret.contains(service) && call.task() == Task.MONITOR) {
+        cluster.failedServices.add(service);
+        return AgentResult.missingSecret(call, "cannot read the secret");
+      }
       if (exitCode == OcfExitCode.OK
           && call.task() == Task.STOP
           && conflictingSigners.remove(service)) {
