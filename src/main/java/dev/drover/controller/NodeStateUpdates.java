@@ -59,7 +59,11 @@ final class NodeStateUpdates {
     } else if (isNewStart || recorded != null && recorded.hasLeftWithRunningResources()) {
       // No probe would find the service of a removed resource again.
       boolean keptRunning = recorded != null && isSameMachineStart(recorded, report);
-      node.clearExceptLockedAnd(name -> keptRunning && isRemoved.test(name));
+      if (keptRunning && recorded != null && recorded.wentOffline()) {
+        node.clearExceptFailedInMaintenanceAnd(isRemoved);
+      } else {
+        node.clearExceptLockedAnd(name -> keptRunning && isRemoved.test(name));
+      }
     }
     if (isNewStart && recorded != null && isSameMachineStart(recorded, report)) {
       recordInterruptions(node, recorded, report, now);

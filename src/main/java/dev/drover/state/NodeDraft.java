@@ -4,6 +4,8 @@ import dev.drover.model.AgentId;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.SessionState;
 import dev.drover.model.status.Claim;
+import dev.drover.model.status.FailCount;
+import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeFlags;
 import dev.drover.model.status.NodeState;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -320,6 +323,27 @@ public final class NodeDraft implements NodeFlags {
     clearExceptLockedAnd(name -> false);
   }
 
+  /**
+   * Does the same as {@link #clearExceptLockedAnd}, but keeps the failures of resources in
+   * maintenance. Those are probed again.
+   */
+  public void clearExceptFailedInMaintenanceAnd(Predicate<String> isKept) {
+    Map<String, String> failCounts = FailCount.attributesOf(this::isUnmanaged, attributes);
+    List<String> failed = histories.keySet().stream().filter(this::isFailedInMaintenance).toList();
+    clearExceptLockedAnd(isKept.or(failed::contains));
+    attributes.putAll(failCounts);
+    for (String resource : failed) {
+      Objects.requireNonNull(histories.get(resource)).endRecurring(operation -> true);
+      requestProbe(resource);
+    }
+  }
+
+  private boolean isFailedInMaintenance(String resource) {
+    String primitive = InstanceName.primitiveOf(resource);
+    return isUnmanaged(primitive)
+        && !FailCount.attributesOf(primitive::equals, attributes).isEmpty();
+  }
+
   /** Does the same as {@link #clearExceptLocked}, but keeps further histories. */
   public void clearExceptLockedAnd(Predicate<String> isKept) {
     histories
@@ -379,12 +403,16 @@ public final class NodeDraft implements NodeFlags {
     remove(NodeFlag.SELF_FENCING_TIME);
     toState().history().forEach(history -> claimIfUnattended(history, false));
     if (running.isEmpty()) {
-      clearExceptLocked();
+      clearExceptFailedInMaintenanceAnd(name -> false);
       return;
     }
     histories
         .entrySet()
-        .removeIf(each -> !running.contains(each.getKey()) && !isLocked(each.getValue()));
+        .removeIf(
+            each ->
+                !running.contains(each.getKey())
+                    && !isFailedInMaintenance(each.getKey())
+                    && !isLocked(each.getValue()));
     attributes.remove("shutdown");
     set(NodeFlag.LEFT_RUNNING, true);
   }

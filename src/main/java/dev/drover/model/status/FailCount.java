@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +51,20 @@ public record FailCount(Score count, @Nullable Long lastFailure) {
         (name, value) ->
             named.put(WITHOUT_OPERATION.matcher(name).replaceFirst("$0#monitor_0"), value));
     return named;
+  }
+
+  /** Returns the attributes that contain the failures of some primitives. */
+  public static Map<String, String> attributesOf(
+      Predicate<String> primitives, Map<String, String> attributes) {
+    Map<String, String> failures = new LinkedHashMap<>();
+    attributes.forEach(
+        (name, value) -> {
+          Matcher matcher = ATTRIBUTE.matcher(name);
+          if (matcher.matches() && primitives.test(InstanceName.primitiveOf(matcher.group(2)))) {
+            failures.put(name, value);
+          }
+        });
+    return failures;
   }
 
   /** Returns whether a node attribute contains failures of any resource. */
