@@ -1,13 +1,15 @@
 package dev.drover.daemon.execution;
 
 import dev.drover.executor.AgentCall;
+import dev.drover.executor.Ipv6Announcer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Has {@code IPaddr2} send gratuitous ARP for an address that runs. Its start does nothing then,
- * but its monitor announces the address if a parameter asks for that.
+ * but its monitor announces the address if a parameter asks for that. {@link Ipv6Announcer} does
+ * the same for IPv6.
  */
 final class AddressAnnouncement {
   private static final String PACKET_COUNT = "5";
@@ -21,6 +23,8 @@ final class AddressAnnouncement {
     }
     Map<String, String> parameters = new LinkedHashMap<>(monitor.parameters());
     parameters.put("arp_count_refresh", PACKET_COUNT);
+    Map<String, String> meta = new LinkedHashMap<>(monitor.metaAttributes());
+    meta.put(Ipv6Announcer.PACKETS, PACKET_COUNT);
     return Optional.of(
         new AgentCall(
             monitor.agent(),
@@ -29,6 +33,6 @@ final class AddressAnnouncement {
             monitor.interval(),
             monitor.timeout(),
             parameters,
-            monitor.metaAttributes()));
+            meta));
   }
 }

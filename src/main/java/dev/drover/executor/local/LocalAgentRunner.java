@@ -2,6 +2,7 @@ package dev.drover.executor.local;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
+import dev.drover.executor.Ipv6Announcer;
 import dev.drover.executor.LsbAgent;
 import dev.drover.executor.OcfAgent;
 import dev.drover.executor.PacemakerToolCheck;
@@ -109,7 +110,11 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
           supervisors.add(supervisor);
           LsbAgent lsbAgent = new LsbAgent(initScriptFolder, supervisor, unitsOfScripts);
           return Map.ofEntries(
-              Map.entry("ocf", new OcfAgent(ocfRoot, toolCheck, supervisor, reloadSupportCache)),
+              Map.entry(
+                  "ocf",
+                  new Ipv6Announcer(
+                      new OcfAgent(ocfRoot, toolCheck, supervisor, reloadSupportCache),
+                      supervisor)),
               Map.entry("lsb", lsbAgent),
               Map.entry("systemd", systemdAgent),
               Map.entry("service", new ServiceAgent(lsbAgent, systemdAgent)),
