@@ -30,6 +30,7 @@ public final class Dialer implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
   private final InetSocketAddress address;
+  private final HostLookup lookup;
   private final PeerIdentity expectedPeer;
   private final ConnectionListener connectionListener;
   private final Backoff backoff;
@@ -48,6 +49,9 @@ public final class Dialer implements AutoCloseable {
       Backoff backoff,
       ScheduledExecutorService scheduler) {
     this.address = address;
+    this.lookup =
+        new HostLookup(
+            address, () -> new InetSocketAddress(address.getHostString(), address.getPort()));
     this.expectedPeer = expectedPeer;
     this.connectionListener = connectionListener;
     this.backoff = backoff;
@@ -80,7 +84,7 @@ public final class Dialer implements AutoCloseable {
 
   private synchronized void connect() {
     if (!isClosed) {
-      ChannelFuture attempt = bootstrap.connect(address);
+      ChannelFuture attempt = bootstrap.connect(lookup.getAndRefresh());
       channel = attempt.channel();
       attempt.addListener(
           result -> {

@@ -89,6 +89,17 @@ class ConnectionFactoryTest {
   }
 
   @Test
+  void dialerFollowsTheNewAddressOfAHostName() throws Exception {
+    InetAddress former = InetAddress.getByAddress("localhost", new byte[] {127, 0, 0, 9});
+    try (ConnectionAcceptor acceptor = listen(0, aliceListener);
+        Dialer dialer =
+            dial(new InetSocketAddress(former, acceptor.boundAddress().getPort()), bobListener)) {
+      assertEquals(
+          "127.0.0.1", RecordingConnectionListener.awaitNext(bobListener.opened).remoteHost());
+    }
+  }
+
+  @Test
   void sendFailsWhenQueueIsFull() throws Exception {
     try (ConnectionAcceptor connectionAcceptor = listen(0, aliceListener);
         Dialer dialer = dial(connectionAcceptor.boundAddress(), bobListener)) {

@@ -45,7 +45,7 @@ public final class TestCertificates {
   }
 
   Credential issue(PeerIdentity peer) throws GeneralSecurityException {
-    return issuer.issue(authority, peer, List.of("127.0.0.1"), Duration.ofDays(1));
+    return issuer.issue(authority, peer, List.of("127.0.0.1", "localhost"), Duration.ofDays(1));
   }
 
   static PeerIdentity member(String node) {

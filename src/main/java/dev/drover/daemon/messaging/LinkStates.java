@@ -80,6 +80,13 @@ public final class LinkStates {
     return new Address(address.getHostString(), address.getPort()).toString();
   }
 
+  /** Does not look up a host name, because that could block the event loop. */
+  private static String format(Address address) {
+    return Address.isIp(address.host())
+        ? format(NodeTransport.socketAddress(address))
+        : address.toString();
+  }
+
   /** Returns the links to another node, in the order of the site file. */
   public List<Link> linksTo(String node) {
     List<Address> connectedAddresses = addresses(node);
@@ -104,12 +111,9 @@ public final class LinkStates {
   private String addressOfOther(String node, String connectedAddress) {
     List<Address> connectedAddresses = addresses(node);
     return IntStream.range(0, connectedAddresses.size())
-        .filter(
-            link ->
-                format(NodeTransport.socketAddress(connectedAddresses.get(link)))
-                    .equals(connectedAddress))
+        .filter(link -> format(connectedAddresses.get(link)).equals(connectedAddress))
         .mapToObj(link -> addressesOfOther(node, connectedAddresses).get(link))
-        .map(address -> format(NodeTransport.socketAddress(address)))
+        .map(address -> format(address))
         .findFirst()
         .orElse(connectedAddress);
   }
@@ -120,7 +124,7 @@ public final class LinkStates {
   }
 
   private Link link(String node, Address connectedAddress, Address shownAddress) {
-    State state = states.get(new Key(node, format(NodeTransport.socketAddress(connectedAddress))));
+    State state = states.get(new Key(node, format(connectedAddress)));
     return state == null
         ? new Link(shownAddress, false, startedAt)
         : new Link(shownAddress, !state.connections.isEmpty(), state.since);

@@ -1,15 +1,13 @@
 package dev.drover.raft.ratis;
 
-import dev.drover.format.DaemonThreads;
 import dev.drover.raft.RaftMember;
+import dev.drover.transport.HostLookup;
 import dev.drover.transport.peer.Address;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -26,10 +24,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberAddresses {
   private static final Map<String, MemberAddresses> BY_TARGET = new ConcurrentHashMap<>();
-
-  /** Has at most one thread for each link. */
-  private static final Executor LOOKUPS =
-      Executors.newCachedThreadPool(DaemonThreads.named("raft-lookup"));
 
   private final List<Link> links;
 
@@ -58,7 +52,7 @@ public final class MemberAddresses {
     } else if (before == null
         || !before.links.stream().map(link -> link.host).toList().equals(hosts)) {
       List<Link> links = hosts.stream().map(host -> new Link(member, host, resolver)).toList();
-      links.forEach(Link::lookUp);
+
       BY_TARGET.put(target, new MemberAddresses(links));
     }
   }
@@ -82,11 +76,7 @@ public final class MemberAddresses {
    * blocks. Indexes after the last one start again with the first.
    */
   SocketAddress get(int index) {
-    Link link = links.get(Math.floorMod(index, links.size()));
-    if (link.isLookingUp.compareAndSet(false, true)) {
-      LOOKUPS.execute(link::lookUp);
-    }
-    return link.address;
+    return links.get(Math.floorMod(index, links.size())).lookup.getAndRefresh();
   }
 
   /** Makes an address that has answered the first to try. */
@@ -99,27 +89,25 @@ public final class MemberAddresses {
     preferredIndex.incrementAndGet();
   }
 
-  /** One host of a member. It keeps its last address while its name cannot be resolved. */
+  /** One host of a member, whose name may not resolve. */
   private static final class Link {
     private final RaftMember member;
     private final String host;
     private final BiFunction<String, Integer, InetSocketAddress> resolver;
-    private final AtomicBoolean isLookingUp = new AtomicBoolean();
+
     private final AtomicBoolean isFailing = new AtomicBoolean();
-    private volatile InetSocketAddress address;
+    private final HostLookup lookup;
 
     Link(RaftMember member, String host, BiFunction<String, Integer, InetSocketAddress> resolver) {
       this.member = member;
       this.host = host;
       this.resolver = resolver;
-      this.address = InetSocketAddress.createUnresolved(host, member.port());
+      this.lookup = new HostLookup(resolve(), this::resolve);
     }
 
-    void lookUp() {
+    private InetSocketAddress resolve() {
       InetSocketAddress found = resolver.apply(host, member.port());
-      if (!found.isUnresolved()) {
-        address = found;
-      }
+
       if (!isFailing.getAndSet(found.isUnresolved()) && found.isUnresolved()) {
         LoggerFactory.getLogger("drover")
             .warn(
@@ -127,7 +115,7 @@ public final class MemberAddresses {
                 member.name(),
                 host);
       }
-      isLookingUp.set(false);
+      return found;
     }
   }
 }
