@@ -76,6 +76,7 @@ public final class ClusterMember
   private final CommitWarmUp commitWarmUp;
   private final OperationDeadlines ownDeadlines = new OperationDeadlines();
   private final CompletableFuture<String> replicationFailure = new CompletableFuture<>();
+  private Function<PeerIdentity, Duration> timeSinceHeartbeat = peer -> Duration.ZERO;
   private boolean isClosed;
 
   /** Whether the disk has kept this member from opening its log. */
@@ -438,6 +439,7 @@ public final class ClusterMember
   void start(
       Function<PeerIdentity, Duration> timeSinceHeartbeat,
       Function<PeerIdentity, Duration> reachableTime) {
+    this.timeSinceHeartbeat = timeSinceHeartbeat;
     parts.membership.voters().useHeartbeats(reachableTime);
     context.pauses().tick();
     parts.failureDetector.watchHeartbeats(timeSinceHeartbeat);
@@ -659,7 +661,9 @@ public final class ClusterMember
     return CompletableFuture.supplyAsync(
             parts.leadershipTransfer::transferBeforeRestart, context.loop())
         .thenCompose(transferred -> transferred)
-        .thenCompose(transferred -> awaitIdle())
+        .thenComposeAsync(
+            transferred -> parts.pair.prepareRestart(timeSinceHeartbeat), context.loop())
+        .thenCompose(prepared -> awaitIdle())
         .thenCompose(idle -> awaitConfirmedResults())
         .thenCompose(confirmed -> awaitIdle());
   }

@@ -37,6 +37,7 @@ import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.ElectingMajority;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
+import dev.drover.daemon.pair.FencingSchedule;
 import dev.drover.daemon.pair.Pair;
 import dev.drover.daemon.pair.PowerFencingCheck;
 import dev.drover.daemon.pair.SplitWinner;
@@ -184,6 +185,12 @@ final class MemberParts {
             fencing,
             networkCheck,
             messaging.protocolVersions(),
+            new FencingSchedule(
+                context,
+                replicatedState,
+                membership,
+                failureDetector.restarts(),
+                messaging.protocolVersions()),
             member,
             peer -> member.reachabilityChanged(peer, false),
             member::fencingFailedWithoutLeader,

@@ -262,7 +262,9 @@ final class FencingDelay {
     if (next == Kind.UNSUPPORTED) {
       stopCheckingNetwork();
     } else if (next == Kind.OFF) {
-      endAsPlanned();
+      // During the fixed part, this answer stands for the skippable one, unless the power returns.
+      boolean isEarly = since(startTime).compareTo(parts.fixed()) < 0;
+      endAt(isEarly ? parts.total().minus(parts.skippable()) : parts.total());
     } else if (status != Kind.ON || isOverdue(answerTime)) {
       restart(answerTime.compareTo(PROMPT) > 0 || queries.hadSilenceWithin(SILENCE_MEMORY));
     } else if (isDue) {
@@ -297,10 +299,10 @@ final class FencingDelay {
 
   private void stopCheckingNetwork() {
     checksNetwork = false;
-    endAsPlanned();
+    endAt(parts.total());
   }
 
-  private void endAsPlanned() {
-    endAfter(Collections.max(List.of(Duration.ZERO, parts.total().minus(since(startTime)))));
+  private void endAt(Duration timeSinceStart) {
+    endAfter(Collections.max(List.of(Duration.ZERO, timeSinceStart.minus(since(startTime)))));
   }
 }

@@ -72,6 +72,9 @@ public enum Capability {
   /** Members tell each other whom they follow, and what they have done without a leader. */
   LEADERLESS_QUESTIONS(6),
 
+  /** The members of a pair take turns to fence. */
+  FENCING_TURNS(6),
+
   /** Checks read block times. */
   BLOCK_TIME(6),
 

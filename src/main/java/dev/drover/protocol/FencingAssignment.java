@@ -62,6 +62,22 @@ public record FencingAssignment(
     return with(excludedDevices, skippable.isZero() ? null : skippable.toMillis());
   }
 
+  /** Returns the assignment with a longer delay. The added time is skipped if the node is off. */
+  public FencingAssignment postponedTo(Duration delay) {
+    return new FencingAssignment(
+            token,
+            number,
+            target,
+            action,
+            delay.toMillis(),
+            previousFailures,
+            timeoutMs,
+            levels,
+            excludedDevices,
+            null)
+        .withSkippableDelay(skippableDelay().plus(delay.minusMillis(delayMs)));
+  }
+
   private FencingAssignment with(@Nullable Set<String> excluded, @Nullable Long skipped) {
     return new FencingAssignment(
         token,

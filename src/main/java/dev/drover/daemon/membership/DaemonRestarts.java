@@ -1,10 +1,14 @@
 package dev.drover.daemon.membership;
 
+import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -15,12 +19,26 @@ import java.util.function.Supplier;
 public final class DaemonRestarts {
   private record Restart(Instant end, boolean hasReturned) {}
 
+  /**
+   * A machine that falls silent so soon after a sign of a restart may have a daemon without
+   * contact.
+   */
+  private static final Duration CONTACT_TIME = Duration.ofSeconds(4);
+
   private final InstantSource clock;
   private final Supplier<Duration> bootTimeout;
   private final Map<String, Restart> restarts = new HashMap<>();
 
   /** The last daemon of each node that has announced its exit. */
   private final Map<String, String> exitingDaemons = new HashMap<>();
+
+  /** When each node was last seen amid a restart. */
+  private final Map<String, Instant> lastSigns = new HashMap<>();
+
+  /** The nodes whose latest daemon has announced its exit. */
+  private final Set<String> announcedExits = new HashSet<>();
+
+  private final Map<String, Instant> unseenStarts = new HashMap<>();
 
   DaemonRestarts(InstantSource clock, Supplier<Duration> bootTimeout) {
     this.clock = clock;
@@ -32,17 +50,31 @@ public final class DaemonRestarts {
     if (!daemonId.equals(exitingDaemons.put(node, daemonId))) {
       daemonMissing(node);
     }
+    if (isRestarting(node)) {
+      announcedExits.add(node);
+      noteSign(node);
+    }
+  }
+
+  /** Notes that a node is amid a restart now. */
+  void noteSign(String node) {
+    lastSigns.put(node, clock.instant());
+    unseenStarts.remove(node);
   }
 
   /** Handles that the daemon of a node has exited or is starting, while its machine answers. */
   void daemonMissing(String node) {
+    noteSign(node);
     restarts.put(node, new Restart(clock.instant().plus(bootTimeout.get()), false));
   }
 
   /** Handles that heartbeats of a node arrive again. */
   void daemonReturned(String node) {
+    announcedExits.remove(node);
+    unseenStarts.remove(node);
     Restart restart = restarts.get(node);
     if (restart != null && !restart.hasReturned() && isRestarting(node)) {
+      noteSign(node);
       restarts.put(node, new Restart(clock.instant().plus(bootTimeout.get()), true));
     }
   }
@@ -57,6 +89,25 @@ public final class DaemonRestarts {
   /** Handles that a node is lost, or that its machine does not answer. */
   void restartFailed(String node) {
     restarts.remove(node);
+  }
+
+  /** Handles that a machine does not answer. Its restart may continue behind a split. */
+  void machineSilent(String node, SiteConfiguration site) {
+    Instant now = clock.instant();
+    Instant lastSign = lastSigns.remove(node);
+    if (lastSign != null
+        && now.isBefore(lastSign.plus(site.heartbeat().timeout()).plus(CONTACT_TIME))) {
+      Duration timeToStart =
+          announcedExits.contains(node)
+              ? site.timeouts().unresponsive()
+              : site.timeouts().restart();
+      unseenStarts.put(node, now.plus(timeToStart));
+    }
+  }
+
+  /** Returns by when a node starts its new daemon; empty unless it fell silent amid a restart. */
+  public Optional<Instant> latestUnseenStart(String node) {
+    return Optional.ofNullable(unseenStarts.get(node));
   }
 
   public boolean isRestarting(String node) {

@@ -141,6 +141,7 @@ public final class FailureDetector {
 
   /** Handles that a node closed all its connections. */
   public void daemonEnded(PeerIdentity peer) {
+    restarts.noteSign(peer.name());
     endedDaemons.add(peer);
     if (reachable.contains(peer)) {
       restarts.daemonMissing(peer.name());
@@ -241,6 +242,9 @@ public final class FailureDetector {
       @Nullable UnreachableDaemonState previous) {
     if (reachable.contains(peer) || absences.getOrDefault(peer, 0) != absence) {
       return;
+    }
+    if (result == Result.NO_ANSWER) {
+      restarts.machineSilent(peer.name(), site.get());
     }
     boolean isListener = site.get().member(peer.name()).isPresent();
     if (isListener && result == Result.REFUSED) {

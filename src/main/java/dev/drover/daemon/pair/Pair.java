@@ -11,6 +11,10 @@ import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NetworkCheck;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.protocol.ClusterMessage;
+import dev.drover.transport.peer.PeerIdentity;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Connects the parts of a pair's protocol, and passes a member's events to them. The parts do
@@ -27,6 +31,7 @@ public final class Pair {
   private final SplitWinner splitWinner;
   private final SplitLoser splitLoser;
   private final PartnerRestart partnerRestart;
+  private final OwnRestart ownRestart;
 
   /** Creates the parts that need the leadership, which in turn needs the failover. */
   public Pair(
@@ -65,6 +70,7 @@ public final class Pair {
             context, replicatedState, membership, leadership, logStatusExchange, nodeWorker);
     splitLoser =
         new SplitLoser(context, membership.log(), failover, logStatusExchange, nodeWorker, health);
+    ownRestart = new OwnRestart(context, membership, failover);
     partnerRestart =
         new PartnerRestart(
             membership, messaging.connections(), restarts, failover, leadership, powerFencing);
@@ -114,6 +120,12 @@ public final class Pair {
 
   public void shutdownRequested() {
     failover.shutdownRequested();
+  }
+
+  /** Completes when this daemon, which has announced its restart, loses no split by exiting. */
+  public CompletableFuture<Void> prepareRestart(
+      Function<PeerIdentity, Duration> timeSinceHeartbeat) {
+    return ownRestart.awaitSafeMoment(timeSinceHeartbeat);
   }
 
   public void voteMessageReceived(String from, ClusterMessage.VoteMessage message) {

@@ -83,6 +83,7 @@ public final class TwoMemberFailover implements PairFailover {
   private final NetworkCheck networkCheck;
   private final ReachableNodes heartbeats;
   private final NodeProtocolVersions versions;
+  private final FencingSchedule schedule;
   private final InPlaceRecovery recovery;
   private final ExecutorService blockingTasks;
   private final Set<String> reachableNodes = new HashSet<>();
@@ -117,6 +118,7 @@ public final class TwoMemberFailover implements PairFailover {
       FencingService fencingService,
       NetworkCheck networkCheck,
       NodeProtocolVersions versions,
+      FencingSchedule schedule,
       PausableLeadership leadership,
       Consumer<PeerIdentity> onAbsentMember,
       Consumer<FencingRecord> onFailedFencing,
@@ -125,6 +127,7 @@ public final class TwoMemberFailover implements PairFailover {
     this.networkCheck = networkCheck;
     this.heartbeats = membership.reachableNodes();
     this.versions = versions;
+    this.schedule = schedule;
     this.blockingTasks = context.machine().newThread("replication");
     this.replicatedState = replicatedState;
     this.rules = rules;
@@ -675,6 +678,9 @@ public final class TwoMemberFailover implements PairFailover {
             rules.planner(Decider.SURVIVOR),
             () -> replicatedState.current().state(),
             replicatedState::appliedConfiguration,
+            // A member without a log fences nobody.
+            planned ->
+                loss.cause() == PairState.Cause.NO_LOG ? planned : schedule.findWait(peer, planned),
             (assignment, lost, ended) ->
                 fencingService.startFencing(
                     assignment,
@@ -779,6 +785,22 @@ public final class TwoMemberFailover implements PairFailover {
    */
   public Optional<ClusterState> survivorState() {
     return recovery.state();
+  }
+
+  /** Returns whether this member would take its turn to fence a node before that node does. */
+  boolean wouldFenceFirst(String node) {
+    return !node.equals(context.node())
+        && isPartner(node)
+        && schedule.latestTurns(node).areUsed()
+        && !isFavoured(node);
+  }
+
+  /** Returns whether the first attempt to fence the other member is about to begin, or runs. */
+  boolean isRacing() {
+    return (state instanceof PairState.CheckingNetwork && !isWithoutNetwork())
+        || (state instanceof PairState.Fencing fencing
+            && fencing.fencing().isAttemptRunning()
+            && fencing.fencing().errors().isEmpty());
   }
 
   /** Returns the last error of the fencing that is under way, by the name of its target. */

@@ -4,6 +4,7 @@ import static dev.drover.model.status.Claim.Evidence.RUNNING;
 
 import dev.drover.controller.ClaimEnforcer;
 import dev.drover.controller.DecisionFailedException;
+import dev.drover.controller.FencingTurns;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
@@ -21,11 +22,13 @@ import dev.drover.protocol.LeaderToken;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +51,7 @@ final class TwoMemberFencing {
   private final TransitionPlanner planner;
   private final Supplier<ClusterState> knownState;
   private final Supplier<Configuration> committedConfiguration;
+  private final UnaryOperator<Duration> waitForTurn;
   private final FencingStarter fencingStarter;
   private final Consumer<Runnable> retryWhenReachable;
   private final BiConsumer<String, String> onPoweredOff;
@@ -70,6 +74,7 @@ final class TwoMemberFencing {
    * @param knownState the last known state, in which the member is not lost yet. A member that
    *     keeps restarting still commits changes
    * @param committedConfiguration the configuration that the other member has for certain
+   * @param waitForTurn lengthens the delay of the rules until it is this member's turn
    * @param retryWhenReachable runs the next attempt once this node reaches its network
    * @param onPoweredOff receives what the device has done, and how it is known that the member is
    *     off
@@ -81,6 +86,7 @@ final class TwoMemberFencing {
       TransitionPlanner planner,
       Supplier<ClusterState> knownState,
       Supplier<Configuration> committedConfiguration,
+      UnaryOperator<Duration> waitForTurn,
       FencingStarter fencingStarter,
       Consumer<Runnable> retryWhenReachable,
       BiConsumer<String, String> onPoweredOff,
@@ -90,6 +96,7 @@ final class TwoMemberFencing {
     this.planner = planner;
     this.knownState = knownState;
     this.committedConfiguration = committedConfiguration;
+    this.waitForTurn = waitForTurn;
     this.fencingStarter = fencingStarter;
     this.retryWhenReachable = retryWhenReachable;
     this.onPoweredOff = onPoweredOff;
@@ -133,20 +140,19 @@ final class TwoMemberFencing {
 
   /**
    * Returns the delay on which the other member relies if it lacks the latest configuration.
-   * Without it, both would fence at once. It is longer by half, because that member may have the
-   * latest configuration after all, and wait by that.
+   * Without it, both would fence at once. That member may have the latest configuration after all,
+   * and wait by that. So a delay that no turns keep apart, such as a policy's, is longer by half.
    */
   private Optional<FencingActionDetails> findCommittedDelay() {
     ClusterState known = knownState.get();
     Configuration committed = committedConfiguration.get();
-    return committed.equals(known.configuration())
-        ? Optional.empty()
-        : findDelayedFencing(
-                peer,
-                planner,
-                new ClusterState(committed, known.status()),
-                context.clock().instant())
-            .map(FencingActionDetails::longerByHalf);
+    if (committed.equals(known.configuration())) {
+      return Optional.empty();
+    }
+    Instant now = context.clock().instant();
+    boolean hasTurns = FencingTurns.of(committed, List.of(context.node(), peer), now).areUsed();
+    return findDelayedFencing(peer, planner, new ClusterState(committed, known.status()), now)
+        .map(details -> hasTurns ? details : details.longerByHalf());
   }
 
   /** Returns whether the member is being fenced, or will be again. */
@@ -185,6 +191,14 @@ final class TwoMemberFencing {
         details.delay().isZero() ? committedDelay.orElse(details) : details;
     fencingReason = action.reason() == null ? "it is lost" : action.reason();
     context.logger().warn("fence %s: %s".formatted(peer, fencingReason));
+    Duration wait = waitForTurn.apply(timing.delay());
+    if (!wait.equals(timing.delay())) {
+      context
+          .logger()
+          .log(
+              "%s may be fencing this member too: its fencing waits %d s instead of %d s, unless it is off"
+                  .formatted(peer, wait.toSeconds(), timing.delay().toSeconds()));
+    }
     // Only devices can fence here: a watchdog counts only if a majority stops renewing its lease.
     String watchdogProblem =
         decision.executionPolicy().watchdogTimeout().isZero()
@@ -202,6 +216,7 @@ final class TwoMemberFencing {
                 decision.executionPolicy().fencingTimeout().toMillis(),
                 decision.executionPolicy().fencingLevels().get(peer))
             .withSkippableDelay(timing.skippableDelay())
+            .postponedTo(wait)
             .forMember(context.node(), decision.executionPolicy().deviceAccess()),
         state,
         (certainty, reason) ->

@@ -90,7 +90,12 @@ final class FencingSimulator {
     ExecutionPolicy policy = decisionOf(started).executionPolicy();
     String leader = partition.members().stream().findFirst().orElse(target);
     String member = assignment.chooseMember(leader, partition.members(), policy.deviceAccess());
-    FencingRequest request = assignment.forMember(member, policy.deviceAccess()).toRequest(member);
+    FencingRequest request =
+        world
+            .pair()
+            .inTurn(partition, assignment)
+            .forMember(member, policy.deviceAccess())
+            .toRequest(member);
     Function<String, SimulatedDevices.Health> health =
         machines.hasReach(member)
             ? world.faults()::healthOf

@@ -45,6 +45,7 @@ class TwoMemberFencingTest {
             SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
             () -> state,
             state::configuration,
+            planned -> planned,
             (assignment, lost, ended) -> requests.add(assignment),
             Runnable::run,
             (action, reason) -> {},

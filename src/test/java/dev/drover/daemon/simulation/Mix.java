@@ -22,6 +22,9 @@ public enum Mix {
   SIGNER(Set.of(Setup.Feature.ANY_FAULTS, Setup.Feature.NO_HANDOVER)),
   /** Saturated disks and slow restarts: see {@link SlowMix}. */
   SLOW(Set.of()),
+
+  /** Fencing devices that act late, and a fencing delay for each pair. */
+  LATE(Set.of(Setup.Feature.LATE_DEVICE)),
   /** The warm-up of decisions and commits. */
   WARM(Set.of(Setup.Feature.WARM_UP)),
   /** A node timeout of 20 s. */

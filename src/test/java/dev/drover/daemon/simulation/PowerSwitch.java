@@ -42,6 +42,11 @@ public final class PowerSwitch {
   /** How long {@code fence_ipmilan} waits after it has cut the power. */
   private static final Duration POWER_WAIT = Duration.ofSeconds(2);
 
+  /** The time from an accepted command to its effect, usually and with a late device. */
+  private static final Duration LATENCY = Duration.ofSeconds(1);
+
+  private static final Duration MAX_LATENCY = Duration.ofSeconds(2);
+
   /** The extra times that each command takes at present; the longest one counts. */
   final List<Duration> slowdowns = new ArrayList<>();
 
@@ -88,7 +93,10 @@ public final class PowerSwitch {
     return new Call(caller, call).start();
   }
 
-  /** One run of the agent. It does nothing more once it was killed, or its machine is off. */
+  /**
+   * One run of the agent. It sends nothing more once it was killed, or its machine is off. The
+   * device still carries out a command that it has accepted.
+   */
   private final class Call {
     private final DaemonProcess caller;
     private final FenceAgentCall call;
@@ -164,10 +172,14 @@ public final class PowerSwitch {
       return caller.isBootRunning() && !result.isDone();
     }
 
+    private boolean outlivesCaller() {
+      return isFencing && !result.isDone() && !latency().isZero();
+    }
+
     private void actAtOnce() {
       if (behaviour == Behaviour.FAILS) {
         fail("the switch is broken");
-      } else if (behaviour != Behaviour.HANGS && isRunning()) {
+      } else if (behaviour != Behaviour.HANGS && (isRunning() || outlivesCaller())) {
         if (isFencing) {
           cutPower();
           restorePower();
@@ -206,7 +218,7 @@ public final class PowerSwitch {
       }
       send(
           () -> {
-            cutPower();
+            time.after(latency(), this::cutPower);
             time.after(POWER_WAIT, () -> send(this::continueAfterPowerWait));
           });
     }
@@ -250,6 +262,17 @@ public final class PowerSwitch {
     private void fail(String reason) {
       result.complete(new FenceAgentResult(EndKind.EXITED, 1, reason, "", Duration.ZERO));
     }
+  }
+
+  /** A pair without a delay survives a split only with a device that acts at once. */
+  private Duration latency() {
+    Setup setup = cluster.setup;
+    if (setup.has(Setup.Feature.LATE_DEVICE)) {
+      return MAX_LATENCY;
+    }
+    boolean lacksDelay =
+        setup.isPair() && setup.file() == null && !setup.has(Setup.Feature.PRIORITY_DELAY);
+    return lacksDelay ? Duration.ZERO : LATENCY;
   }
 
   private Duration slowness() {

@@ -62,6 +62,7 @@ public final class Search implements Callable<Integer> {
           "Add to the stories: `remote` for remote and guest nodes, `members` for changes of nodes,"
               + " `checks` for health checks and role commands, `twice` for pairs without fencing,"
               + " `fencing` for faults of devices, `foreign` for starts from outside the cluster,"
+              + " `late` for devices that act late,"
               + " `signer` for validators whose votes are compared,"
               + " `slow` for syncs of 0.3 to 4 s and slow restarts,"
               + " `warm` for the warm-up, `patience` for a long node timeout.")

@@ -95,6 +95,10 @@ public record Setup(
      * and restores it 2 s later. It repeats each command for 20 s while the device is unreachable.
      */
     RETRYING_DEVICE,
+    /**
+     * With {@link #RETRYING_DEVICE}, the power goes off as late as the manual permits for a pair.
+     */
+    LATE_DEVICE,
     /** There is no fencing, and every service has the option {@code x-drover-safe-to-run-twice}. */
     SAFE_TWICE,
     /** Members rehearse failovers and commit empty entries, which takes many decisions. */

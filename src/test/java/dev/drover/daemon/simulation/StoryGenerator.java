@@ -52,6 +52,10 @@ public final class StoryGenerator {
     }
     OutageGenerator outages = new OutageGenerator(seed);
     setup = outages.addRetryingDevice(setup);
+    if (mixes.contains(Mix.LATE)) {
+      setup = setup.with(Feature.RETRYING_DEVICE).with(Feature.LATE_DEVICE);
+      setup = setup.isPair() ? setup.with(Feature.PRIORITY_DELAY) : setup;
+    }
     RemoteMix remoteMix = new RemoteMix(seed);
     MembersMix membersMix = new MembersMix(seed);
     if (mixes.contains(Mix.REMOTE)) {

@@ -19,6 +19,7 @@ public enum Wait {
   PROMOTION_SCORES("An instance is starting"),
   CHECK_STARTUP("The service hangs or stalls"),
   INTERRUPTED_AGENT("The daemon crashes while an agent"),
+  LOST_SPLIT("A pair splits while the service"),
   PREFERRED_NODE("A constraint prefers another node"),
   PAIR_WITHOUT_FENCING("One of two members is lost, fencing is disabled"),
   PAIR_IN_MAINTENANCE("One of two members is lost while every resource is in maintenance"),

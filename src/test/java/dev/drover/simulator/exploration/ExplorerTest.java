@@ -141,6 +141,13 @@ class ExplorerTest {
   }
 
   @Test
+  void equalPrioritiesLeaveNoRace() throws InputException {
+    assertThat(effects(explore("options: {priority-fencing-delay: 15s}\n" + PAIR, 5)).keySet())
+        .filteredOn(title -> title.contains("network"))
+        .containsExactly("the network splits");
+  }
+
+  @Test
   void fencingDelayDecidesTheRace() throws InputException {
     assertThat(effects(explore(PAIR.replace("a b}", "a b, pcmk_delay_base: 'a:5s'}"), 5)).keySet())
         .filteredOn(title -> title.contains("network"))

@@ -16,12 +16,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests {@code priority-fencing-power-check} with two members. The service runs on {@code n2}, so
- * {@code n1} delays its fencing for 15 s. With a witness, a leader assigns the fencing.
+ * {@code n1} delays its fencing for 15 s, and for the offset of 10 s. With a witness, a leader
+ * assigns the fencing.
  */
 @Tag(TestLevel.SWEEPS)
 class PowerCheckFailoverTest {
   private static final long FAULT_MILLIS = 60_000;
   private static final long DELAY_MILLIS = 15_000;
+  private static final long OFFSET_MILLIS = 10_000;
   private static final String POWER_LOSS = "60s power-loss n2 for 60s";
 
   /** The machines that were fenced, and the time from the fault to the next start of web. */
@@ -55,6 +57,7 @@ class PowerCheckFailoverTest {
     Outcome without = play(features, POWER_LOSS);
     Outcome with = play(features + ", power-check", POWER_LOSS);
     assertTrue(without.failoverMillis() > DELAY_MILLIS, without.toString());
+    assertTrue(without.failoverMillis() < 22_000, "the offset is skipped: " + without);
     assertTrue(with.failoverMillis() > 0 && with.failoverMillis() < 10_000, with.toString());
     assertEquals(List.of("n2"), with.fencedNodes());
   }
@@ -82,10 +85,11 @@ class PowerCheckFailoverTest {
   @ParameterizedTest
   @ValueSource(strings = {"device-fails", "device-hangs"})
   void waitsTheFullDelayAndNoLongerWithoutAnAnswer(String fault) {
-    Outcome outcome = play(", power-check", POWER_LOSS, "60s " + fault + " n1 for 15.7s");
+    Outcome outcome = play(", power-check", POWER_LOSS, "60s " + fault + " n1 for 25.7s");
     assertEquals(List.of("n2"), outcome.fencedNodes());
     assertTrue(
-        outcome.failoverMillis() > DELAY_MILLIS && outcome.failoverMillis() < 22_000,
+        outcome.failoverMillis() > DELAY_MILLIS + OFFSET_MILLIS
+            && outcome.failoverMillis() < 22_000 + OFFSET_MILLIS,
         outcome.toString());
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.DaemonProcess;
 import dev.drover.daemon.simulation.Operator;
 import dev.drover.daemon.simulation.ScriptedCluster;
@@ -11,12 +12,16 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ClusterMessage.LogStatus;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.PeerRole;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -468,6 +473,21 @@ class TwoMemberFailoverTest {
 
       cluster.assertFenced();
       assertTrue(cluster.isLogged("fencing n1 failed", "it is reachable again"), cluster::log);
+    }
+  }
+
+  @Test
+  void secondMemberUsesTheTurnsOfTheFirstBesideAnEarlierRelease() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.PRIORITY_DELAY)) {
+      ClusterMember member = cluster.machine("n2").member().orElseThrow();
+      String logId = Objects.requireNonNull(member.replica()).logIdentity().id().toString();
+      LogStatus ofVersion5 = new LogStatus("n1", 1, logId, true, false, false, 5, true);
+      PeerIdentity partner = new PeerIdentity("simulated", PeerRole.MEMBER, "n1");
+
+      cluster.begin(Step.Kind.ISOLATE, "n1");
+      member.loop().execute(() -> member.messageReceived(partner, null, ofVersion5));
+
+      cluster.awaitLog("its fencing waits 25 s instead of 15 s");
     }
   }
 

@@ -71,6 +71,8 @@ final class DayWaits {
               && state.steps.happened(Kind.KILL_DAEMON, machine, RESTART_SECONDS)
               && state.service.parts().stream()
                   .anyMatch(machine.services.activatedWithoutDaemon::contains);
+      case NO_VOTE -> state.hasLostSplitWithoutVote(machine);
+      case LOST_SPLIT -> !machine.isOn() && !state.isSteadySinceSplit(machine);
       case PREFERRED_NODE -> prefersAnotherNode(state, machine);
       default -> false;
     };

@@ -32,6 +32,8 @@ enum OrdinaryEvent {
   SWITCH_60S("0s switch-outage host for 60s"),
   CABLE_ACTIVE("0s isolate host for 45s"),
   CABLE_BACKUP("0s isolate bystander for 45s"),
+  /** The members lose each other, and both still reach the fencing devices. */
+  SPLIT(OrdinaryEvent::isPairWithFencing, "0s separate MEMBERS for 45s"),
   SLOW_DEVICES("0s device-is-slow host 5 for 70s"),
   FULL_DISK_ACTIVE("0s fill-disk host for 45s"),
   FULL_DISK_BACKUP("0s fill-disk bystander for 45s"),
@@ -77,6 +79,7 @@ enum OrdinaryEvent {
           DAEMON_CRASH_BACKUP,
           SWITCH_5S,
           SWITCH_20S,
+          SPLIT,
           SLOW_DEVICES,
           FULL_DISK_ACTIVE,
           STANDBY_ACTIVE,
@@ -110,6 +113,12 @@ enum OrdinaryEvent {
         .toList();
   }
 
+  private static boolean isPairWithFencing(ShippedCluster cluster) {
+    return cluster.file().nodeNames().size() == 2
+        && !cluster.hasWitness()
+        && cluster.file().markedServices().isEmpty();
+  }
+
   private static boolean hasBystander(ShippedCluster cluster) {
     return cluster.service.bystander() != null;
   }
@@ -138,6 +147,7 @@ enum OrdinaryEvent {
     return lines
         .replace("SERVICE", service.main())
         .replace("ACTIVATION", activationOf(cluster))
+        .replace("MEMBERS", String.join(" ", cluster.file().nodeNames()))
         .replace("MOVED", service.movedResource())
         .replace("BYSTANDER", Objects.requireNonNullElse(service.bystander(), ""))
         .replace("BESIDE", cluster == ShippedCluster.RELIEVE_BUSY_NODE ? Step.HOST : Step.BYSTANDER)

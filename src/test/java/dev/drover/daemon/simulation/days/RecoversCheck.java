@@ -33,6 +33,12 @@ final class RecoversCheck {
   /** A daemon that starts waits so long for a member that does not answer. */
   private static final long BOOT_GRACE_MILLIS = 20_000;
 
+  /** The time between the turns in which the members of a pair fence. */
+  private static final long OFFSET_MILLIS = 10_000;
+
+  /** With the delay and the grace, the 116 s for which a backup waits for a restarting daemon. */
+  private static final long RESTART_ROUNDS_MILLIS = 81_000;
+
   private final TrueState state;
 
   /** Until this time, the cluster is still dealing with events. */
@@ -51,7 +57,7 @@ final class RecoversCheck {
 
   void stepEnded(StepHistory.Entry entry) {
     switch (entry.step.kind()) {
-      case SWITCH_OUTAGE, ISOLATE, POWER_LOSS, FILL_DISK, HANG_DISK, DEVICE_FAILS ->
+      case SWITCH_OUTAGE, ISOLATE, SEPARATE, POWER_LOSS, FILL_DISK, HANG_DISK, DEVICE_FAILS ->
           allow(RETURN_MILLIS + timeToFence());
       case LAG, LOSE_DATABASE -> allow(publishingTime());
       default -> {}
@@ -62,7 +68,7 @@ final class RecoversCheck {
     Step step = entry.step;
     boolean hitsService = state.service.parts().contains(step.argument());
     return switch (step.kind()) {
-      case POWER_LOSS, ISOLATE -> timeToFence();
+      case POWER_LOSS, ISOLATE, SEPARATE -> timeToFence();
       // Without a daemon, the machine goes off at once and tells nobody.
       case REBOOT -> entry.machine.isOn() ? 0 : timeToFence();
       case RESTART, KILL_DAEMON -> RETURN_MILLIS + timeToFence();
@@ -104,16 +110,26 @@ final class RecoversCheck {
     boolean skipsDelay =
         state.nodes.size() > 2
             || (state.file.option("priority-fencing-power-check", "false").equals("true")
+                && !state.isSplit()
                 && state.nodes.stream().allMatch(state::hasNetwork));
     long delay = DurationParser.parseMillisOrZero(state.file.option("priority-fencing-delay", "0"));
     return FENCING_MILLIS
         + (skipsDelay ? 0 : delay)
+        + (delay > 0 && state.isPair() ? timeForTurn() : 0)
         + (hasDaemonJustRestarted() ? BOOT_GRACE_MILLIS : 0)
         + (state.steps.lasts(Kind.DEVICE_IS_SLOW) ? SLOW_DEVICE_MILLIS : 0);
   }
 
+  /** Returns what a pair adds to its delay of 15 s, unless the lost machine is off. */
+  private long timeForTurn() {
+    if (!state.isSplit() && state.nodes.stream().allMatch(state::hasNetwork)) {
+      return 0;
+    }
+    return hasDaemonJustRestarted() ? RESTART_ROUNDS_MILLIS : OFFSET_MILLIS;
+  }
+
   private boolean isAnyMachineLost() {
-    return state.cluster.machines().stream().anyMatch(state::isLost);
+    return state.isSplit() || state.cluster.machines().stream().anyMatch(state::isLost);
   }
 
   private boolean hasDaemonJustRestarted() {

@@ -26,6 +26,12 @@ final class TrueState {
   /** The time that a majority needs to connect, and to elect a leader. */
   private static final long ELECTION_MILLIS = 4_000;
 
+  /** The time in which both members learn that the service has started. */
+  private static final long REPORT_MILLIS = 1_000;
+
+  /** A device may cut the power so long after a split has ended. */
+  private static final int LATE_CUT_SECONDS = 5;
+
   /** What is remembered of one machine. */
   private static final class Past {
     /** The time since which it has worked with the other member, if it has lacked its vote. */
@@ -38,7 +44,14 @@ final class TrueState {
     long lastStartMillis;
 
     long lastHealthyMillis;
+
+    /** Whether it may have lacked its vote when it last had power. */
+    boolean lackedVoteWhileOn;
+
     long lastOffMillis;
+
+    /** When it was last seen without the service, while there was no split. */
+    long lastUnsteadyMillis;
   }
 
   final SimulatedCluster cluster;
@@ -91,6 +104,9 @@ final class TrueState {
           || steps.lasts(Kind.MAINTENANCE, machine)) {
         past.lastStartMillis = now();
       }
+      if (machine.isOn() && !isSplit() && !runsService(machine)) {
+        past.lastUnsteadyMillis = now();
+      }
       if (!isSick(machine)) {
         past.lastHealthyMillis = now();
       }
@@ -124,7 +140,10 @@ final class TrueState {
   private void observeVote(SimulatedMachine machine, Past past) {
     past.hasBooted |= !machine.isOn() || machine.isRebooting();
     past.lacksVote |= past.hasBooted || hasBadDisk(machine);
-    if (!canVote(nodes.get(0)) || !canVote(nodes.get(1))) {
+    if (machine.isOn()) {
+      past.lackedVoteWhileOn = past.lacksVote;
+    }
+    if (isSplit() || !canVote(nodes.get(0)) || !canVote(nodes.get(1))) {
       past.rejoiningSinceMillis = now();
     } else if (now() - past.rejoiningSinceMillis > REJOIN_MILLIS) {
       past.lacksVote = false;
@@ -197,7 +216,28 @@ final class TrueState {
   }
 
   boolean isAnotherLost(SimulatedMachine machine) {
-    return nodes.stream().anyMatch(other -> other != machine && isLost(other));
+    return isSplit() || nodes.stream().anyMatch(other -> other != machine && isLost(other));
+  }
+
+  /** Whether the link between the members of a pair is cut. */
+  boolean isSplit() {
+    return isPair() && steps.lasts(Kind.SEPARATE);
+  }
+
+  /**
+   * Whether the service was running on a machine under one daemon, from before a split until now.
+   */
+  boolean isSteadySinceSplit(SimulatedMachine machine) {
+    long since = pasts.get(machine).lastUnsteadyMillis + REPORT_MILLIS;
+    return !steps.happened(
+        Kind.SEPARATE,
+        LATE_CUT_SECONDS,
+        split ->
+            split.beginMillis < since
+                || steps.happened(
+                    Kind.KILL_DAEMON,
+                    60,
+                    crash -> crash.machine == machine && crash.beginMillis >= split.beginMillis));
   }
 
   boolean isHealthy(SimulatedMachine machine) {
@@ -234,6 +274,13 @@ final class TrueState {
   /** Whether one of a pair has had a bad disk, and has not worked with the other one since. */
   boolean mayLackVote(SimulatedMachine machine) {
     return isPair() && pasts.get(machine).lacksVote;
+  }
+
+  /** Whether a machine has been turned off in a split during which it may have had no vote. */
+  boolean hasLostSplitWithoutVote(SimulatedMachine machine) {
+    return !machine.isOn()
+        && pasts.get(machine).lackedVoteWhileOn
+        && steps.happened(Kind.SEPARATE, LATE_CUT_SECONDS, split -> true);
   }
 
   /** Returns the check that follows the chain. */

@@ -1,0 +1,98 @@
+package dev.drover.daemon.pair;
+
+import dev.drover.controller.FencingTurns;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.membership.DaemonRestarts;
+import dev.drover.daemon.membership.Membership;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.model.config.Configuration;
+import dev.drover.protocol.Capability;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Finds the time at which this member of a pair may fence the other one. On the event loop only.
+ *
+ * <p>{@link FencingTurns} assumes that both members notice a split together. A daemon that starts
+ * during the split does not, so there are up to three rounds, one after the other:
+ *
+ * <ol>
+ *   <li>a member that has lost contact;
+ *   <li>a new daemon that has had no contact;
+ *   <li>a member that yields, and knows that its partner's daemon was restarting.
+ * </ol>
+ */
+public final class FencingSchedule {
+  private final NodeContext context;
+  private final ReplicatedState replicatedState;
+  private final Membership membership;
+  private final DaemonRestarts restarts;
+  private final NodeProtocolVersions versions;
+  private final Instant startedAt;
+
+  public FencingSchedule(
+      NodeContext context,
+      ReplicatedState replicatedState,
+      Membership membership,
+      DaemonRestarts restarts,
+      NodeProtocolVersions versions) {
+    this.context = context;
+    this.replicatedState = replicatedState;
+    this.membership = membership;
+    this.restarts = restarts;
+    this.versions = versions;
+    this.startedAt = context.pauses().runningTime();
+  }
+
+  /** Returns how long to wait from now on; at least the delay that the rules have planned. */
+  Duration findWait(String partner, Duration planned) {
+    FencingTurns latest = latestTurns(partner);
+    Configuration applied = replicatedState.appliedConfiguration();
+    // A new daemon may apply nothing before there is a leader.
+    FencingTurns committed = applied.resources().isEmpty() ? latest : turnsIn(applied, partner);
+    if (!latest.areUsed() && !committed.areUsed()) {
+      return planned;
+    }
+    // An earlier release adds no offset, so the second member's turns would shorten the lead.
+    boolean isFirst =
+        FencingTurns.isFirst(context.node(), partner)
+            || versions.hasReportedOlder(partner, Capability.FENCING_TURNS);
+    Duration turn = latest.waitDuringChange(committed, isFirst, planned);
+    Duration round = max(latest.round(), committed.round());
+    if (!membership.lossConfirmation().wasEverReachable(partner)) {
+      return turn.plus(timeUntil(roundOfNewDaemon(startedAt, round)));
+    }
+    return restarts
+        .latestUnseenStart(partner)
+        .filter(start -> latest.yields(planned) || committed.yields(planned))
+        .map(start -> max(turn, timeUntil(roundOfNewDaemon(start, round).plus(round))))
+        .orElse(turn);
+  }
+
+  FencingTurns latestTurns(String partner) {
+    return turnsIn(replicatedState.current().state().configuration(), partner);
+  }
+
+  private FencingTurns turnsIn(Configuration configuration, String partner) {
+    return FencingTurns.of(
+        configuration, List.of(context.node(), partner), context.clock().instant());
+  }
+
+  /** Returns from when a daemon counts its turn, if it has had no contact since its start. */
+  private Instant roundOfNewDaemon(Instant start, Duration round) {
+    return start
+        .plus(max(round, membership.lossConfirmation().bootTimeout()))
+        .plus(membership.nodeTimeout().get());
+  }
+
+  private Duration timeUntil(Instant time) {
+    return max(Duration.ZERO, Duration.between(context.pauses().runningTime(), time));
+  }
+
+  private static Duration max(Duration one, Duration other) {
+    return Collections.max(List.of(one, other));
+  }
+}
