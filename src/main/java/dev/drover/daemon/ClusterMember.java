@@ -586,6 +586,7 @@ public final class ClusterMember
     if (peer.role() == PeerRole.WITNESS) {
       return;
     }
+    parts.fencingMessages.nodeLost();
     context.loop().execute(() -> parts.alerts.nodeChanged(peer.name(), false));
     ActiveLeader activeLeader = activeLeader();
     boolean isPartner = peer.role() == PeerRole.MEMBER && parts.pair.memberLost(peer.name());

@@ -1,6 +1,7 @@
 package dev.drover.executor;
 
 import dev.drover.model.plan.ExaminationResult.Defect;
+import dev.drover.model.plan.ExaminationResult.MissingFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,9 @@ public final class RequiredFiles {
   private static final Pattern ABSOLUTE_PATH =
       Pattern.compile("(?<![\\w/.])(/[\\w.@+-]{1,255}){1,30}");
 
+  /** Sockets and process ids of a service that does not run. */
+  private static final List<String> RUNTIME_DIRECTORIES = List.of("/run", "/var/run");
+
   private RequiredFiles() {}
 
   /**
@@ -33,7 +37,9 @@ public final class RequiredFiles {
     return Files.notExists(file)
         ? Optional.of(
             new Defect(
-                "%s `%s` does not exist".formatted(purpose, file), withLinkTargets(file), false))
+                "%s `%s` does not exist".formatted(purpose, file),
+                List.of(missingAt(List.of(file))),
+                false))
         : Optional.empty();
   }
 
@@ -60,21 +66,30 @@ public final class RequiredFiles {
     }
   }
 
-  /** Returns the paths in another program's error output that do not exist. */
-  public static List<String> findMissingIn(String text) {
+  /**
+   * Returns the files in another program's error output that do not exist, except volatile ones.
+   */
+  public static List<MissingFile> findMissingIn(String text) {
     return ABSOLUTE_PATH
         .matcher(text)
         .results()
         .limit(MAX_NAMED_PATHS)
-        .map(found -> Path.of(found.group()))
+        // A path may end a sentence.
+        .map(found -> Path.of(found.group().replaceFirst("\\.$", "")))
+        .filter(path -> RUNTIME_DIRECTORIES.stream().noneMatch(path::startsWith))
         .filter(Files::notExists)
-        .flatMap(path -> withLinkTargets(path).stream())
+        .map(path -> missingAt(List.of(path)))
         .distinct()
         .toList();
   }
 
+  /** Describes a file that could be at any of some paths. */
+  public static MissingFile missingAt(List<Path> paths) {
+    return new MissingFile(paths.stream().flatMap(path -> withLinkTargets(path).stream()).toList());
+  }
+
   /** Returns a path and those to which it leads, even if the last one does not exist. */
-  public static List<String> withLinkTargets(Path path) {
+  private static List<String> withLinkTargets(Path path) {
     return Stream.iterate(
             Optional.of(path),
             Optional::isPresent,

@@ -1,34 +1,56 @@
 package dev.drover.scheduler;
 
 import dev.drover.model.fact.ConfiguredAgent;
-import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.Examination;
 import dev.drover.model.plan.ExaminationResult.Defect;
+import dev.drover.model.plan.ExaminationResult.MissingFile;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The resources that do not run on a node, and whose start would add files or network interfaces.
- *
- * @param byPath the resource that provides each directory, link or device
  */
-public record AbsentProviders(Map<String, String> byPath, List<ConfiguredAgent> networks) {
-  public static final AbsentProviders NONE = new AbsentProviders(Map.of(), List.of());
+public record AbsentProviders(List<Provider> providers) {
+  public static final AbsentProviders NONE = new AbsentProviders(List.of());
 
   private static final Pattern NETWORK_AGENTS =
       Pattern.compile("iface-.*|(wg-quick|ifup|openvpn|tinc).*");
+  private static final Pattern HARDWARE_INTERFACES =
+      Pattern.compile("(eth|en[ospx]|em|ib|bond|team)\\p{XDigit}.*");
 
-  static AbsentProviders among(List<ConfiguredAgent> inactive) {
-    Map<String, String> byPath = new TreeMap<>();
-    inactive.forEach(agent -> byPath.putIfAbsent(pathOf(agent), agent.resource()));
-    byPath.remove("");
-    return new AbsentProviders(
-        byPath,
-        inactive.stream().filter(agent -> NETWORK_AGENTS.matcher(agent.type()).matches()).toList());
+  /**
+   * One such resource.
+   *
+   * @param users the primitives with which it would come to the node
+   * @param successors the primitives that start after it
+   */
+  public record Provider(ConfiguredAgent agent, Set<String> users, Set<String> successors) {
+    private boolean provides(MissingFile file) {
+      String provided = pathOf(agent);
+      return !provided.isEmpty()
+          && file.paths().stream().anyMatch(path -> (path + "/").startsWith(provided + "/"));
+    }
+
+    private boolean providesInterfaceOf(Examination address) {
+      if (!createsInterface(agent)) {
+        return false;
+      }
+      String wanted = address.parameters().getOrDefault("nic", "");
+      String created = interfaceOf(agent);
+      if (!wanted.isEmpty() && !created.isEmpty()) {
+        return wanted.equals(created);
+      }
+      // Without both names, only the order tells an address in a tunnel from that of its endpoint.
+      return successors.contains(address.subject().resource())
+          && !HARDWARE_INTERFACES.matcher(wanted).matches();
+    }
+  }
+
+  static boolean isProvider(ConfiguredAgent agent) {
+    return !pathOf(agent).isEmpty() || createsInterface(agent);
   }
 
   private static String pathOf(ConfiguredAgent agent) {
@@ -39,39 +61,48 @@ public record AbsentProviders(Map<String, String> byPath, List<ConfiguredAgent> 
     };
   }
 
-  /** Returns the resource whose start may remove a defect; empty if there is none. */
+  private static boolean createsInterface(ConfiguredAgent agent) {
+    return NETWORK_AGENTS.matcher(agent.type()).matches();
+  }
+
+  /** Returns the name of the interface; empty if only the program's own files have it. */
+  private static String interfaceOf(ConfiguredAgent agent) {
+    String[] templateAndInstance = agent.type().replaceFirst("\\.service$", "").split("@", 2);
+    return switch (templateAndInstance[0]) {
+      case "wg-quick", "ifup" -> templateAndInstance[templateAndInstance.length - 1];
+      case "iface-bridge" -> agent.parameter("bridge_name");
+      case "iface-macvlan" -> agent.parameter("name");
+      case "iface-vlan" ->
+          agent.parameter(
+              "vlan_name", agent.parameter("vlan_interface") + "." + agent.parameter("vlan_id"));
+      default -> "";
+    };
+  }
+
+  /**
+   * Returns a resource whose start may remove a defect; empty unless all that is missing would be
+   * provided.
+   */
   public String findFor(Examination examination, Defect defect) {
-    return defect.missingPaths().stream()
-        .flatMap(this::providersOf)
-        .filter(provider -> !provider.equals(examination.subject().resource()))
-        .findFirst()
-        .or(() -> findNetwork(examination))
-        .orElse("");
-  }
-
-  private Stream<String> providersOf(String path) {
-    return byPath.entrySet().stream()
-        .filter(each -> (path + "/").startsWith(each.getKey() + "/"))
-        .map(Map.Entry::getValue);
-  }
-
-  /** An address without {@code nic} may belong to any interface. */
-  private Optional<String> findNetwork(Examination examination) {
-    if (examination.subject().kind() != ExaminationKind.VALIDATION
-        || !examination.parameters().containsKey("ip")) {
-      return Optional.empty();
+    if (defect.lacksInterface()) {
+      return find(examination, provider -> provider.providesInterfaceOf(examination)).orElse("");
     }
-    String nic = examination.parameters().getOrDefault("nic", "");
-    return networks.stream()
-        .filter(agent -> nic.isEmpty() || mayCreate(agent, nic))
-        .map(ConfiguredAgent::resource)
-        .findFirst();
+    List<Optional<String>> found =
+        defect.missingFiles().stream()
+            .map(file -> find(examination, provider -> provider.provides(file)))
+            .toList();
+    return found.isEmpty() || found.stream().anyMatch(Optional::isEmpty)
+        ? ""
+        : found.get(0).orElseThrow();
   }
 
-  private static boolean mayCreate(ConfiguredAgent agent, String nic) {
-    return agent.type().contains("@" + nic)
-        || agent.parameters().containsValue(nic)
-        || nic.equals(agent.parameter("vlan_interface") + "." + agent.parameter("vlan_id"))
-        || nic.matches("(tun|tap).*");
+  private Optional<String> find(Examination examination, Predicate<Provider> provides) {
+    String examined = examination.subject().resource();
+    return providers.stream()
+        .filter(provider -> provider.users.contains(examined))
+        .filter(provides)
+        .map(provider -> provider.agent.resource())
+        .filter(name -> !name.equals(examined))
+        .findFirst();
   }
 }

@@ -14,11 +14,13 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ExaminationSubject;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.scheduler.AbsentProviders.Provider;
 import dev.drover.scheduler.facts.PrimitiveDefinition;
 import dev.drover.scheduler.facts.PrimitiveSettings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,10 +53,16 @@ public final class ExaminationPlanner {
   }
 
   private final PrimitiveSettings settings;
+  private final ResourceTies ties;
   private final boolean limitsDiscovery;
+
+  /** The primitives that may be active on any node. */
+  private final Set<String> active = new HashSet<>();
 
   public ExaminationPlanner(ClusterState state, Instant now) {
     settings = new PrimitiveSettings(state, now);
+    ties = new ResourceTies(state.configuration());
+    state.status().nodes().forEach(node -> active.addAll(rolesOn(node).keySet()));
     limitsDiscovery =
         state.configuration().locations().stream()
             .anyMatch(each -> each.discovery() != null && !each.discovery().equals("always"));
@@ -85,7 +93,7 @@ public final class ExaminationPlanner {
         node.history().stream().map(ResourceHistory::primitive).collect(Collectors.toSet());
     List<Examination> examinations = new ArrayList<>(first);
     Map<ExaminationSubject, String> skipped = new LinkedHashMap<>();
-    List<ConfiguredAgent> inactive = new ArrayList<>();
+    List<Provider> providers = new ArrayList<>();
     for (PrimitiveDefinition primitive : settings.primitives()) {
       // No agent may run on a node on which its resource is never probed.
       boolean isKeptAway = (limitsDiscovery || node.remote()) && !probed.contains(primitive.name());
@@ -94,8 +102,9 @@ public final class ExaminationPlanner {
       }
       Role role = roles.getOrDefault(primitive.name(), Role.STOPPED);
       ConfiguredAgent agent = settings.agentOn(primitive, node.name());
-      if (role == Role.STOPPED) {
-        inactive.add(agent);
+      if (role == Role.STOPPED && AbsentProviders.isProvider(agent)) {
+        providers.add(
+            new Provider(agent, usersOf(primitive), ties.startingAfter(primitive.name())));
       }
       if (examinations.size() >= limit) {
         omission = "it has reached its limit of %d examinations".formatted(limit);
@@ -107,7 +116,22 @@ public final class ExaminationPlanner {
                 reason -> skipped.put(each.subject(), reason), () -> examinations.add(each));
       }
     }
-    return new NodePlan(examinations, skipped, AbsentProviders.among(inactive), omission);
+    return new NodePlan(examinations, skipped, new AbsentProviders(providers), omission);
+  }
+
+  /** Returns the primitives with which a provider would come to a node. */
+  private Set<String> usersOf(PrimitiveDefinition provider) {
+    Set<String> tied = ties.runningWith(provider.name());
+    boolean runsNowhere = !active.contains(provider.name());
+    // Such a one may only wait for the end of the node's standby.
+    boolean mayComeByItself = provider.isInClone() || runsNowhere;
+    // What keeps running after the provider was disabled would also start without it.
+    boolean isSwitchedOff = ResourceConfig.isDisabled(provider.options()) && runsNowhere;
+    return settings.primitives().stream()
+        .map(PrimitiveDefinition::name)
+        .filter(name -> mayComeByItself || tied.contains(name))
+        .filter(name -> !(isSwitchedOff && active.contains(name)))
+        .collect(Collectors.toSet());
   }
 
   private static Optional<String> findReasonToSkip(

@@ -169,7 +169,9 @@ public final class ExaminationCoordinator {
     if (!isStarted || leader == null || leader.clusterController().executionPolicy().isEmpty()) {
       examined = null;
     } else if (examined == null || examined.leader() != leader) {
-      examined = new ExaminedNodes(context, leader, isReachable, messaging.protocolVersions());
+      var nodes = new ExaminedNodes(context, leader, isReachable, messaging.protocolVersions());
+      leader.onFencingDecided(() -> freeDevices(nodes));
+      examined = nodes;
       deferralEnd = now().plus(MAX_DEFERRAL);
     }
     return Optional.ofNullable(examined);
@@ -185,11 +187,11 @@ public final class ExaminationCoordinator {
 
   /**
    * Ends the session that one member has with a device which another one may need for a fencing.
+   * The fencing waits for no answer, because that member may have failed.
    */
   private void freeDevices(ExaminedNodes nodes) {
     for (NodeExaminations node : nodes.all()) {
-      if (node.all()
-          .anyMatch(each -> each.isRunning() && each.subject().kind() == ExaminationKind.FENCING)) {
+      if (node.all().anyMatch(each -> each.subject().kind() == ExaminationKind.FENCING)) {
         var request = new FreeDevices().sentFor(context.node());
         messaging.pendingRequests().send(node.node(), request, response -> {});
       }
@@ -197,9 +199,7 @@ public final class ExaminationCoordinator {
   }
 
   private void poll() {
-    current()
-        .filter(nodes -> !nodes.leader().runningFencing().isEmpty())
-        .ifPresent(this::freeDevices);
+
     current()
         .filter(this::mayExamine)
         .ifPresent(

@@ -3,6 +3,7 @@ package dev.drover.daemon.examination;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.format.PrintableText;
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.Examination;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.plan.JudgedExaminations;
@@ -26,10 +27,15 @@ import org.jspecify.annotations.Nullable;
 final class RecurringExamination {
   private static final Duration CONFIRMATION_DELAY = Duration.ofSeconds(2);
 
+  /** Outlasts the session that another member's monitor may have with the device. */
+  private static final Duration DEVICE_CONFIRMATION_DELAY = Duration.ofSeconds(15);
+
+  private static final Duration MAX_DEVICE_INTERVAL = Duration.ofMinutes(30);
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
   private static final int DEFAULT_FAILURES = 2;
   private static final int MAX_ATTEMPTS = 3;
+  private static final int MAX_DEVICE_ATTEMPTS = 10;
   private static final int MAX_FAULTS = 6;
   private static final int MAX_TEXT_LENGTH = 500;
 
@@ -38,6 +44,7 @@ final class RecurringExamination {
   private final AbsentProviders providers;
   private final FaultDamper damper;
 
+  private Duration interval;
   private Instant due = Instant.MIN;
   private @Nullable Instant endedAt;
   private String assumption = "";
@@ -58,6 +65,7 @@ final class RecurringExamination {
     this.context = context;
     this.examination = examination;
     this.providers = providers;
+    this.interval = examination.interval();
     this.damper = new FaultDamper(known);
   }
 
@@ -107,7 +115,7 @@ final class RecurringExamination {
 
   /** Ends a run that says nothing. The faults that are known stay. */
   void endWithoutResult(String reason) {
-    if (++vainAttempts < MAX_ATTEMPTS) {
+    if (++vainAttempts < (asksDevice() ? MAX_DEVICE_ATTEMPTS : MAX_ATTEMPTS)) {
       isRequested |= isRunRequested;
       repeatWithin(CONFIRMATION_DELAY);
     } else {
@@ -139,6 +147,9 @@ final class RecurringExamination {
   private void record(ExaminationResult result, boolean countsAtOnce, UnaryOperator<String> mask) {
     List<ExaminationFault> found = toFaults(result, mask);
     Optional<CheckConfig> check = examination.check();
+    if (asksDevice()) {
+      backOff(!countsAtOnce && !found.isEmpty() && !faults().isEmpty());
+    }
     if (countsAtOnce) {
       damper.accept(found);
     } else {
@@ -150,11 +161,26 @@ final class RecurringExamination {
     }
     vainAttempts = 0;
     if (damper.awaitsConfirmation()) {
-      repeatWithin(CONFIRMATION_DELAY);
+      repeatWithin(asksDevice() ? DEVICE_CONFIRMATION_DELAY : CONFIRMATION_DELAY);
       return;
     }
     endedAt = context.clock().instant();
     assumption = toLine(result.assumption());
+  }
+
+  private boolean asksDevice() {
+    return subject().kind() == ExaminationKind.FENCING;
+  }
+
+  /** Asks a failing device less and less often, because failed logins can lock its account. */
+  private void backOff(boolean keepsFailing) {
+    interval =
+        keepsFailing
+            ? Collections.min(List.of(interval.multipliedBy(2), MAX_DEVICE_INTERVAL))
+            : examination.interval();
+    if (!isRequested) {
+      due = now().plus(interval);
+    }
   }
 
   private List<ExaminationFault> toFaults(ExaminationResult result, UnaryOperator<String> mask) {

@@ -73,6 +73,8 @@ public final class FencingMessageHandler {
    */
   public void leaderChanged(@Nullable String leader) {
     cancelIf((assignment, by) -> !by.equals(leader));
+    // The next leader does not know of them, and may have to fence at once.
+    fencingService.cancelExaminations();
   }
 
   private void cancelIf(BiPredicate<FencingAssignment, String> isOutdated) {
@@ -83,6 +85,11 @@ public final class FencingMessageHandler {
             fencingService.cancelForLeader(assignment.target(), "its leader's term is over");
           }
         });
+  }
+
+  /** Frees the devices, because this member may be the one that is cut off and has to be fenced. */
+  public void nodeLost() {
+    fencingService.cancelExaminations();
   }
 
   /** Whether this member is fencing a node at present. */

@@ -136,6 +136,7 @@ public final class ActiveLeader
   private Map<String, String> knownFaults = Map.of();
   private boolean isClosed;
   private boolean isStarted;
+  private Runnable fencingListener = () -> {};
   private boolean isDeciding;
 
   ActiveLeader(
@@ -565,6 +566,7 @@ public final class ActiveLeader
   public void startFencing(FencingAssignment assignment) {
     fencingStartTimes.put(assignment, dependencies.clock().instant());
     unsentFencings.add(assignment);
+    fencingListener.run();
     stateReplicator.sendAfterCommit(
         () -> {
           // The target may have returned while a slow disk held up the commit.
@@ -679,6 +681,11 @@ public final class ActiveLeader
   /** Adds a finished fencing to the next state that is replicated. */
   public void recordFencing(FencingRecord record) {
     stateReplicator.addFencingRecord(record);
+  }
+
+  /** Sets the task that runs when a fencing is decided, before its commit. */
+  public void onFencingDecided(Runnable listener) {
+    fencingListener = listener;
   }
 
   /** Returns the running fencing assignments with their start times. */

@@ -233,11 +233,12 @@ public final class ReadinessPredictor {
     }
     List<ScenarioEvent> events = new ArrayList<>(deviceFailures(node));
     events.add(loss);
-    Forecast result = forecaster.run(events, List.of(node));
+    FaultForecast forecasts = simulate(events, List.of(node));
+    Forecast result = forecasts.firstChoice();
     boolean lacksFencing =
         cluster.votes().needsFencing(node) && !result.fencedNodes().contains(node);
     for (Service service : hosted) {
-      FaultPrediction simulated = judge(service, trigger, node, result);
+      FaultPrediction simulated = judge(service, trigger, node, forecasts);
       record(
           service,
           lacksFencing && !simulated.staysDown()
@@ -292,11 +293,11 @@ public final class ReadinessPredictor {
         .forEach(node -> events.addAll(deviceFailures(node)));
     failures.forEach(
         failure -> events.addAll(forecaster.failureOf(failure.primitive, failure.node)));
-    Forecast result = forecaster.run(events, List.of());
+    FaultForecast result = simulate(events, List.of());
     for (Failure failure : failures) {
       // A failure may lead to the fencing of its node. Even a restart must be committed first.
       Optional<ClusterProblem> obstacle =
-          result.fencedNodes().contains(failure.node)
+          result.firstChoice().fencedNodes().contains(failure.node)
               ? cluster.votes().findObstacleToLoss(failure.node)
               : cluster.votes().findMissingVotes(List.of());
       record(
@@ -312,10 +313,16 @@ public final class ReadinessPredictor {
     }
   }
 
-  private FaultPrediction judge(Service service, Trigger trigger, String node, Forecast result) {
+  private FaultForecast simulate(List<ScenarioEvent> events, List<String> lostNodes) {
+    return FaultForecast.run(forecaster, decision.assessment().examinations(), events, lostNodes);
+  }
+
+  private FaultPrediction judge(
+      Service service, Trigger trigger, String node, FaultForecast forecasts) {
     checkLimit.run();
+    Forecast result = forecasts.of(service.config);
     Effect effect = result.effectOn(service.config);
-    if (effect.nodes().isEmpty() || effect.kind() == Effect.Kind.BLOCKED) {
+    if (!FaultForecast.recovers(effect)) {
       return staysDown(
           trigger,
           node,

@@ -5,6 +5,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.RequiredFiles;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.model.plan.ExaminationResult.Defect;
+import dev.drover.model.plan.ExaminationResult.MissingFile;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,12 +75,13 @@ public final class ComposeExaminer {
       validated.put(project, new Validation(times, now.plus(VALIDITY)));
       return Optional.empty();
     }
-    List<String> missing = new ArrayList<>(RequiredFiles.findMissingIn(end.join().errorOutput()));
+
     List<Path> files = filesOf(project);
-    if (files.stream().allMatch(Files::notExists)) {
-      // The directory may be the mount point of a disk.
-      files.forEach(file -> missing.addAll(RequiredFiles.withLinkTargets(file)));
-    }
+    // A directory without any of them may be the mount point of a disk.
+    List<MissingFile> missing =
+        files.stream().allMatch(Files::notExists)
+            ? List.of(RequiredFiles.missingAt(files))
+            : RequiredFiles.findMissingIn(end.join().errorOutput());
     return Optional.of(new Defect(result.reason(), missing, false));
   }
 

@@ -173,9 +173,13 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
     if (result.exitCode() != OcfExitCode.OK) {
       String reason =
           result.reason().isEmpty() ? OcfExitCode.describe(result.exitCode()) : result.reason();
+      Optional<String> nic = findMissingInterface(call);
       defects.add(
           new Defect(
-              reason + describeMissingInterface(call), RequiredFiles.findMissingIn(reason), false));
+              reason + nic.map("; there is no interface `%s`"::formatted).orElse(""),
+              RequiredFiles.findMissingIn(reason),
+              nic.isPresent() || hasFoundNoInterface(call, result),
+              false));
     }
     Secrets secrets = Secrets.of(secretFiles.parameters());
     answer
@@ -188,13 +192,21 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
   }
 
   /** The agents of addresses only say that their helper has failed. */
-  private static String describeMissingInterface(AgentCall call) {
+  private static Optional<String> findMissingInterface(AgentCall call) {
     String nic = call.parameters().getOrDefault("nic", "");
     boolean isMissing =
         nic.matches("[\\w.-]+")
             && !call.parameters().containsKey("network_namespace")
             && Files.notExists(Path.of("/proc/sys/net/ipv4/conf", nic));
-    return isMissing ? "; there is no interface `%s`".formatted(nic) : "";
+    return isMissing ? Optional.of(nic) : Optional.empty();
+  }
+
+  /** These agents have other exit codes for invalid parameters and missing programs. */
+  private static boolean hasFoundNoInterface(AgentCall call, OperationResult result) {
+    return call.parameters().containsKey("ip")
+        && call.parameters().getOrDefault("nic", "").isEmpty()
+        && result.status() == OperationResult.DONE
+        && result.exitCode() == OcfExitCode.GENERIC_ERROR;
   }
 
   private static ExaminationResult examineSecrets(Map<String, String> references) {

@@ -107,7 +107,7 @@ public final class UnitExaminer {
           List.of(
               new Defect(
                   "the unit `%s` does not exist".formatted(name),
-                  RequiredFiles.withLinkTargets(Path.of("/etc/systemd/system", name)),
+                  List.of(RequiredFiles.missingAt(List.of(Path.of("/etc/systemd/system", name)))),
                   false));
       default ->
           List.of(

@@ -16,11 +16,17 @@ public final class DeviceExaminer {
     this.runner = runner;
   }
 
-  /** Examines a device. The future never fails. */
+  /** Examines a device, unless another action uses it. The future never fails. */
   public CompletableFuture<ExaminationResult> examine(FencingDevice device, String target) {
     return runner
-        .metadata(device)
-        .thenCompose(metadata -> runner.examinations().askWhetherOn(device, target, TIMEOUT))
+        .examinations()
+        .awaitMetadata(device)
+        .thenCompose(
+            isWanted ->
+                isWanted && !runner.isBusy(device)
+                    ? runner.examinations().askWhetherOn(device, target, TIMEOUT)
+                    : CompletableFuture.completedFuture(
+                        PowerAnswer.of(PowerAnswer.Kind.INTERRUPTED)))
         .thenCompose(
             answer ->
                 isInconclusive(answer, device)

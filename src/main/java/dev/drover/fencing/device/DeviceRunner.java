@@ -106,6 +106,11 @@ public final class DeviceRunner {
     return examinations;
   }
 
+  /** Whether an action or query of this member uses a device. */
+  boolean isBusy(FencingDevice device) {
+    return deviceQueues.isInUse(device);
+  }
+
   /** Has the device's agent print its metadata. The future never fails. */
   CompletableFuture<FenceAgentResult> printMetadata(FencingDevice device, Duration timeout) {
     return fenceAgent.run(
@@ -286,6 +291,10 @@ public final class DeviceRunner {
       }
       timer.schedule(maxWait, () -> stopWaiting(device, slot));
       return slot;
+    }
+
+    synchronized boolean isInUse(FencingDevice device) {
+      return queues.containsKey(device.id());
     }
 
     private void stopWaiting(FencingDevice device, CompletableFuture<Boolean> slot) {

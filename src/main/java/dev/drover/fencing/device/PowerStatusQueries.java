@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks fencing devices whether a node's power is off, and whether they can be reached. No future
+ * Asks fencing devices whether a node's power is off, and whether they can be reached. No answer
  * fails.
  *
  * <p>A query counts towards {@code pcmk_action_limit}, because some devices accept only one
@@ -65,6 +65,29 @@ public final class PowerStatusQueries {
   public CompletableFuture<PowerAnswer> askStatus(List<FencingDevice> level, String node) {
     return askWhile(
         Kind.OFF, level, (device, agent) -> askOutlets(device, node, agent, Kind.OFF, TIMEOUT));
+  }
+
+  /**
+   * Waits for the metadata of a device like a query, and returns false if it is cancelled
+   * meanwhile. Fails if the metadata does.
+   */
+  CompletableFuture<Boolean> awaitMetadata(FencingDevice device) {
+    Query wait = new Query(device.id(), new CompletableFuture<>());
+    if (!add(wait)) {
+      return CompletableFuture.completedFuture(false);
+    }
+    var unused =
+        metadataCache
+            .metadata(device.agent())
+            .whenComplete(
+                (metadata, failure) -> {
+                  if (failure == null) {
+                    wait.answer().complete(PowerAnswer.of(Kind.ON));
+                  } else {
+                    wait.answer().completeExceptionally(failure);
+                  }
+                });
+    return wait.answer().thenApply(answer -> answer.kind() != Kind.INTERRUPTED);
   }
 
   /** Asks a power device about a node's outlets, until one is not on. */

@@ -2,6 +2,7 @@ package dev.drover.model.config;
 
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.Role;
 import dev.drover.model.fact.ValueParser;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,11 @@ public record ResourceConfig(
   /** Returns whether the options in force are those of a promotable clone, or of an instance. */
   public static boolean isPromotable(Map<String, String> options) {
     return ValueParser.isTrue(options.getOrDefault("promotable", "false"));
+  }
+
+  /** Whether the options of a resource keep it stopped. */
+  public static boolean isDisabled(Map<String, String> options) {
+    return Role.STOPPED.label().equalsIgnoreCase(options.get("target-role"));
   }
 
   /** Whether options say if a resource migrates live. */

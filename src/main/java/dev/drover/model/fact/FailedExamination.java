@@ -13,7 +13,7 @@ import dev.drover.model.contract.Stage;
  * @param name the name of the check, or of the node that the device would fence; otherwise empty
  * @param reason what was found, for people
  * @param notice whether the check or agent only wants an operator to know of it
- * @param provider the base name of a resource that does not run on the node, and whose start would
+ * @param provider the base name of a resource that would come to the node with this one, and
  *     provide the missing file or network interface; otherwise empty
  */
 @InputFact(from = Stage.ASSESS)

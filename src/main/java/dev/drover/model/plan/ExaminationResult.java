@@ -15,14 +15,32 @@ public record ExaminationResult(List<Defect> defects, String assumption, boolean
   /**
    * One thing that is wrong.
    *
-   * @param missingPaths the paths that do not exist, and those to which their symbolic links lead
+   * @param lacksInterface whether the node has no network interface for an address
    * @param notice whether an operator only has to know of it
    */
-  public record Defect(String reason, List<String> missingPaths, boolean notice) {
+  public record Defect(
+      String reason, List<MissingFile> missingFiles, boolean lacksInterface, boolean notice) {
+    /** Creates a defect that concerns no network interface. */
+    public Defect(String reason, List<MissingFile> missingFiles, boolean notice) {
+      this(reason, missingFiles, false, notice);
+    }
+
+    /** Returns the paths of all missing files. */
+    public List<String> missingPaths() {
+      return missingFiles.stream().flatMap(file -> file.paths.stream()).toList();
+    }
+
     public static Defect of(String reason) {
       return new Defect(reason, List.of(), false);
     }
   }
+
+  /**
+   * A file that does not exist.
+   *
+   * @param paths the places of which any one would do, such as a symbolic link and its target
+   */
+  public record MissingFile(List<String> paths) {}
 
   public static ExaminationResult of(List<Defect> defects) {
     return new ExaminationResult(defects, "", false);

@@ -8,6 +8,7 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.Examination;
 import dev.drover.model.plan.ExaminationResult.Defect;
+import dev.drover.model.plan.ExaminationResult.MissingFile;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ExaminationFault;
 import dev.drover.model.status.ExaminationSubject;
@@ -57,7 +58,9 @@ public final class StatedExaminations {
               "%s does not examine %s now: a node examines only what it could take over"
                   .formatted(event.node(), event.resource()));
     }
-    Defect defect = new Defect(reason, Stream.ofNullable(event.missingFile()).toList(), false);
+    List<MissingFile> missing =
+        Stream.ofNullable(event.missingFile()).map(path -> new MissingFile(List.of(path))).toList();
+    Defect defect = new Defect(reason, missing, false);
     for (Examination each : first.values()) {
       replace(
           event.node(),

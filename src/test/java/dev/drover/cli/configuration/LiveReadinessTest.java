@@ -115,4 +115,24 @@ class LiveReadinessTest {
       assertThat(run(1, "status --check --ready")).startsWith("web cannot fail over.");
     }
   }
+
+  @Test
+  void standbyWithoutOutageExaminesFirst() throws Exception {
+    try (TestCluster cluster =
+        new TestCluster(folder, "a", "b", "c").withSlowFailureDetection().withReadiness()) {
+      TestScripts.write(folder, "ocf/resource.d/test/web", AGENT);
+      Files.writeString(
+          folder.resolve("operator.yaml"),
+          SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
+      Path key = Files.createFile(folder.resolve("key"));
+      String check = "checks: {key: {command: test -e %s, role: Stopped}}, ".formatted(key);
+      cluster
+          .start("a", "b", "c")
+          .applyConfiguration(CONFIGURATION.replace("operations:", check + "operations:"));
+      cluster.waitUntil("web is monitored", () -> cluster.isLogged("web on a: monitor succeeded"));
+      run(0, "cluster wait --ready 90s");
+      Files.delete(key);
+      assertThat(run(1, "node standby a --no-outage")).contains("b is not ready for web");
+    }
+  }
 }

@@ -90,7 +90,11 @@ public final class PowerSwitch {
       return CompletableFuture.completedFuture(
           new FenceAgentResult(EndKind.EXITED, 0, "", metadata, Duration.ZERO));
     }
-    return new Call(caller, call).start();
+    CompletableFuture<FenceAgentResult> result = new Call(caller, call).start();
+    if (call.actionName().equals("status")) {
+      caller.machine.examinations.deviceAsked(result);
+    }
+    return result;
   }
 
   /**

@@ -21,6 +21,25 @@ public final class SimulatedExaminations {
 
   private final List<CompletableFuture<ExaminationResult>> running = new ArrayList<>();
 
+  private final List<CompletableFuture<?>> deviceQuestions = new ArrayList<>();
+
+  /** Records that the machine asks the fencing device for a power status. */
+  void deviceAsked(CompletableFuture<?> answer) {
+    deviceQuestions.add(answer);
+  }
+
+  public boolean isAskingDevice() {
+    return deviceQuestions.stream().anyMatch(each -> !each.isDone());
+  }
+
+  public int countDeviceQuestions() {
+    return deviceQuestions.size();
+  }
+
+  public long countKilledDeviceQuestions() {
+    return deviceQuestions.stream().filter(CompletableFuture::isCancelled).count();
+  }
+
   /** Whether an examination has neither ended nor been killed. */
   public boolean isAnyRunning() {
     return running.stream().anyMatch(each -> !each.isDone());

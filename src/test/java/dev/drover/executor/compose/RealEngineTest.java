@@ -12,12 +12,15 @@ import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.AgentId;
+import dev.drover.model.plan.ExaminationResult.Defect;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -180,6 +183,35 @@ class RealEngineTest {
     new RestartedProjectFinder(List.of(programs), supervisor)
         .find(List.of("shop"), found::complete);
     return found.join().orElseThrow().contains("shop");
+  }
+
+  @Test
+  void examinationFindsBrokenProjectsAndStartsNothing() throws Exception {
+    assertEquals(Optional.empty(), examine());
+    writeServices("web: {%1$s, env_file: /no/disk/web.env}");
+    if (runtime.equals("docker")) {
+      // Only Docker Compose is known to read that file before a start.
+      assertEquals(List.of("/no/disk/web.env"), examine().orElseThrow().missingPaths());
+    }
+    writeServices("web: {%1$s");
+    assertEquals(List.of(), examine().orElseThrow().missingPaths());
+    Files.delete(folder.resolve("compose.yaml"));
+    assertEquals(folder + "/compose.yaml", examine().orElseThrow().missingPaths().get(0));
+    assertEquals("", run(runtime, "ps", "--all", "--quiet").output());
+  }
+
+  private Optional<Defect> examine() {
+    AgentCall call =
+        new AgentCall(
+            new AgentId("compose", null, "shop"),
+            "shop",
+            Task.VALIDATE_ALL,
+            Duration.ZERO,
+            TIMEOUT,
+            Map.of("project_directory", folder.toString(), "runtime", runtime),
+            Map.of());
+    return new ComposeExaminer(List.of(programs), InstantSource.system())
+        .examine(call, supervisor, true);
   }
 
   private void assertStopRemovesAllContainers(String services) throws Exception {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Examines real agents, commands and files. */
@@ -88,7 +89,12 @@ class LocalExaminerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"cat /no/disk/key", "test -r /no/disk/key"})
+  @ValueSource(
+      strings = {
+        "cat /no/disk/key",
+        "test -r /no/disk/key",
+        "echo No /no/disk/key or /run/no.pid, see /bin/sh. >&2; false"
+      })
   void checkNamesTheFileThatADiskMayProvide(String command) {
     assertThat(examine(ExaminationKind.CHECK, Map.of("command", command)))
         .flatMap(Defect::missingPaths)
@@ -125,5 +131,25 @@ class LocalExaminerTest {
       Files.writeString(file, "exit 1");
       assertThat(examiner.examine(call, programs, false)).isPresent();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"no-such-nic, 6, true", "lo, 1, false", "'', 1, true", "'', 5, false"})
+  void addressTellsAMissingInterfaceFromOtherFaults(
+      String nic, int exitCode, boolean lacksInterface) throws IOException {
+    writeScript("resource.d/test/db", "#!/bin/sh\nexit " + exitCode);
+    assertThat(examine(ExaminationKind.VALIDATION, Map.of("ip", "192.0.2.1", "nic", nic)))
+        .map(Defect::lacksInterface)
+        .containsExactly(lacksInterface);
+  }
+
+  @Test
+  void longOutputDoesNotEndWithHalfOfASecret() {
+    String command = "echo %s hunter22 >&2; false".formatted("x".repeat(493));
+    assertThat(examine(ExaminationKind.CHECK, Map.of("command", command)))
+        .singleElement()
+        .asString()
+        .contains("x …")
+        .doesNotContain("hunt");
   }
 }

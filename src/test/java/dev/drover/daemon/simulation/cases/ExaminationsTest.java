@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -142,6 +144,7 @@ class ExaminationsTest {
     cluster.cutPower("n1");
     cluster.awaitRunning("web", "n2");
     assertThat(statusAfter(Duration.ofSeconds(10))).doesNotContain(NO_KEY);
+    assertThat(cluster.events()).contains("no longer runs").doesNotContain("no longer fails");
   }
 
   @Test
@@ -244,7 +247,8 @@ class ExaminationsTest {
     assertThat(statusAfter(Duration.ofSeconds(10)))
         .contains("web on n1 needs attention: role Started", "Every service can fail over");
     cluster.machine("n1").examinations.results = examination -> ExaminationResult.failed("a typo");
-    assertThat(statusAfter(ROUND)).contains("web would stay down after a failure on n1");
+    assertThat(statusAfter(ROUND))
+        .contains("n1 is not ready for web", "web, after a failure on n1: runs on n2");
     breakBackup();
     cluster.apply(withWeb("options: {x-drover-examine: never}"));
     assertThat(statusAfter(ROUND)).startsWith(READY).contains("n2, the agent of web: assumed");
@@ -320,5 +324,82 @@ class ExaminationsTest {
         examination -> examination.check().isPresent() ? null : ExaminationResult.PASSED;
     assertThat(send(new BeginSwitchover("web", null, Duration.ofMinutes(5), false, false)).text())
         .contains("nothing was changed", "did not end within 20 s");
+  }
+
+  @Test
+  void switchoverIsRefusedIfTheExaminationsDoNotEnd() {
+    String checks =
+        IntStream.range(0, 5)
+            .mapToObj("c%d: {command: nginx -t, role: Stopped, timeout: 30s}"::formatted)
+            .collect(Collectors.joining(", "));
+    cluster.apply(withWeb("checks: {" + checks + "}"));
+    cluster.runFor(Duration.ofSeconds(5));
+    backup.results =
+        examination -> examination.check().isPresent() ? null : ExaminationResult.PASSED;
+    assertThat(send(new BeginSwitchover("web", null, Duration.ofMinutes(5), false, false)).text())
+        .contains("nothing was changed: the examinations have not ended");
+  }
+
+  @Test
+  void failingDeviceIsAskedLessOftenUntilItWorks() {
+    Runnable repair = cluster.breakFencing();
+    cluster.runFor(Duration.ofMinutes(11));
+    int asked = backup.countDeviceQuestions();
+    cluster.runFor(Duration.ofMinutes(8));
+    assertThat(backup.countDeviceQuestions()).isEqualTo(asked);
+    repair.run();
+    assertThat(statusAfter(Duration.ofMinutes(3))).startsWith(READY);
+    cluster.runFor(Duration.ofMinutes(5));
+    assertThat(backup.countDeviceQuestions()).isEqualTo(asked + 2);
+  }
+
+  @Test
+  void deviceThatRefusesSessionsBrieflyHasNotFailed() {
+    int asked = backup.countDeviceQuestions();
+    cluster.runFor(Duration.ofMinutes(4));
+    Runnable endSession = cluster.breakFencing();
+    cluster.await("the device is asked", () -> backup.countDeviceQuestions() > asked);
+    cluster.runFor(Duration.ofSeconds(8));
+    endSession.run();
+    cluster.runFor(Duration.ofSeconds(30));
+    assertThat(cluster.events()).doesNotContain("examination of");
+  }
+
+  @Test
+  void assumptionDoesNotRefuteAFailedTest() {
+    cluster.apply(
+        FILE.replace("n1 n2}", "n1 n2, pcmk_status_action: other, pcmk_monitor_action: list}"));
+    cluster.runFor(Duration.ofSeconds(20));
+    Runnable repair = cluster.breakFencing();
+    cluster.sendTo("n2", TestDevice.VERB, Map.of("device", "power"));
+    send(new ShowReadiness(true));
+    assertThat(statusAfter(Duration.ofSeconds(3))).contains("n2 could not fence n1");
+    repair.run();
+    cluster.sendTo("n2", TestDevice.VERB, Map.of("device", "power"));
+    assertThat(statusAfter(Duration.ofSeconds(3))).doesNotContain("could not fence");
+  }
+
+  @Test
+  void waitAsksNoneOfManyDevices() {
+    String device = FILE.lines().filter(line -> line.contains("stonith")).findFirst().orElseThrow();
+    cluster.apply(
+        FILE.replace(
+            device,
+            IntStream.range(0, 4)
+                .mapToObj(i -> device.replace("power", "power" + i))
+                .collect(Collectors.joining("\n"))));
+    cluster.runFor(Duration.ofSeconds(45));
+    int asked = backup.countDeviceQuestions();
+    assertThat(send(new ShowReadiness(true)).succeeded()).isTrue();
+    assertThat(backup.countDeviceQuestions()).isEqualTo(asked);
+  }
+
+  @Test
+  void noEventCallsTheClusterReadyBeforeItsExaminationsHaveEnded() {
+    long before = cluster.countLogLines("readiness: Every service");
+    backup.results = examination -> null;
+    cluster.restart(cluster.awaitLeader());
+    assertThat(statusAfter(ROUND)).contains("web cannot fail over");
+    assertThat(cluster.countLogLines("readiness: Every service")).isEqualTo(before);
   }
 }
