@@ -149,7 +149,9 @@ public final class SimulatedPair {
   FencingAssignment inTurn(Partition partition, FencingAssignment assignment) {
     String target = assignment.target();
 
+    // The daemon skips the added time for a machine that is reported off.
     if (!members.contains(target)
+        || !world.machines().machine(target).hasPower()
         || !isAlone(partition.members())
         || partition.contains(target)
         || partnerOf(target).equals(soleVoter)) {
