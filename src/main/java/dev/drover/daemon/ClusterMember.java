@@ -559,6 +559,7 @@ public final class ClusterMember
           .nodeUnreachable(peer.name(), parts.failureDetector.heartbeatTimeout());
       return;
     }
+    runtime.fencingService.nodeReachable(peer.name());
     parts.membership.lossConfirmation().nodeReachable(peer.name());
     parts.pair.nodeReachable(peer.name());
     boolean hasJoined = !parts.membership.reachableNodes().contains(peer.name());

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *     Members of older releases ignore this.
  * @param skippableDelayMs the last part of the delay, which is skipped once the devices report that
  *     the node is off; null if there is none. Members of older releases wait for the whole delay.
+ * @param operatorRequest identifies the operator's request that this carries out; null if there is
+ *     none. Members of older releases ignore this.
  */
 public record FencingAssignment(
     LeaderToken token,
@@ -43,7 +45,8 @@ public record FencingAssignment(
     long timeoutMs,
     @Nullable List<List<String>> levels,
     @Nullable Set<String> excludedDevices,
-    @Nullable Long skippableDelayMs) {
+    @Nullable Long skippableDelayMs,
+    @Nullable String operatorRequest) {
   /** Creates an assignment that waits for its whole delay, and may use every device. */
   public FencingAssignment(
       LeaderToken token,
@@ -54,12 +57,23 @@ public record FencingAssignment(
       int previousFailures,
       long timeoutMs,
       @Nullable List<List<String>> levels) {
-    this(token, number, target, action, delayMs, previousFailures, timeoutMs, levels, null, null);
+    this(
+        token,
+        number,
+        target,
+        action,
+        delayMs,
+        previousFailures,
+        timeoutMs,
+        levels,
+        null,
+        null,
+        null);
   }
 
   /** Returns the assignment with a last part of its delay that may be skipped. */
   public FencingAssignment withSkippableDelay(Duration skippable) {
-    return with(excludedDevices, skippable.isZero() ? null : skippable.toMillis());
+    return with(excludedDevices, skippable.isZero() ? null : skippable.toMillis(), operatorRequest);
   }
 
   /** Returns the assignment with a longer delay. The added time is skipped if the node is off. */
@@ -74,11 +88,18 @@ public record FencingAssignment(
             timeoutMs,
             levels,
             excludedDevices,
-            null)
+            null,
+            operatorRequest)
         .withSkippableDelay(skippableDelay().plus(delay.minusMillis(delayMs)));
   }
 
-  private FencingAssignment with(@Nullable Set<String> excluded, @Nullable Long skipped) {
+  /** Returns the assignment as one that carries out an operator's request, or none for null. */
+  public FencingAssignment forOperatorRequest(@Nullable String id) {
+    return with(excludedDevices, skippableDelayMs, id);
+  }
+
+  private FencingAssignment with(
+      @Nullable Set<String> excluded, @Nullable Long skipped, @Nullable String request) {
     return new FencingAssignment(
         token,
         number,
@@ -89,7 +110,8 @@ public record FencingAssignment(
         timeoutMs,
         levels,
         excluded,
-        skipped);
+        skipped,
+        request);
   }
 
   /** Returns the part of the delay that may be skipped; zero if the value is invalid. */
@@ -129,7 +151,9 @@ public record FencingAssignment(
     if (action.equals("on") && members.contains(target)) {
       candidates.add(target);
     }
-    Stream.concat(Stream.of(leader), members.stream().sorted())
+    // Each leader gives an operator's request to the same member, which then fences only once.
+    Stream<String> preferred = operatorRequest == null ? Stream.of(leader) : Stream.empty();
+    Stream.concat(preferred, members.stream().sorted())
         .distinct()
         .filter(member -> !member.equals(target))
         .forEach(candidates::add);
@@ -144,7 +168,7 @@ public record FencingAssignment(
   public FencingAssignment forMember(String member, FencingDeviceAccess access) {
     // Without a banned device, an unfencing could succeed and leave the node isolated.
     Set<String> excluded = access.excludedDevices(action.equals("on") ? target : member, target);
-    return with(excluded.isEmpty() ? null : excluded, skippableDelayMs);
+    return with(excluded.isEmpty() ? null : excluded, skippableDelayMs, operatorRequest);
   }
 
   @Override

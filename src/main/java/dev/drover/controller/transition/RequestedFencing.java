@@ -3,6 +3,7 @@ package dev.drover.controller.transition;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.state.NodeDraft;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Keeps an operator's request to fence a node in the status, so that it outlasts the leader. */
@@ -13,9 +14,9 @@ public final class RequestedFencing {
   private RequestedFencing() {}
 
   /** Records a request. */
-  public static void add(NodeDraft node, String operator) {
+  public static void add(NodeDraft node, String operator, Instant now) {
     node.attributes().put(ATTRIBUTE, operator);
-    node.set(NodeFlag.FENCING_REQUESTED, operator);
+    node.set(NodeFlag.FENCING_REQUESTED, operator + " " + now.toEpochMilli());
   }
 
   /** Ends a request whose node was not fenced. */
@@ -26,5 +27,18 @@ public final class RequestedFencing {
   /** Returns the operator whose request to fence a node is pending. */
   public static Optional<String> operator(ClusterState state, String node) {
     return state.status().findNode(node).map(found -> found.attributes().get(ATTRIBUTE));
+  }
+
+  /** Identifies the pending request to fence a node, until that node's daemon starts again. */
+  public static Optional<String> id(ClusterState state, String node) {
+    return state
+        .status()
+        .findNode(node)
+        .filter(
+            found ->
+                found.attributes().containsKey(ATTRIBUTE) && found.has(NodeFlag.FENCING_REQUESTED))
+        .map(
+            found ->
+                found.get(NodeFlag.FENCING_REQUESTED) + " " + found.get(NodeFlag.DAEMON_START_ID));
   }
 }

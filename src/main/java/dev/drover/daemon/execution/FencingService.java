@@ -10,6 +10,7 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.executor.process.TaskTimer;
+import dev.drover.fencing.CallPermit;
 import dev.drover.fencing.FencingExecutor;
 import dev.drover.fencing.FencingExecutor.FencingConfiguration;
 import dev.drover.fencing.FencingHistory;
@@ -74,6 +75,7 @@ public final class FencingService implements AutoCloseable {
   private final DaemonLogger daemonLogger;
   private final InstantSource monotonicClock;
   private final FencingPermit permit;
+  private final RequestedFencingAttempts requestedAttempts;
 
   /**
    * The nodes that this member of a pair is fencing by its own decision, each with the mark of its
@@ -88,6 +90,7 @@ public final class FencingService implements AutoCloseable {
     this.daemonLogger = context.logger();
     this.monotonicClock = machine.monotonicClock();
     this.permit = new FencingPermit(monotonicClock, context.pauses());
+    this.requestedAttempts = new RequestedFencingAttempts(monotonicClock);
     history = new FencingHistory(MAX_HISTORY, clock);
     // Delays end on the event loop, after the cancellations that have arrived before. After a
     // stall they last longer, but only once, so that an overloaded daemon still fences.
@@ -185,15 +188,12 @@ public final class FencingService implements AutoCloseable {
     if (isDecidedHere) {
       ownTargets.put(assignment.target(), mark);
     }
+    CallPermit callPermit =
+        permit.forRequest(
+            assignment.target(), arrival, isDecidedHere, isAlone ? RECONNECT_TIME : Duration.ZERO);
     var unused =
-        fencingExecutor
-            .fence(
-                request,
-                permit.forRequest(
-                    assignment.target(),
-                    arrival,
-                    isDecidedHere,
-                    isAlone ? RECONNECT_TIME : Duration.ZERO))
+        requestedAttempts
+            .joinOrStart(assignment, () -> fencingExecutor.fence(request, callPermit))
             .whenComplete((result, error) -> ownTargets.remove(assignment.target(), mark))
             .thenAccept(
                 result ->
@@ -295,6 +295,11 @@ public final class FencingService implements AutoCloseable {
             String.join(" and ", result.devices()),
             result.duration().toMillis(),
             result.reason().isEmpty() ? "" : "; " + result.reason());
+  }
+
+  /** Handles that the heartbeats of a node arrive again. */
+  public void nodeReachable(String node) {
+    requestedAttempts.nodeReachable(node);
   }
 
   /** Records an operator's confirmation that a node is off. */

@@ -600,7 +600,8 @@ public final class ActiveLeader
     if (isClosed) {
       return;
     }
-    if (!fencingDispatcher.assign(assignment)) {
+    String request = RequestedFencing.id(state(), assignment.target()).orElse(null);
+    if (!fencingDispatcher.assign(assignment.forOperatorRequest(request))) {
       fencingEnded(assignment, false, "the member assigned to fence it is unreachable");
       return;
     }

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the member that carries out a fencing request. The leader tries first, unless it is the
- * target or may not use its devices. After a failure the next member tries, because it may reach a
- * device that the leader does not. On the event loop only.
+ * target or may not use its devices, or an operator has requested the fencing. After a failure the
+ * next member tries, because it may reach a device that the leader does not. On the event loop
+ * only.
  */
 final class FencingDispatcher {
   private final String node;

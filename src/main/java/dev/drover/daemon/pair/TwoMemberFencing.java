@@ -7,6 +7,7 @@ import dev.drover.controller.DecisionFailedException;
 import dev.drover.controller.FencingTurns;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingActionDetails;
+import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
@@ -217,6 +218,7 @@ final class TwoMemberFencing {
                 decision.executionPolicy().fencingLevels().get(peer))
             .withSkippableDelay(timing.skippableDelay())
             .postponedTo(wait)
+            .forOperatorRequest(RequestedFencing.id(knownState.get(), peer).orElse(null))
             .forMember(context.node(), decision.executionPolicy().deviceAccess()),
         state,
         (certainty, reason) ->

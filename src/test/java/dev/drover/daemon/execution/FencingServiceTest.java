@@ -93,7 +93,7 @@ class FencingServiceTest {
     CompletableFuture<String> result = new CompletableFuture<>();
     service.startFencing(
         new FencingAssignment(
-            LeaderToken.NONE, 1, "b", "off", 0, 0, 10_000, levels, Set.of(excluded), null),
+            LeaderToken.NONE, 1, "b", "off", 0, 0, 10_000, levels, Set.of(excluded), null, null),
         state,
         "a",
         false,

@@ -39,7 +39,7 @@ class SimulatedDevicesTest {
                 .formatted(agent, parameters),
             "test");
     FencingRequest request =
-        new FencingAssignment(LeaderToken.NONE, 1, "dock", "reboot", 0, 0, 0, null, null, null)
+        new FencingAssignment(LeaderToken.NONE, 1, "dock", "reboot", 0, 0, 0, null)
             .toRequest("quay");
     assertThat(
             new SimulatedDevices(request, device -> health, true)

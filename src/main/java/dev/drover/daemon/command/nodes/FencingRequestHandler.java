@@ -22,6 +22,7 @@ import dev.drover.protocol.OperatorRequest.FenceNode;
 import dev.drover.protocol.OperatorRequest.ShowFencingResult;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.state.StatusDraft;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,10 +49,11 @@ public final class FencingRequestHandler {
       request.reject(node + " is not fenced: " + obstacle);
       return;
     }
+    Instant now = dependencies.context().clock().instant();
     request.changeStatus(
-        status -> RequestedFencing.add(status.node(node), request.requestedBy()),
+        status -> RequestedFencing.add(status.node(node), request.requestedBy(), now),
         "%s: requested the fencing of %s".formatted(request.requestedBy(), node),
-        dependencies.context().clock().instant());
+        now);
     request.respondOnceCommitted("");
   }
 
@@ -83,7 +85,8 @@ public final class FencingRequestHandler {
       }
     }
     StatusDraft requested = new StatusDraft(request.state());
-    RequestedFencing.add(requested.node(node), request.requestedBy());
+    RequestedFencing.add(
+        requested.node(node), request.requestedBy(), dependencies.context().clock().instant());
     return decide(requested.toState()).transition().executedActions().stream()
             .filter(action -> action.kind() == ExecutorKind.FENCE && node.equals(action.node()))
             .allMatch(FencingEffects::isUnfencing)

@@ -48,6 +48,24 @@ class FencingRequestTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, true, 0", "2, false, 0", "2, true, 8", "2, false, 8", "3, true, 8", "5, true, 8"})
+  void eachRequestReachesTheDeviceOnce(int members, boolean isLeader, int answerSeconds) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(members)) {
+      cluster.simulation.powerSwitch.resultDelay = Duration.ofSeconds(answerSeconds);
+      cluster.simulation.powerSwitch.leavesOff = true;
+      cluster.runFor(Duration.ofSeconds(10));
+      String node = isLeader ? cluster.awaitLeader() : cluster.awaitFollower();
+      for (int requests = 1; requests <= 2; requests++) {
+        assertThat(fence(cluster, node)).startsWith(node + " was fenced");
+        cluster.runFor(Duration.ofSeconds(15));
+        assertThat(cluster.simulation.powerSwitch.askedNodes).containsOnly(node).hasSize(requests);
+        cluster.machine(node).reset();
+        cluster.runFor(Duration.ofSeconds(60));
+      }
+    }
+  }
+
   @Test
   void remoteNodeIsFencedButNoGuest() {
     try (ScriptedCluster cluster =
