@@ -81,6 +81,7 @@ final class NodeStateUpdates {
       node.remove(NodeFlag.LAST_RECORDED_SERIAL);
       node.remove(NodeFlag.FENCED_START_ID);
       node.remove(NodeFlag.START_ID_DURING_FENCING);
+      node.remove(NodeFlag.FENCING_REQUEST_TIME);
       node.set(NodeFlag.MACHINE_START_ID, report.machineStartId());
       // the new daemon has to report its watchdog again
       node.remove(NodeFlag.SELF_FENCING_TIME);

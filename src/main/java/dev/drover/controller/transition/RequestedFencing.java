@@ -16,7 +16,8 @@ public final class RequestedFencing {
   /** Records a request. */
   public static void add(NodeDraft node, String operator, Instant now) {
     node.attributes().put(ATTRIBUTE, operator);
-    node.set(NodeFlag.FENCING_REQUESTED, operator + " " + now.toEpochMilli());
+    node.set(NodeFlag.FENCING_REQUESTED, operator);
+    node.set(NodeFlag.FENCING_REQUEST_TIME, now.toString());
   }
 
   /** Ends a request whose node was not fenced. */
@@ -29,16 +30,17 @@ public final class RequestedFencing {
     return state.status().findNode(node).map(found -> found.attributes().get(ATTRIBUTE));
   }
 
-  /** Identifies the pending request to fence a node, until that node's daemon starts again. */
+  /**
+   * Identifies the request to fence a node, until that node's daemon starts again. A fulfilled
+   * request counts too, because the leader of a pair cannot commit the result.
+   */
   public static Optional<String> id(ClusterState state, String node) {
     return state
         .status()
         .findNode(node)
         .filter(
             found ->
-                found.attributes().containsKey(ATTRIBUTE) && found.has(NodeFlag.FENCING_REQUESTED))
-        .map(
-            found ->
-                found.get(NodeFlag.FENCING_REQUESTED) + " " + found.get(NodeFlag.DAEMON_START_ID));
+                found.attributes().containsKey(ATTRIBUTE) || found.has(NodeFlag.FENCED_START_ID))
+        .map(found -> found.get(NodeFlag.FENCING_REQUEST_TIME));
   }
 }

@@ -47,6 +47,9 @@ public record NodeFlag<T>(
   /** The operator who requested fencing. It outlasts a withdrawal, but no fencing or reboot. */
   public static final NodeFlag<String> FENCING_REQUESTED = text("fencing-requested");
 
+  /** When an operator last requested the fencing of this daemon's node. It outlasts the fencing. */
+  public static final NodeFlag<String> FENCING_REQUEST_TIME = text("fencing-request-time");
+
   /** The flag with the number of consecutive failures to fence the node. */
   public static final NodeFlag<Integer> FENCING_FAILURES = count("fencing-failures");
 
