@@ -27,11 +27,13 @@ import java.util.stream.Stream;
 /**
  * What a command shows of a forecast.
  *
+ * @param changes what happens to resources and nodes
  * @param summary the changes and waits, for people
  * @param preview the same for programs
  * @param warnings those that follow the summary
  */
-public record ChangeEffect(String summary, ChangePreview preview, List<String> warnings) {
+public record ChangeEffect(
+    List<PlannedChange> changes, String summary, ChangePreview preview, List<String> warnings) {
   private static final String UNSETTLED = "the simulated cluster does not settle";
 
   /** Describes a forecast. */
@@ -65,6 +67,7 @@ public record ChangeEffect(String summary, ChangePreview preview, List<String> w
     }
     ChangePreview all = ChangePreview.of(changes, problems);
     return new ChangeEffect(
+        changes,
         ChangeReport.withWarnings(changes, problems) + describe(waits),
         new ChangePreview(all.hasActions(), all.disturbed(), problems, forecast.newDefeats(), end),
         warnings);
@@ -99,6 +102,7 @@ public record ChangeEffect(String summary, ChangePreview preview, List<String> w
                 unblocked.explanation().defeatedRequests().stream())
             .toList();
     return new ChangeEffect(
+        ChangeSummary.of(unblocked),
         ChangeReport.withWarnings(unblocked) + describe(waits),
         new ChangePreview(
             hasActions,
@@ -139,6 +143,7 @@ public record ChangeEffect(String summary, ChangePreview preview, List<String> w
 
   public ChangeEffect withForecast(ForecastSummary forecast) {
     return new ChangeEffect(
+        changes,
         summary,
         new ChangePreview(
             preview.hasActions(),
@@ -151,7 +156,7 @@ public record ChangeEffect(String summary, ChangePreview preview, List<String> w
 
   public ChangeEffect withWarnings(List<String> more) {
     return new ChangeEffect(
-        summary, preview, Stream.concat(warnings.stream(), more.stream()).toList());
+        changes, summary, preview, Stream.concat(warnings.stream(), more.stream()).toList());
   }
 
   /** Returns a warning for each request that a hold prevents. */

@@ -4,10 +4,16 @@ import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibEditor;
 import dev.drover.format.cib.CibReader;
+import dev.drover.format.cib.TicketEditor;
 import dev.drover.format.yaml.ClusterFileView;
 import dev.drover.format.yaml.YamlEditor;
 import dev.drover.format.yaml.YamlNode;
+import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -46,6 +52,21 @@ final class CibConversion {
             view.content(),
             view.readChanged(changed, unknownOptions.get()));
     result.notes().forEach(onNote);
-    return result.text();
+    String text = result.text();
+    YamlNode.Mapping tickets = YamlNodes.asMap(YamlNodes.get(YamlNodes.asMap(changed), "tickets"));
+    for (String id : tickets.entries().keySet()) {
+      String state = Objects.requireNonNull(YamlNodes.getText(tickets, id));
+      text = TicketEditor.set(text, cib.name(), changeTicket(cib.readState(), id, state));
+    }
+    return text;
+  }
+
+  /** The view has no status, so each of its tickets comes from the change. */
+  private static TicketState changeTicket(ClusterState before, String id, String state) {
+    return before.status().tickets().stream()
+        .filter(ticket -> ticket.id().equals(id))
+        .findFirst()
+        .orElse(new TicketState(id, false, false, -1, Map.of()))
+        .changedTo(state, FileStore.timeOf(before));
   }
 }

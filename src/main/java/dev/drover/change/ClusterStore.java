@@ -9,7 +9,6 @@ import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ForecastScope;
-import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.LocationRequest;
 import dev.drover.protocol.OperatorRequest;
 import dev.drover.protocol.OperatorRequest.ApplyConfiguration;
@@ -24,7 +23,6 @@ import dev.drover.protocol.ResponseData.CommittedChange;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * Keeps the configuration of a running cluster. Uses commands that leaders of all releases know.
  */
 public final class ClusterStore implements ConfigurationStore {
-  /** Lets a concurrent change be committed before the next forecast. */
-  private static final Duration FORECAST_RETRY_DELAY = Duration.ofMillis(200);
 
   private final SiteConfiguration site;
   private final ClusterSession session;
@@ -170,8 +166,8 @@ public final class ClusterStore implements ConfigurationStore {
     requiredBasis = null;
     CommandResponse response =
         session.send(new OperatorRequest.ConditionalChange(request.encode(), basis));
-    if (!response.succeeded() && ForecastSummary.in(response).isPresent()) {
-      timer().pause(FORECAST_RETRY_DELAY);
+    if (ForecastRetry.isOutdated(response)) {
+      timer().pause(ForecastRetry.DELAY);
       throw new OutdatedForecastException(response.text());
     }
     return response;

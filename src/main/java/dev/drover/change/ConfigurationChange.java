@@ -243,7 +243,7 @@ public final class ConfigurationChange {
       try {
         return judgeAndCommit(target, preview, commit);
       } catch (OutdatedForecastException outdated) {
-        if (attempt == MAX_ATTEMPTS) {
+        if (attempt == ForecastRetry.MAX_ATTEMPTS) {
           return rejected(target, CommandResponse.rejected(String.valueOf(outdated.getMessage())));
         }
       }
@@ -262,6 +262,7 @@ public final class ConfigurationChange {
           new ForecastJudge(mode, target.subjects)
               .judge(effect.result().preview(), store.findUnpredictable(target.subjects))
               .orElse(effect);
+      effect = ForecastJudge.withCaveat(effect);
     }
     if (needsPreview && verdict.succeeded()) {
       ChangedChecks checks = store.tryChangedChecks(target.configuration);

@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code --safe} and {@code --no-outage}, which judge the forecast of a change. */
 final class ForecastJudge {
   private static final int MAX_OUTAGES = 10;
+  private static final String CAVEAT =
+      "warning: a member runs an older release, so only the first actions were judged; later ones may stop or move other resources\nhint: upgrade every member";
 
   private final Mode mode;
 
@@ -40,6 +43,18 @@ final class ForecastJudge {
     return checkDisturbed(preview)
         .or(() -> checkForecast(preview.forecast()))
         .or(() -> checkUnpredictable(unpredictable));
+  }
+
+  /** Adds a warning to a preview that lacks a forecast, as one from release 0.5.0 does. */
+  static CommandResponse withCaveat(CommandResponse response) {
+    ChangePreview preview = response.result().preview();
+    if (preview == null || preview.forecast() != null) {
+      return response;
+    }
+    List<String> warnings = Stream.concat(preview.warnings().stream(), CAVEAT.lines()).toList();
+    return new ChangePreview(
+            preview.hasActions(), preview.disturbed(), warnings, preview.defeated(), null)
+        .toResponse(response.text().stripTrailing() + "\n\n" + CAVEAT);
   }
 
   private Optional<CommandResponse> checkDisturbed(ChangePreview preview) {

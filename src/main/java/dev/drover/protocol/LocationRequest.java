@@ -58,6 +58,11 @@ public record LocationRequest(
         : override.withEnd(now.plus(duration).truncatedTo(ChronoUnit.SECONDS));
   }
 
+  /** Whether the request depends on where the resource runs, or on the roles that it can have. */
+  public boolean needsAssessment() {
+    return role != null || (node == null && score != null);
+  }
+
   /** Returns whether a request to clear covers a move or ban of the resource. */
   public boolean clears(@Nullable String otherNode, @Nullable Role otherRole) {
     return (node == null || node.equals(otherNode)) && (role == null || role == otherRole);

@@ -128,12 +128,6 @@ public record ResponseData(
           : Stream.empty();
     }
 
-    /** Returns the response that shows a decision, followed by further warnings. */
-    public static CommandResponse responseFor(Decision decision, List<String> otherWarnings) {
-      String appendix = otherWarnings.isEmpty() ? "" : "\n\n" + String.join("\n", otherWarnings);
-      return of(decision, otherWarnings).toResponse(ChangeReport.withWarnings(decision) + appendix);
-    }
-
     /** Creates a successful response with this data. */
     public CommandResponse toResponse(String text) {
       return CommandResponse.ok(text)

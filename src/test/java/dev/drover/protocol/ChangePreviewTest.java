@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.client.LegacyResponseAdapter;
+import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.plan.Decision;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
@@ -34,12 +36,12 @@ class ChangePreviewTest {
           - {order: [db, web]}
         """
             .formatted(role);
+    Decision decision =
+        SCHEDULER.decide(
+            InitialStatus.allOnline(ClusterFileReader.read(cluster, "c.yaml")),
+            Instant.parse("2026-01-01T00:00:00Z"));
     CommandResponse response =
-        ChangePreview.responseFor(
-            SCHEDULER.decide(
-                InitialStatus.allOnline(ClusterFileReader.read(cluster, "c.yaml")),
-                Instant.parse("2026-01-01T00:00:00Z")),
-            List.of());
+        ChangePreview.of(decision, List.of()).toResponse(ChangeReport.withWarnings(decision));
     CommandResponse ofOlderLeader =
         LegacyResponseAdapter.exchange(
             new PreviewConfiguration(

@@ -1,5 +1,7 @@
 package dev.drover.cli.common;
 
+import dev.drover.change.ForecastRetry;
+import dev.drover.change.Polling;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.ForecastSummary;
 import dev.drover.protocol.OperatorRequest;
@@ -28,7 +30,18 @@ public final class OutageGuard {
   }
 
   /** Sends a command that has no other test for {@code --safe}, unless its forecast rejects it. */
-  public CommandResponse send(OperatorRequest command, Sender sender) throws IOException {
+  public CommandResponse send(OperatorRequest command, Sender sender, Polling.Timer timer)
+      throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      CommandResponse response = judgeAndSend(command, sender);
+      if (attempt == ForecastRetry.MAX_ATTEMPTS || !ForecastRetry.isOutdated(response)) {
+        return response;
+      }
+      timer.pause(ForecastRetry.DELAY);
+    }
+  }
+
+  private CommandResponse judgeAndSend(OperatorRequest command, Sender sender) throws IOException {
     CommandResponse response = sender.send(new PredictOutages(command.encode()));
     if (isSafe && response.result().isUnknownCommand()) {
       return CommandResponse.rejected(

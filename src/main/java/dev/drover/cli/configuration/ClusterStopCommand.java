@@ -78,7 +78,10 @@ public final class ClusterStopCommand implements Callable<Integer> {
     }
     CommandSender sender = site.createSender();
     StopNodes command = new StopNodes(List.copyOf(stopping), isAll, isForced);
-    int exitCode = sender.print(new OutageGuard(sender.err(), isSafe).send(command, sender::send));
+    int exitCode =
+        sender.print(
+            new OutageGuard(sender.err(), isSafe)
+                .send(command, sender::send, site.access().timer()));
     if (exitCode != ExitCode.OK.number()) {
       return exitCode;
     }

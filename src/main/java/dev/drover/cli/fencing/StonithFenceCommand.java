@@ -51,7 +51,8 @@ final class StonithFenceCommand implements Callable<Integer> {
   public Integer call() throws IOException, InputException {
     CommandSender sender = site.createSender();
     FenceNode command = new FenceNode(node, isForced);
-    response = new OutageGuard(sender.err(), isSafe).send(command, sender::send);
+    response =
+        new OutageGuard(sender.err(), isSafe).send(command, sender::send, site.access().timer());
     if (response.succeeded()
         && !Polling.await(
             site.access().timer(), Duration.ofSeconds(timeoutSeconds), () -> fetchResult(sender))) {

@@ -3,12 +3,15 @@ package dev.drover.daemon.command;
 import dev.drover.change.NodeMode;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.format.Sha256;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
+import dev.drover.scheduler.conditions.MigrationThresholds;
 import dev.drover.state.ClusterStateSnapshot;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -23,7 +26,9 @@ final class ForecastBasis {
   private ForecastBasis() {}
 
   /** Returns a digest that is the same on each leader. */
-  static String of(ClusterStateSnapshot snapshot, ReportedClusterStatus status) {
+  static String of(ClusterStateSnapshot snapshot, ClusterState state, Instant now) {
+    ReportedClusterStatus status = state.status();
+    MigrationThresholds thresholds = new MigrationThresholds(state.configuration(), now);
     Set<String> facts = new TreeSet<>();
     facts.add("configuration " + snapshot.configurationIndex());
     facts.add("rules " + snapshot.rules().hashCode());
@@ -31,12 +36,12 @@ final class ForecastBasis {
       facts.add("ticket %s %s %s".formatted(ticket.id(), ticket.granted(), ticket.standby()));
     }
     for (NodeState node : status.nodes()) {
-      describe(node).forEach(fact -> facts.add(node.name() + " " + fact));
+      describe(node, thresholds).forEach(fact -> facts.add(node.name() + " " + fact));
     }
     return HexFormat.of().formatHex(Sha256.of(String.join("\n", facts)));
   }
 
-  private static List<String> describe(NodeState node) {
+  private static List<String> describe(NodeState node, MigrationThresholds thresholds) {
     List<String> facts = new ArrayList<>();
     facts.add("online " + (node.belongsToCluster() && node.hadDaemonOnline()));
     facts.add("examinations " + node.get(NodeFlag.FAILED_EXAMINATIONS));
@@ -53,6 +58,13 @@ final class ForecastBasis {
                   || name.equals(NodeMode.STANDBY.attribute())
                   || name.equals(RequestedFencing.ATTRIBUTE)) {
                 facts.add(name + "=" + value);
+              }
+            });
+    FailCount.read(node.attributes(), name -> name)
+        .forEach(
+            (resource, failures) -> {
+              if (thresholds.isReached(resource, failures.count())) {
+                facts.add(resource + " has reached its threshold");
               }
             });
     return facts;

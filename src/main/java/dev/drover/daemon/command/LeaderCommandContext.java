@@ -6,16 +6,34 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.state.StatusDraft;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Holds the sender of a command, and the leader that handles it.
  *
  * @param requestedBy the operator or node that sent the command
  * @param respond receives the response once, on the event loop
+ * @param basisCheck returns the rejection if the command relies on a forecast that no longer holds
  */
 public record LeaderCommandContext(
-    ActiveLeader leader, String requestedBy, Consumer<CommandResponse> respond) {
+    ActiveLeader leader,
+    String requestedBy,
+    Consumer<CommandResponse> respond,
+    Supplier<Optional<CommandResponse>> basisCheck) {
+
+  /** Creates the context of a command that relies on no forecast. */
+  public LeaderCommandContext(
+      ActiveLeader leader, String requestedBy, Consumer<CommandResponse> respond) {
+    this(leader, requestedBy, respond, Optional::empty);
+  }
+
+  /** Continues with the command, or rejects it because its forecast is outdated. */
+  public void ifForecastHolds(Runnable next) {
+    basisCheck.get().ifPresentOrElse(respond, next);
+  }
+
   public void respond(CommandResponse response) {
     respond.accept(response);
   }

@@ -157,6 +157,8 @@ public final class StoredConfiguration {
 
   /** Returns the {@link ForecastBasis}. During a change, it matches no later one. */
   public String forecastBasis(ClusterState state) {
-    return hasUncommittedChanges() ? "changing" : ForecastBasis.of(snapshot(), state.status());
+    return hasUncommittedChanges()
+        ? "changing"
+        : ForecastBasis.of(snapshot(), state, context.clock().instant());
   }
 }

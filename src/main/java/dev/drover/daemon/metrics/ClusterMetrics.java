@@ -11,9 +11,7 @@ import dev.drover.model.ResourceKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.LocationConstraint;
-import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
-import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
@@ -22,11 +20,11 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
-import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.conditions.ConditionContext;
+import dev.drover.scheduler.conditions.MigrationThresholds;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.state.ClusterStateSnapshot.LastChange;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -41,7 +39,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -54,8 +51,6 @@ import org.jspecify.annotations.Nullable;
 final class ClusterMetrics {
   /** As long as the leader waits for its next decision if nothing happens. */
   private static final Duration MAX_DECISION_AGE = Duration.ofMinutes(1);
-
-  private static final String MIGRATION_THRESHOLD = "migration-threshold";
 
   /** The prefixes of the attributes that Pacemaker's status, and so its exporter, leaves out. */
   private static final List<String> HIDDEN_ATTRIBUTES =
@@ -274,13 +269,8 @@ final class ClusterMetrics {
   }
 
   private void setFailures(ClusterState state) {
-    Map<String, Double> thresholds = new HashMap<>();
-    Configuration configuration = state.configuration();
-    configuration
-        .resources()
-        .forEach(
-            resource ->
-                addThresholds(resource, configuration.resourceDefaults(), null, thresholds));
+    MigrationThresholds thresholds =
+        new MigrationThresholds(state.configuration(), clock.instant());
     Map<Tags, Double> failCountValues = new LinkedHashMap<>();
     Map<Tags, Double> thresholdValues = new LinkedHashMap<>();
     for (NodeState node : state.status().nodes()) {
@@ -290,9 +280,7 @@ final class ClusterMetrics {
         Tags tags = Tags.of("node", node.name(), "resource", resource);
         FailCount failCount = failCounts.get(resource);
         failCountValues.put(tags, failCount == null ? 0 : toNumber(failCount.count()));
-        thresholdValues.put(
-            tags,
-            thresholds.getOrDefault(InstanceName.primitiveOf(resource), Double.POSITIVE_INFINITY));
+        thresholdValues.put(tags, toNumber(thresholds.of(resource)));
       }
     }
     set(
@@ -303,25 +291,6 @@ final class ClusterMetrics {
         "ha_cluster_pacemaker_migration_threshold",
         "The number of failures after which a resource leaves a node",
         thresholdValues);
-  }
-
-  /** Adds the thresholds of a resource and its members, which inherit it. */
-  private void addThresholds(
-      ResourceConfig resource,
-      List<SettingSet> defaults,
-      @Nullable String inherited,
-      Map<String, Double> thresholds) {
-    ConditionContext context = ConditionContext.atTime(clock.instant()).withAgent(resource.agent());
-    String own = SettingResolver.resolve(resource.meta(), context).get(MIGRATION_THRESHOLD);
-    String threshold = own == null ? inherited : own;
-    String effective =
-        Objects.requireNonNullElseGet(
-            threshold,
-            () ->
-                SettingResolver.resolve(defaults, context)
-                    .getOrDefault(MIGRATION_THRESHOLD, "INFINITY"));
-    thresholds.put(resource.id(), toNumber(Score.parse(effective, Score.INFINITY)));
-    resource.members().forEach(member -> addThresholds(member, defaults, threshold, thresholds));
   }
 
   private void setConfiguration(

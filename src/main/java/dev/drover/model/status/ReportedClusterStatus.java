@@ -1,6 +1,7 @@
 package dev.drover.model.status;
 
 import dev.drover.model.StoredName;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,5 +92,20 @@ public record ReportedClusterStatus(
       boolean granted,
       boolean standby,
       long lastGranted,
-      Map<String, String> attributes) {}
+      Map<String, String> attributes) {
+
+    /**
+     * Returns the ticket after it was set to {@code granted}, {@code revoked} or {@code standby}.
+     */
+    public TicketState changedTo(String state, Instant now) {
+      boolean isStandby = state.equals("standby");
+      boolean isGranted = state.equals("granted") || (isStandby && granted);
+      return new TicketState(
+          id,
+          isGranted,
+          isStandby,
+          isGranted && !granted ? now.getEpochSecond() : lastGranted,
+          attributes);
+    }
+  }
 }

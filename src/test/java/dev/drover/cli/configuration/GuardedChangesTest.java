@@ -10,18 +10,27 @@ import dev.drover.change.NodeMode;
 import dev.drover.change.NodeModeChange;
 import dev.drover.change.OutageLimit;
 import dev.drover.change.Polling;
+import dev.drover.cli.common.OutageGuard;
 import dev.drover.daemon.TestScripts;
+import dev.drover.daemon.command.QueryThread;
+import dev.drover.daemon.command.changes.LocationCommandHandler;
+import dev.drover.daemon.command.changes.MigrationHandler;
 import dev.drover.daemon.simulation.CommandCluster;
 import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest;
+import dev.drover.protocol.ResponseData.ChangePreview;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -164,34 +173,101 @@ class GuardedChangesTest {
         .isTrue();
   }
 
+  @Test
+  void changeIsJudgedAgainIfTheBackupReachesItsThreshold() throws Exception {
+    expect(0, "resource meta web migration-threshold=3");
+    String setFailures = "attribute set --transient b fail-count-web#monitor_10000 ";
+    expect(0, setFailures + 1);
+    Result result = standbyInterruptedBy(() -> expect(0, setFailures + 3));
+    assertThat(result.message()).contains("nothing was changed", "web would be down");
+  }
+
+  @Test
+  void stopOfANodeIsJudgedAgain() throws IOException {
+    assertThat(stopInterruptedBy("node standby b").text()).contains("web would be down");
+    expect(0, "node unstandby b");
+    assertThat(stopInterruptedBy("attribute set b rack r1").succeeded()).isTrue();
+  }
+
+  private CommandResponse stopInterruptedBy(String command) throws IOException {
+    try (ClusterSession session = openSession(() -> expect(0, command), response -> response)) {
+      return new OutageGuard(new PrintWriter(new StringWriter()), true)
+          .send(
+              new OperatorRequest.StopNodes(List.of("a"), false, false),
+              session::send,
+              session.timer());
+    }
+  }
+
+  @Test
+  void safeWarnsIfAnOlderMemberOmitsTheForecast() throws Exception {
+    Mode safe = new Mode(true, true, false);
+    assertThat(standby("b", safe, cluster.client("ann").open()).effect())
+        .doesNotContain("older release");
+    Result result = standby("b", safe, openSession(() -> {}, GuardedChangesTest::withoutForecast));
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.effect()).contains("only the first actions were judged");
+  }
+
+  private static CommandResponse withoutForecast(CommandResponse response) {
+    ChangePreview preview = response.result().preview();
+    return preview == null
+        ? response
+        : new ChangePreview(preview.hasActions(), preview.disturbed(), preview.warnings())
+            .toResponse(response.text());
+  }
+
+  @Test
+  void moveAndMigrationDecideOutsideTheEventLoop() {
+    expect(0, "property set pacemaker-migration=started");
+    Set<String> callers = new HashSet<>();
+    cluster.simulation().failsDecisionAbout =
+        state -> {
+          StackWalker.getInstance().forEach(frame -> callers.add(frame.getClassName()));
+          return false;
+        };
+    expect(0, "resource move web");
+    expect(0, "migrate finish --force", "Move web");
+    assertThat(callers)
+        .contains(QueryThread.class.getName())
+        .doesNotContain(LocationCommandHandler.class.getName(), MigrationHandler.class.getName());
+  }
+
   /** Lets something happen between the first forecast of a standby and its commit. */
   private Result standbyInterruptedBy(Runnable event) throws Exception {
+    OutageLimit limit = new OutageLimit(OutageLimit.Source.OPTION, Set.of());
+    return standby(
+        "a", new Mode(false, false, false, limit), openSession(event, response -> response));
+  }
+
+  private ClusterSession openSession(
+      Runnable beforeFirstChange, UnaryOperator<CommandResponse> forwarder) throws IOException {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     ClusterSession real = cluster.client("ann").open();
-    ClusterSession session =
-        new ClusterSession() {
-          @Override
-          public CommandResponse send(OperatorRequest request) throws IOException {
-            if (request.changesCluster() && isFirst.getAndSet(false)) {
-              event.run();
-            }
-            return real.send(request);
-          }
+    return new ClusterSession() {
+      @Override
+      public CommandResponse send(OperatorRequest request) throws IOException {
+        if (request.changesCluster() && isFirst.getAndSet(false)) {
+          beforeFirstChange.run();
+        }
+        return forwarder.apply(real.send(request));
+      }
 
-          @Override
-          public Polling.Timer timer() {
-            return real.timer();
-          }
+      @Override
+      public Polling.Timer timer() {
+        return real.timer();
+      }
 
-          @Override
-          public void close() {
-            real.close();
-          }
-        };
+      @Override
+      public void close() {
+        real.close();
+      }
+    };
+  }
+
+  private Result standby(String node, Mode mode, ClusterSession session) throws Exception {
     try (ClusterStore store = new ClusterStore(cluster.site("ann"), session, true)) {
-      OutageLimit limit = new OutageLimit(OutageLimit.Source.OPTION, Set.of());
-      return new NodeModeChange(NodeMode.STANDBY, true, List.of("a"))
-          .send(store, new Mode(false, false, false, limit));
+      return new NodeModeChange(NodeMode.STANDBY, true, List.of(node)).send(store, mode);
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.drover.model.status.ExaminationSubject;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.StatusDraft;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,6 @@ class ForecastBasisTest {
   }
 
   private static String basisOf(StatusDraft status) {
-    return ForecastBasis.of(ClusterStateSnapshot.empty(), status.toState().status());
+    return ForecastBasis.of(ClusterStateSnapshot.empty(), status.toState(), Instant.EPOCH);
   }
 }

@@ -9,6 +9,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.readiness.LiveCluster;
 import dev.drover.daemon.readiness.LiveClusterReader;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.protocol.ClusterMessage.CommandRequest;
@@ -121,6 +122,16 @@ public final class CommandForecasts {
                             .toResponse()));
       }
     };
+  }
+
+  /** Decides about the present state outside the event loop. A failure goes to the operator. */
+  void decide(TransitionPlanner planner, LeaderCommandContext request, Consumer<Decision> then) {
+    ClusterState state = request.state();
+    Instant now = context.clock().instant();
+    briefThread.compute(
+        () -> planner.plan(state, now).decision(),
+        decision -> request.ifForecastHolds(() -> then.accept(decision)),
+        request.respond());
   }
 
   private Supplier<ChangeEffect> prepare(

@@ -18,6 +18,7 @@ import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Moves resources to a node, bans them from one, and ends that again. The response is the index of
@@ -47,17 +48,35 @@ public final class LocationCommandHandler {
 
   /** Carries out or simulates an operator's request. */
   public void change(ChangeLocation command, LeaderCommandContext request) {
+    if (command.request().needsAssessment()) {
+      forecasts.decide(
+          rules.plannerForReports(),
+          request,
+          decision -> change(command, decision::assessment, request));
+    } else {
+      change(
+          command,
+          () -> {
+            throw new IllegalStateException("the request needs no assessment");
+          },
+          request);
+    }
+  }
+
+  private void change(
+      ChangeLocation command,
+      Supplier<ClusterAssessment> assessment,
+      LeaderCommandContext request) {
     LocationRequest location = command.request();
     if (location.score() == null) {
-      clear(location, command.isSimulation(), request);
+      clear(location, command.isSimulation(), assessment, request);
       return;
     }
     if (location.duration() != null || location.role() != null) {
       stored.versions().requireSupported(context.site().memberNames());
     }
     ConfigurationOverride override =
-        location.toOverride(
-            request.state().configuration(), () -> assess(request), context.clock().instant());
+        location.toOverride(request.state().configuration(), assessment, context.clock().instant());
     if (command.isSimulation()) {
       verification.preview(
           new PreviewConfiguration(
@@ -86,12 +105,12 @@ public final class LocationCommandHandler {
     return new ConfigurationFile(stored.snapshot().configurationName(), text, true, false);
   }
 
-  private ClusterAssessment assess(LeaderCommandContext request) {
-    return rules.planner().plan(request.state(), context.clock().instant()).decision().assessment();
-  }
-
   /** Ends moves and bans of a resource, also those that Pacemaker's tools left in a CIB. */
-  private void clear(LocationRequest location, boolean isSimulation, LeaderCommandContext request) {
+  private void clear(
+      LocationRequest location,
+      boolean isSimulation,
+      Supplier<ClusterAssessment> assessment,
+      LeaderCommandContext request) {
     String resource = location.resource();
     Configuration configuration = stored.replicatedState().current().state().configuration();
     ClusterStateSnapshot snapshot = stored.snapshot();
@@ -110,7 +129,7 @@ public final class LocationCommandHandler {
             : PacemakerMoves.findIds(stored.read(name, present), resource, location::clears);
     if (removals.isEmpty() && constraints.isEmpty()) {
       // A resource or node that was removed from the configuration may still have overrides.
-      location.checkNames(configuration, () -> assess(request));
+      location.checkNames(configuration, assessment);
     }
     Optional<String> cleared =
         constraints.isEmpty()

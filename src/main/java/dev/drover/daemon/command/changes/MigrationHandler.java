@@ -1,12 +1,12 @@
 package dev.drover.daemon.command.changes;
 
+import dev.drover.change.ChangeEffect;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.command.StoredConfiguration;
 import dev.drover.daemon.command.surveys.NodeSurvey;
 import dev.drover.daemon.core.SnapshotCopies;
-import dev.drover.format.report.ChangeSummary;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.ResourceConfig;
@@ -26,11 +26,11 @@ import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
 import dev.drover.protocol.Capability;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.ForecastScope;
 import dev.drover.protocol.MemberRequest.ShowUptime;
 import dev.drover.protocol.MessageCodec;
 import dev.drover.protocol.OperatorRequest.ExportMigrationState;
 import dev.drover.protocol.OperatorRequest.FinishMigration;
-import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
@@ -41,6 +41,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,6 +61,11 @@ public final class MigrationHandler {
       "the rules would keep managing resources during a migration, together with Pacemaker\n"
           + "hint: convert a copy of older rules with `drover policy upgrade`, and disable no rule about Pacemaker";
 
+  private static final CommandResponse OUTDATED =
+      CommandResponse.of(
+          FinishMigration.BUSY,
+          "the migration cannot finish while the cluster is changing\nhint: run the command again");
+
   /** Ordinary maintenance would hide what happens after it. */
   private static final Overrides WITHOUT_MAINTENANCE =
       new Overrides(
@@ -68,12 +74,17 @@ public final class MigrationHandler {
   private final CommandDependencies dependencies;
   private final NodeSurvey survey;
   private final StoredConfiguration stored;
+  private final CommandForecasts forecasts;
 
   public MigrationHandler(
-      CommandDependencies dependencies, NodeSurvey survey, StoredConfiguration stored) {
+      CommandDependencies dependencies,
+      NodeSurvey survey,
+      StoredConfiguration stored,
+      CommandForecasts forecasts) {
     this.dependencies = dependencies;
     this.survey = survey;
     this.stored = stored;
+    this.forecasts = forecasts;
   }
 
   /**
@@ -131,12 +142,14 @@ public final class MigrationHandler {
               request.respond());
       return;
     }
-    CommandResponse preview =
-        check(stored.effective(stored.file(), FINISHED), command.isForced(), request);
-    if (!preview.succeeded() || command.isSimulation()) {
-      request.respond(preview);
-      return;
-    }
+    check(
+        stored.effective(stored.file(), FINISHED),
+        command.isForced(),
+        request,
+        command.isSimulation() ? request.respond() : preview -> commit(preview, request));
+  }
+
+  private void commit(CommandResponse preview, LeaderCommandContext request) {
     stored.changeOverrides(
         FINISHED,
         request.requestedBy(),
@@ -155,20 +168,16 @@ public final class MigrationHandler {
    * @param after the effective configuration after the change
    */
   void guard(Configuration after, LeaderCommandContext request, Runnable change) {
-    CommandResponse verdict = CommandResponse.ok("");
     if (isDisregarded(
         dependencies.rules().plannerForReports(),
         new ClusterState(after, request.state().status()),
         dependencies.context().clock().instant())) {
-      verdict = CommandResponse.rejected(DISREGARDED);
+      request.reject(DISREGARDED);
     } else if (MigrationPhase.of(request.state().configuration()) == MigrationPhase.STARTED
         && MigrationPhase.of(after) != MigrationPhase.STARTED) {
-      verdict = check(after, false, request);
-    }
-    if (verdict.succeeded()) {
-      change.run();
+      check(after, false, request, preview -> change.run());
     } else {
-      request.respond(verdict);
+      change.run();
     }
   }
 
@@ -188,10 +197,50 @@ public final class MigrationHandler {
         || assessment.primitives().anyMatch(ResourceAssessment::managed);
   }
 
-  /** Returns the preview of a configuration that ends the migration, or the rejection. */
-  private CommandResponse check(
-      Configuration after, boolean isForced, LeaderCommandContext request) {
-    List<NodeProblem> conflicts = decide(request.state()).assessment().pacemakerConflicts();
+  /** Passes on the preview of a configuration that ends the migration, or rejects the command. */
+  private void check(
+      Configuration after,
+      boolean isForced,
+      LeaderCommandContext request,
+      Consumer<CommandResponse> onAccepted) {
+    ClusterState before = request.state();
+    Consumer<ChangeEffect> conclude =
+        effect -> {
+          CommandResponse verdict =
+              isCurrent(before, request) ? judge(effect, after, isForced) : OUTDATED;
+          if (verdict.succeeded()) {
+            onAccepted.accept(verdict);
+          } else {
+            request.respond(verdict);
+          }
+        };
+    ClusterState managed = new ClusterState(WITHOUT_MAINTENANCE.apply(after), before.status());
+    Runnable predict =
+        () ->
+            forecasts.predict(
+                managed, ForecastScope.FULL, CommandForecasts.Advice.USUAL, request, conclude);
+    forecasts.decide(
+        dependencies.rules().plannerForReports(),
+        request,
+        present -> {
+          CommandResponse verdict = checkPresent(present, request);
+          if (verdict.succeeded()) {
+            predict.run();
+          } else {
+            request.respond(verdict);
+          }
+        });
+  }
+
+  /** Pacemaker may have started during the forecast. */
+  private boolean isCurrent(ClusterState judged, LeaderCommandContext request) {
+    return request.leader().equals(dependencies.leadershipManager().activeLeader())
+        && judged.equals(request.state())
+        && !stored.hasUncommittedChanges();
+  }
+
+  private static CommandResponse checkPresent(Decision present, LeaderCommandContext request) {
+    List<NodeProblem> conflicts = present.assessment().pacemakerConflicts();
     if (!conflicts.isEmpty()) {
       return CommandResponse.rejected(
           "the migration cannot finish:%n%s%nhint: `drover status` shows the commands"
@@ -201,20 +250,18 @@ public final class MigrationHandler {
                       .collect(Collectors.joining("\n"))));
     }
     if (request.leader().clusterController().isBusy()
-        || decide(request.state()).transition().executedActions().stream()
-            .anyMatch(Action::isProbe)) {
+        || present.transition().executedActions().stream().anyMatch(Action::isProbe)) {
       return CommandResponse.of(
           FinishMigration.BUSY,
           "the migration cannot finish while resources are being probed\nhint: run the command again");
     }
-    Decision decision =
-        decide(new ClusterState(WITHOUT_MAINTENANCE.apply(after), request.state().status()));
-    CommandResponse preview = ChangePreview.responseFor(decision, List.of());
+    return CommandResponse.ok("");
+  }
+
+  private static CommandResponse judge(ChangeEffect effect, Configuration after, boolean isForced) {
+    CommandResponse preview = effect.toResponse(List.of());
     List<String> disturbed =
-        ChangeSummary.of(decision).stream()
-            .flatMap(change -> disturbedBy(change, after))
-            .distinct()
-            .toList();
+        effect.changes().stream().flatMap(change -> disturbedBy(change, after)).distinct().toList();
     return isForced || disturbed.isEmpty()
         ? preview
         : CommandResponse.rejected(
@@ -246,13 +293,5 @@ public final class MigrationHandler {
                 .flatMap(each -> ResourceConfig.GuestNodeConfig.of(each).stream())
                 .anyMatch(guest -> guest.node().equals(resource.resource()));
     return isInternal ? Stream.empty() : Stream.of(resource.resource());
-  }
-
-  private Decision decide(ClusterState state) {
-    return dependencies
-        .rules()
-        .plannerForReports()
-        .plan(state, dependencies.context().clock().instant())
-        .decision();
   }
 }

@@ -3,7 +3,6 @@ package dev.drover.daemon.command.changes;
 import dev.drover.daemon.command.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.model.config.TicketConstraint;
-import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.protocol.ForecastScope;
 import dev.drover.protocol.OperatorRequest.PreviewTicket;
 import dev.drover.protocol.OperatorRequest.SetTicket;
@@ -31,7 +30,7 @@ public final class TicketCommandHandler {
     checkName(name, request);
     Instant now = context.clock().instant();
     request.changeStatus(
-        status -> status.updateTicket(name, ticket -> changed(ticket, command, now)),
+        status -> status.updateTicket(name, ticket -> ticket.changedTo(command.state(), now)),
         "%s: the ticket %s is %s".formatted(request.requestedBy(), name, command.state()),
         now);
     request.respondOnceCommitted("the ticket %s is %s".formatted(name, command.state()));
@@ -42,7 +41,7 @@ public final class TicketCommandHandler {
     checkName(command.ticket(), request);
     StatusDraft after = new StatusDraft(request.state());
     after.updateTicket(
-        command.ticket(), ticket -> changed(ticket, command, context.clock().instant()));
+        command.ticket(), ticket -> ticket.changedTo(command.state(), context.clock().instant()));
     forecasts.predict(
         after.toState(),
         ForecastScope.FULL,
@@ -62,16 +61,5 @@ public final class TicketCommandHandler {
           "`%s`: expected a ticket that a constraint names%s"
               .formatted(name, known.isEmpty() ? "" : ": " + String.join(", ", known)));
     }
-  }
-
-  private static TicketState changed(TicketState ticket, SetTicket command, Instant now) {
-    boolean isStandby = command.state().equals("standby");
-    boolean isGranted = command.state().equals("granted") || (isStandby && ticket.granted());
-    return new TicketState(
-        ticket.id(),
-        isGranted,
-        isStandby,
-        isGranted && !ticket.granted() ? now.getEpochSecond() : ticket.lastGranted(),
-        ticket.attributes());
   }
 }

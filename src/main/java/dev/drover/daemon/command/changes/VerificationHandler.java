@@ -30,6 +30,7 @@ import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.protocol.ResponseData.ChangePreview;
 import dev.drover.rules.source.InvalidRulesException;
+import dev.drover.rules.source.RuleSourceText;
 import dev.drover.state.ClusterStateSnapshot;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.verification.Observations;
@@ -334,8 +335,10 @@ public final class VerificationHandler {
 
   /** The checks of a policy take seconds, which a small change spends only if they can block it. */
   private boolean hasBlockingChecks() {
+    String severity = Finding.Severity.BLOCKS_CHANGE.name();
     return rules.filesForReports().values().stream()
-        .anyMatch(text -> text.contains(Finding.Severity.BLOCKS_CHANGE.name()));
+        .flatMap(text -> RuleSourceText.tokens(text).stream())
+        .anyMatch(Set.of(severity, '"' + severity + '"')::contains);
   }
 
   private void addFindings(

@@ -135,7 +135,7 @@ final class CommandHandlers {
     switchovers =
         new SwitchoverHandler(
             context, dependencies.readiness().reader(), stored, outageThread, finisher);
-    migration = new MigrationHandler(dependencies, survey, stored);
+    migration = new MigrationHandler(dependencies, survey, stored, forecasts);
     exporter = new StateExporter(replicatedState, rules, queryThread);
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
     recordings =

@@ -29,7 +29,6 @@ import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -238,18 +237,19 @@ public final class CommandRouter {
     } else if (activeLeader == null || needsNewLog(command)) {
       routeToLeader(command, respond, finishedLeaderPolls);
     } else if (known instanceof CommandTable.LeaderCommand forLeader) {
-      Optional<CommandResponse> outdated =
-          handlers.forecasts.checkBasis(command, activeLeader.clusterController().state());
-      if (outdated.isPresent()) {
-        respond.accept(outdated.get());
-        return;
-      }
-      forLeader
-          .handler()
-          .apply(handlers)
-          .handle(
-              new CommandArguments(command.arguments()),
-              new LeaderCommandContext(activeLeader, command.requester(), respond));
+      LeaderCommandContext request =
+          new LeaderCommandContext(
+              activeLeader,
+              command.requester(),
+              respond,
+              () ->
+                  handlers.forecasts.checkBasis(command, activeLeader.clusterController().state()));
+      request.ifForecastHolds(
+          () ->
+              forLeader
+                  .handler()
+                  .apply(handlers)
+                  .handle(new CommandArguments(command.arguments()), request));
     } else {
       respond.accept(CommandResponse.unknown(command.command()));
     }

@@ -7,14 +7,20 @@ import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.levels.TestLevel;
+import dev.drover.model.fact.Finding;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.policy.RecipePolicies;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
+import dev.drover.protocol.MessageCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +30,18 @@ import org.junit.jupiter.api.Test;
 class FailingPolicyTest {
   private static final String FILE = "8-verify/own.drl";
   private static final Map<String, String> POLICY = Map.of(FILE, "// stands for the recipes");
+  private static final String BLOCKING_CHECK =
+      """
+      import dev.drover.model.fact.*;
+
+      rule "A high priority is rejected"
+      when
+        Resource($r : id, count("priority", 0) > 10)
+      then
+        insertLogical(Finding.ofResource("high-priority", $r, "its priority is too high", "")
+            .withSeverity(Finding.Severity.BLOCKS_CHANGE));
+      end
+      """;
   private static final String NOT_IN_USE = "The cluster's rules are not in use";
 
   private @Nullable RuntimeException loadError;
@@ -104,17 +122,49 @@ class FailingPolicyTest {
   @Test
   void changeOfOneSettingRunsTheChecksOfAPolicyThatCanBlockIt() {
     try (ScriptedCluster cluster = start()) {
-      cluster.succeed("policy-apply", Map.of(FILE, "// stands for a check with BLOCKS_CHANGE"));
-      trialCommand = List.of("sh", "-c", "echo called with $0; exit 1");
-      String changed = cluster.configuration().replace("priority: 10", "priority: 11");
-      assertThat(cluster.succeed("config-plan", Map.of("name", "c.yaml", "text", changed)))
-          .contains("called with --checks");
+      cluster.succeed("policy-apply", Map.of(FILE, BLOCKING_CHECK));
+      reportBlockingFinding();
+      CommandResponse rejection = preview(cluster, "priority: 11");
+      assertThat(rejection.text()).contains("its priority is too high");
+      assertThat(rejection.succeeded()).isFalse();
 
-      String stopped =
-          cluster.configuration().replace("priority: 10", "priority: 10, target-role: Stopped");
-      assertThat(cluster.succeed("config-plan", Map.of("name", "c.yaml", "text", stopped)))
-          .contains("Stop")
-          .doesNotContain("called with --checks");
+      CommandResponse stop = preview(cluster, "priority: 10, target-role: Stopped");
+      assertThat(stop.text()).contains("Stop");
+      assertThat(stop.succeeded()).isTrue();
     }
+  }
+
+  @Test
+  void severityInACommentStartsNoProcess() {
+    try (ScriptedCluster cluster = start()) {
+      cluster.succeed("policy-apply", Map.of(FILE, "// no check uses BLOCKS_CHANGE"));
+      reportBlockingFinding();
+      assertThat(preview(cluster, "priority: 11").succeeded()).isTrue();
+    }
+  }
+
+  /** Lets the process of the checks report a finding after the change, and none before it. */
+  private void reportBlockingFinding() {
+    Finding finding =
+        Finding.ofResource("high-priority", "web", "its priority is too high", "")
+            .withSeverity(Finding.Severity.BLOCKS_CHANGE);
+    trialCommand =
+        List.of(
+            "sh",
+            "-c",
+            "cat >/dev/null; echo \"$0\"; echo \"$1\"",
+            encode(List.of(finding)),
+            encode(List.of()));
+  }
+
+  private static String encode(List<Finding> findings) {
+    return new String(
+        MessageCodec.toJson(new ConfigurationChecks.Result(findings, Set.of(), Set.of())),
+        StandardCharsets.UTF_8);
+  }
+
+  private static CommandResponse preview(ScriptedCluster cluster, String options) {
+    String text = cluster.configuration().replace("priority: 10", options);
+    return cluster.send("config-plan", Map.of("name", "c.yaml", "text", text));
   }
 }
