@@ -36,6 +36,11 @@ public record Remedy(RemedyKind kind, String subject, String detail, @Nullable R
     return new Remedy(kind, subject, detail, next == null ? later : next.followedBy(later));
   }
 
+  /** Returns this remedy if it would help, and otherwise none. */
+  public Remedy onlyIf(boolean helps) {
+    return helps ? this : NONE;
+  }
+
   /** Returns this step and those that follow it. */
   public Stream<Remedy> steps() {
     return next == null ? Stream.of(this) : Stream.concat(Stream.of(this), next.steps());

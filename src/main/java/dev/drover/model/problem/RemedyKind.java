@@ -1,5 +1,7 @@
 package dev.drover.model.problem;
 
+import java.util.Collection;
+
 /**
  * Words each remedy: its advice, and its command. Either may be empty. In both, {@code %1$s} stands
  * for the subject of the {@link Remedy}, and {@code %2$s} for its detail.
@@ -77,6 +79,35 @@ public enum RemedyKind {
       "compare your rule with it, add the comment `%2$s` inside your rule, and apply the policy",
       "drover rules show %1$s"),
   UPGRADE_POLICY("", "drover policy upgrade"),
+
+  // Findings of `verify` that several checks share
+  ADD_FENCING("add a fencing device for each node, and enable fencing", ""),
+  ADD_REACH(
+      "add `reach: [ADDRESS]` with the address of a router to site.yaml on both members, and restart one daemon after the other",
+      ""),
+  ADD_WITNESS_OR_FENCING("add a witness, or a fencing device", ""),
+  ALLOW_MORE_NODES(
+      "allow it on more nodes; `drover resource clear` removes the bans of a move, and `drover constraint delete` others",
+      ""),
+  CHECK_DATA_AND_ALLOW_NODES(
+      "check first that the data on the other nodes is current, because a ban may protect it; then `drover resource clear` removes the bans of a move, and `drover constraint delete` others",
+      ""),
+  COLOCATE_WITH_PROMOTED("", "drover constraint colocation add %1$s with Promoted %2$s"),
+  CONFIGURE_WATCHDOG("set watchdog in its site file", ""),
+  LIMIT_FAILURES("", "drover resource meta %1$s migration-threshold=3 failure-timeout=%2$s"),
+  PREFER_HEALTHY_NODES(
+      "",
+      "drover property set node-health-strategy=progressive node-health-red=%1$s node-health-base=%2$s"),
+  REMOVE_INFLUENCE(
+      "set `influence: false` in the constraint %1$s, or make the resource uncritical", ""),
+  REMOVE_ROLE("remove the role, or make the resource a promotable clone", ""),
+  REPLACE_AGENT("use another agent, or a systemd unit", ""),
+  SET_FAILURE_TIMEOUT("", "drover resource meta %1$s failure-timeout=%2$s"),
+  SET_PARAMETER("", "drover resource update %1$s %2$s"),
+  SET_PRIORITY("", "drover resource meta RESOURCE priority=10"),
+  SET_STICKINESS("", "drover resource meta %1$s resource-stickiness=%2$s"),
+  SET_STOP_FAILURE_RESPONSE("", "drover resource update %1$s op stop on-fail=%2$s"),
+  SET_STOP_TIMEOUT("", "drover resource update %1$s op stop timeout=%2$s"),
 
   // Placement
   CLEAR_MOVES(
@@ -210,6 +241,16 @@ public enum RemedyKind {
 
   public Remedy of(String subject, String detail) {
     return new Remedy(this, subject, detail, null);
+  }
+
+  /** Returns one step for each subject, in the order of their names. */
+  public Remedy ofEach(Collection<?> subjects, String detail) {
+    return subjects.stream()
+        .map(String::valueOf)
+        .sorted()
+        .map(subject -> of(subject, detail))
+        .reduce(Remedy::followedBy)
+        .orElse(Remedy.NONE);
   }
 
   /** Whether the command tells the cluster that the subject has no power. */

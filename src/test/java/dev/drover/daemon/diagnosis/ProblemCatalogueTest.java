@@ -9,6 +9,8 @@ import dev.drover.model.problem.RemedyKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,30 @@ class ProblemCatalogueTest {
                 .map(row -> row.group(1)))
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(ProblemId.values()).map(ProblemId::text).toList());
+  }
+
+  @Test
+  void checksWordNoRemedyTwice() throws IOException {
+    Pattern literal = Pattern.compile("\\.with(?:Remedy|Command\\w*)\\([^\"\n]*\"([^\"]{20,})\"");
+    List<String> wordings = new ArrayList<>();
+    try (Stream<Path> files = Files.list(Path.of("rules/8-verify"))) {
+      for (Path file : files.toList()) {
+        literal
+            .matcher(Files.readString(file))
+            .results()
+            .forEach(each -> wordings.add(each.group(1)));
+      }
+    }
+    List<String> shared =
+        Stream.of(RemedyKind.values())
+            .map(kind -> kind.of("%s", "%s"))
+            .flatMap(remedy -> Stream.of(remedy.advice(), String.join(" ", remedy.words())))
+            .toList();
+    assertThat(wordings)
+        .as("a remedy that is needed twice belongs in RemedyKind")
+        .isNotEmpty()
+        .doesNotHaveDuplicates()
+        .doesNotContainAnyElementsOf(shared);
   }
 
   @Test
