@@ -31,12 +31,7 @@ class ForecastAgreementTest {
 
   /** The commands with {@code --dry-run} that list no actions for a shipped file, and why. */
   private static final Map<String, String> WITHOUT_CASE =
-      Map.of(
-          "policy apply", "compares two sets of rules; see RulesComparisonTest",
-          "policy upgrade", "compares two sets of rules; see RulesComparisonTest",
-          "config restore", "is `config apply` with a file from the user's home directory",
-          "migrate prepare", "needs a Pacemaker cluster",
-          "migrate finish", "needs a Pacemaker cluster");
+      Map.of("migrate prepare", "only creates files, and contacts no cluster");
 
   private static List<List<String>> readCases() throws IOException {
     return Stream.of(Files.readString(CASES).split("\n\n"))

@@ -2,6 +2,8 @@ package dev.drover.daemon.simulation.days;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.change.ClusterSession;
+import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.Drover;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.leader.ActiveLeader;
@@ -31,7 +33,7 @@ final class ForecastTrial {
   private static final Pattern CHANGE =
       Pattern.compile("(?m)^ *\\* (\\S+) +([^\\s:]+)\\S* +\\((.*?)\\)(.*)$");
   private static final Pattern ONLY_FOR_CLUSTERS =
-      Pattern.compile("resource (restart|switchover) .*|config apply .*|cluster restore .*");
+      Pattern.compile("(resource (restart|switchover)|config|cluster restore|migrate|policy) .*");
 
   /** Longer than the checks of a new instance take. */
   private static final Duration QUIET_TIME = Duration.ofSeconds(45);
@@ -63,6 +65,10 @@ final class ForecastTrial {
     cluster.start();
     onCluster("config apply --force " + original);
     awaitQuiet();
+    try (ClusterSession session = cluster.client("ann").open()) {
+      placeholders.put("CHECKPOINT", ShownConfiguration.read(session).mark());
+    }
+    placeholders.put("CONVERTED", folder.resolve("converted").toString());
     String main = shipped.service.main();
     String moved = shipped.service.movedResource();
     List<String> nodes = new ArrayList<>(shipped.file().nodeNames());
@@ -108,6 +114,7 @@ final class ForecastTrial {
     String command = expand(line);
     if (line.startsWith("!")) {
       onCluster(command.substring(1));
+      awaitQuiet();
       return;
     }
     String dryRun = command + " --dry-run";
@@ -117,10 +124,7 @@ final class ForecastTrial {
     if (!ONLY_FOR_CLUSTERS.matcher(command).matches()
         && shipped.file().scheduler() == SimulatedCluster.SCHEDULER) {
       boolean isAboutTicket = command.contains("ticket ");
-      // A ticket cannot be changed in a CIB, so those commands continue with the shipped file.
-      if (!isAboutTicket) {
-        forecasts.put("file with the status", onFile(dryRun, saveState()));
-      }
+      forecasts.put("file with the status", onFile(dryRun, saveState()));
       boolean lacksScores =
           shipped.service.parts().stream().anyMatch(shipped.file()::setsPromotionScore);
       if ((isUnchanged || isAboutTicket) && !lacksScores) {
@@ -140,6 +144,10 @@ final class ForecastTrial {
             .filter(call -> hasAgent(call.split(" ", -1)[1]))
             .sorted()
             .toList();
+    if (command.startsWith("policy ")) {
+      PolicyForecast.check(forecasts.get("daemons"), calls, this::hasAgent);
+      return;
+    }
     forecasts.forEach(
         (source, text) ->
             assertThat(callsIn(text))
@@ -147,7 +155,7 @@ final class ForecastTrial {
                 .isEqualTo(calls));
   }
 
-  private String expand(String line) {
+  private String expand(String line) throws IOException {
     String command = line;
     for (Map.Entry<String, String> each : placeholders.entrySet()) {
       command = command.replace(each.getKey(), each.getValue());
@@ -157,6 +165,9 @@ final class ForecastTrial {
       onFile("cluster cib " + cib, original);
       onFile("resource disable " + shipped.service.movedResource(), cib);
       command = command.replace("STOPPED_CIB", cib.toString());
+    }
+    if (command.contains("EDITED_RULES")) {
+      command = command.replace("EDITED_RULES", PolicyForecast.writeEditedRules(folder).toString());
     }
     return command.replace("BACKUP", folder.resolve("backup").toString());
   }
