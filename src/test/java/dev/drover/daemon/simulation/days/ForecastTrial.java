@@ -123,15 +123,12 @@ final class ForecastTrial {
     // Commands for a file use the built-in rules.
     if (!ONLY_FOR_CLUSTERS.matcher(command).matches()
         && shipped.file().scheduler() == SimulatedCluster.SCHEDULER) {
-      boolean isAboutTicket = command.contains("ticket ");
+
       forecasts.put("file with the status", onFile(dryRun, saveState()));
       boolean lacksScores =
           shipped.service.parts().stream().anyMatch(shipped.file()::setsPromotionScore);
-      if ((isUnchanged || isAboutTicket) && !lacksScores) {
+      if (isUnchanged && !lacksScores) {
         forecasts.put("shipped file", onFile(dryRun, original));
-      }
-      if (isAboutTicket) {
-        onFile(command, original);
       }
     }
     int earlier = simulation.agentCalls.size();
