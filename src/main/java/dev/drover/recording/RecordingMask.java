@@ -1,5 +1,6 @@
 package dev.drover.recording;
 
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.ConditionExpression.AttributeTest;
 import dev.drover.model.config.Configuration;
@@ -55,7 +56,7 @@ public final class RecordingMask {
     secrets = findSecrets(state, isPrivate);
     secretsByName = findSecrets(state, Secrets.WITHOUT_METADATA);
     Configuration configuration = state.configuration();
-    configuration.allResources().forEach(each -> numericAttributes.add("master-" + each.id()));
+    configuration.allResources().forEach(each -> numericAttributes.add(PromotionScoreAttribute.of(each.id())));
     configuration.locations().stream()
         .flatMap(location -> location.rules().stream())
         .flatMap(rule -> Stream.ofNullable(rule.scoreAttribute()))

@@ -1,5 +1,6 @@
 package dev.drover.state;
 
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -29,7 +30,7 @@ final class SwitchoverPromotion {
     configuration.findResource(move.target()).stream()
         .flatMap(ResourceConfig::selfAndDescendants)
         .filter(resource -> resource.kind() == ResourceKind.PRIMITIVE)
-        .forEach(primitive -> conditions.add(isNotNegative("master-" + primitive.id())));
+        .forEach(primitive -> conditions.add(isNotNegative(PromotionScoreAttribute.of(primitive.id()))));
     var rule =
         new LocationRule(id + "-rule", Score.INFINITY, null, Role.PROMOTED, new All(conditions));
     return new LocationConstraint(

@@ -1,5 +1,6 @@
 package dev.drover.cli.migration;
 
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
@@ -156,7 +157,7 @@ record PacemakerExport(
               && OptionCatalogue.load().find(name, OptionScope.CLUSTER).isEmpty();
       case NODE_ATTRIBUTE ->
           !isConditional(name)
-              && (name.startsWith("master-")
+              && (PromotionScoreAttribute.matches(name)
                   || name.equals("standby")
                   || name.equals("maintenance")
                   || isNamedAfterPrimitive(name));

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.change.NodeMode;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.format.Sha256;
@@ -51,7 +52,7 @@ final class ForecastBasis {
               if (name.startsWith(FailCount.PREFIX)) {
                 // A service that keeps failing must not prevent the change that repairs it.
                 facts.add(name);
-              } else if (name.startsWith("master-") && value.startsWith("-")) {
+              } else if (PromotionScoreAttribute.matches(name) && value.startsWith("-")) {
                 facts.add(name + " forbids a promotion");
               } else if (name.startsWith("#health")
                   || name.equals("shutdown")

@@ -1,5 +1,6 @@
 package dev.drover.daemon.readiness;
 
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
@@ -85,7 +86,7 @@ final class IntendedPlacement {
     // Some agents store their scores permanently. These describe a node's health too.
     present.findNode(model).stream()
         .flatMap(node -> SettingSet.combine(node.attributes()).entrySet().stream())
-        .filter(attribute -> isPromotionScore(attribute.getKey()))
+        .filter(attribute -> PromotionScoreAttribute.matches(attribute.getKey()))
         .forEach(score -> attributes.putIfAbsent(score.getKey(), score.getValue()));
     StatusDraft healthy =
         new StatusDraft(
@@ -97,15 +98,12 @@ final class IntendedPlacement {
     return healthy.toState();
   }
 
-  private static boolean isPromotionScore(String attribute) {
-    return attribute.startsWith("master-");
-  }
 
   private static List<SettingSet> withoutObstacles(
       Section section, String owner, List<SettingSet> sets) {
     return switch (section) {
       case NODE_ATTRIBUTES ->
-          SettingSet.without(sets, name -> NODE_MODES.contains(name) || isPromotionScore(name));
+          SettingSet.without(sets, name -> NODE_MODES.contains(name) || PromotionScoreAttribute.matches(name));
       case RESOURCE_UTILIZATION -> List.of();
       default -> sets;
     };

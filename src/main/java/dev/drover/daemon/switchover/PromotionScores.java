@@ -1,5 +1,6 @@
 package dev.drover.daemon.switchover;
 
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.status.ClusterState;
 import dev.drover.state.StatusDraft;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.util.Set;
  * @param primitives the names of the primitives in the clone
  */
 record PromotionScores(ClusterState state, Set<String> primitives) {
-  private static final String PREFIX = "master-";
 
   /** Lets the monitors run, and their attributes arrive. */
   private static final Duration MARGIN = Duration.ofSeconds(10);
@@ -22,7 +22,7 @@ record PromotionScores(ClusterState state, Set<String> primitives) {
   ClusterState exchange(String one, String other) {
     StatusDraft draft = new StatusDraft(state);
     for (String primitive : primitives) {
-      String attribute = PREFIX + primitive;
+      String attribute = PromotionScoreAttribute.of(primitive);
       Optional<String> first = read(one, attribute);
       Optional<String> second = read(other, attribute);
       if (first.isPresent() && second.isPresent()) {

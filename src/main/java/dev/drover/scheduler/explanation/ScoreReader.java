@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.Score;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.NodeScoreForAllResources;
@@ -242,7 +243,7 @@ final class ScoreReader {
     List<String> names =
         instance
             .primitives()
-            .map(each -> "master-" + (each.unique() ? each.id() : each.baseName()))
+            .map(each -> PromotionScoreAttribute.of(each.unique() ? each.id() : each.baseName()))
             .toList();
     return names.stream()
         .filter(

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.placement;
 
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.CloneOptions;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
  * has reported on the resource, or for an instance on which no node has.
  */
 final class PromotionScoreReader {
-  private static final String PREFIX = "master-";
 
   private final NodeTable nodes;
   private final NodesByResource knownNodes;
@@ -66,7 +66,7 @@ final class PromotionScoreReader {
       return Optional.empty();
     }
     return Stream.of(names.getOrDefault(node.id, primitive.id()), key)
-        .map(name -> holder.attributes().get(PREFIX + name))
+        .map(name -> holder.attributes().get(PromotionScoreAttribute.of(name)))
         .filter(Objects::nonNull)
         .findFirst()
         .map(value -> Score.parse(value, Score.ZERO));

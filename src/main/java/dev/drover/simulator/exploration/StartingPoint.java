@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.model.Grouping;
@@ -40,7 +41,6 @@ public record StartingPoint(
     List<String> assumptions,
     List<String> gaps,
     Map<String, Set<String>> attributes) {
-  private static final String PROMOTION_SCORE_PREFIX = "master-";
   private static final String PROMOTION_SCORE = "100";
 
   /** Starts after the last step of a scenario. */
@@ -74,7 +74,7 @@ public record StartingPoint(
     List<ScenarioEvent> events = new ArrayList<>();
     List<String> assumptions = new ArrayList<>();
     for (String primitive : withoutScores) {
-      String attribute = PROMOTION_SCORE_PREFIX + primitive;
+      String attribute = PromotionScoreAttribute.of(primitive);
       events.add(
           new AgentEvent.AgentSetsAttribute(
               primitive, Task.START.text(), null, null, attribute, PROMOTION_SCORE, false));

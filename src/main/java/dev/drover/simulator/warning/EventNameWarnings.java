@@ -1,5 +1,6 @@
 package dev.drover.simulator.warning;
 
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.SpellingSuggestion;
@@ -75,7 +76,7 @@ final class EventNameWarnings {
   }
 
   private void addNames(Configuration source) {
-    source.allResources().forEach(resource -> knownAttributes.add("master-" + resource.id()));
+    source.allResources().forEach(resource -> knownAttributes.add(PromotionScoreAttribute.of(resource.id())));
     source.tickets().forEach(constraint -> tickets.add(constraint.ticket()));
     ConfigurationSettings.listAttributeTests(source)
         .forEach(test -> knownAttributes.add(test.attribute()));
