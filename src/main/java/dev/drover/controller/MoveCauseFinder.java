@@ -2,6 +2,7 @@ package dev.drover.controller;
 
 import dev.drover.model.Role;
 import dev.drover.model.config.LocationConstraint;
+import dev.drover.model.config.SwitchoverConstraint;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.MoveCause;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -143,15 +144,20 @@ public final class MoveCauseFinder {
       }
     }
     Set<String> commanded = new HashSet<>();
+    Set<String> returning = new HashSet<>();
     for (LocationConstraint constraint : state.configuration().locations()) {
-      if (isCommandToLeave(constraint, node)) {
+      if (SwitchoverConstraint.RETURN.matches(constraint.id())) {
+        returning.add(constraint.resource());
+      } else if (isCommandToLeave(constraint, node)) {
         commanded.add(constraint.resource());
       }
     }
     Map<String, MoveCause> causes = new HashMap<>();
     spread(
         MoveCause.FAILURE,
-        each -> each.failed() && each.failures().nodes().contains(node),
+        each ->
+            returning.contains(each.id())
+                || (each.failed() && each.failures().nodes().contains(node)),
         colocated,
         causes);
     spread(
@@ -170,7 +176,8 @@ public final class MoveCauseFinder {
   }
 
   private static boolean isCommandToLeave(LocationConstraint constraint, String node) {
-    if (!LocationConstraint.isMadeByCommand(constraint.id())) {
+    if (!LocationConstraint.isMadeByCommand(constraint.id())
+        || SwitchoverConstraint.anyMatches(constraint.id())) {
       return false;
     }
     // A command with a lifetime has a rule in place of a node and a score.

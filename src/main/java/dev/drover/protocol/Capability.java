@@ -66,6 +66,8 @@ public enum Capability {
   /** Members read durations with a fraction or several units. */
   COMPOUND_DURATION(5),
 
+  /** A leader ends the return of a switchover when that is no longer safe. */
+  SWITCHOVER_RETURN(6),
   /** Nodes run examinations. */
   EXAMINATION(6),
 

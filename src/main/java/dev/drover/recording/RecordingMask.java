@@ -1,6 +1,5 @@
 package dev.drover.recording;
 
-import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.ConditionExpression.AttributeTest;
 import dev.drover.model.config.Configuration;
@@ -11,6 +10,7 @@ import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
@@ -56,7 +56,9 @@ public final class RecordingMask {
     secrets = findSecrets(state, isPrivate);
     secretsByName = findSecrets(state, Secrets.WITHOUT_METADATA);
     Configuration configuration = state.configuration();
-    configuration.allResources().forEach(each -> numericAttributes.add(PromotionScoreAttribute.of(each.id())));
+    configuration
+        .allResources()
+        .forEach(each -> numericAttributes.add(PromotionScoreAttribute.of(each.id())));
     configuration.locations().stream()
         .flatMap(location -> location.rules().stream())
         .flatMap(rule -> Stream.ofNullable(rule.scoreAttribute()))

@@ -2,6 +2,8 @@ package dev.drover.scheduler;
 
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.Finding;
+import dev.drover.model.fact.ObservedSwitchover;
+import dev.drover.model.fact.SwitchoverVerdict;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.RuleSession;
@@ -91,6 +93,28 @@ final class CheckRunner implements ConfigurationChecks {
                 return List.copyOf(session.facts(ClusterProblem.class));
               }
             });
+  }
+
+  @Override
+  public Optional<List<SwitchoverVerdict>> judgeSwitchover(List<Object> observedFacts) {
+    return rules
+        .diagnosis()
+        .flatMap(
+            engine -> {
+              try (RuleSession session = engine.openSession()) {
+                if (!session.isReadByRules(ObservedSwitchover.class)) {
+                  return Optional.empty();
+                }
+                session.insertAll(observedFacts);
+                session.fireStage(StageNames.DIAGNOSE);
+                return Optional.of(List.copyOf(session.facts(SwitchoverVerdict.class)));
+              }
+            });
+  }
+
+  @Override
+  public boolean hasRule(String name) {
+    return rules.catalogue().rules().stream().anyMatch(rule -> rule.name().equals(name));
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.config.SwitchoverConstraint;
 import dev.drover.transport.peer.NodeList;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -134,7 +135,7 @@ public record ConfigurationOverride(
         kind, target, name, value, changedAt, endsAt, role, switchover, record);
   }
 
-  /** Whether the override has no effect, so that a failure is handled as at any other time. */
+  /** Whether the override moves nothing, so that a failure is handled as at any other time. */
   private boolean onlyMarksWatch() {
     return switchoverRecord != null && switchoverRecord.arrived();
   }
@@ -269,9 +270,6 @@ public record ConfigurationOverride(
   public static final class Overrides {
     private static final String ID = LocationConstraint.COMMAND_ID;
 
-    /** Outweighs ordinary preferences, but neither a move nor those of a handover. */
-    private static final Score WAY_BACK = Score.of(10_000);
-
     private final List<ConfigurationOverride> overrides;
 
     /**
@@ -314,11 +312,12 @@ public record ConfigurationOverride(
       List<LocationConstraint> locations = new ArrayList<>(configuration.locations());
       overrides.stream()
           .filter(override -> override.kind() == ConfigurationOverride.Kind.LOCATION)
-          .filter(override -> !override.onlyMarksWatch())
           .forEach(
               override -> {
-                locations.add(location(override, file));
-                findWayBack(override).ifPresent(locations::add);
+                if (!override.onlyMarksWatch()) {
+                  locations.add(location(override, file));
+                }
+                locations.addAll(SwitchoverLocations.accompanying(override));
               });
       return ConfigurationSettings.replaceSets(configuration, this::withOverrides)
           .withLocations(locations);
@@ -367,31 +366,12 @@ public record ConfigurationOverride(
       return sets;
     }
 
-    /** Sends a service whose start fails in a switchover straight back, and not to a third node. */
-    private static Optional<LocationConstraint> findWayBack(ConfigurationOverride move) {
-      SwitchoverRecord record = move.switchoverRecord();
-      if (record == null
-          || record.failure() != null
-          || move.role() != null
-          || !move.movesResource()) {
-        return Optional.empty();
-      }
-      String id = "%s-%s-back-to-%s".formatted(ID, move.target(), record.source());
-      return Optional.of(
-          new LocationConstraint(
-              id,
-              move.target(),
-              null,
-              List.of(),
-              null,
-              record.source(),
-              WAY_BACK,
-              List.of(),
-              null));
-    }
-
     private static LocationConstraint location(ConfigurationOverride override, Configuration file) {
-      String id = "%s-%s-on-%s".formatted(ID, override.target(), override.name());
+      SwitchoverRecord record = override.switchoverRecord();
+      String id =
+          record != null && record.failure() != null
+              ? SwitchoverConstraint.RETURN.idFor(override.target(), override.name())
+              : "%s-%s-on-%s".formatted(ID, override.target(), override.name());
       if (override.belongsToSwitchover()
           && override.movesResource()
           && override.role() == Role.PROMOTED) {

@@ -1,6 +1,5 @@
 package dev.drover.state;
 
-import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -12,6 +11,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.status.PromotionScoreAttribute;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +30,8 @@ final class SwitchoverPromotion {
     configuration.findResource(move.target()).stream()
         .flatMap(ResourceConfig::selfAndDescendants)
         .filter(resource -> resource.kind() == ResourceKind.PRIMITIVE)
-        .forEach(primitive -> conditions.add(isNotNegative(PromotionScoreAttribute.of(primitive.id()))));
+        .forEach(
+            primitive -> conditions.add(isNotNegative(PromotionScoreAttribute.of(primitive.id()))));
     var rule =
         new LocationRule(id + "-rule", Score.INFINITY, null, Role.PROMOTED, new All(conditions));
     return new LocationConstraint(

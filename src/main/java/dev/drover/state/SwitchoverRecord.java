@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param begunAt when the move or the return began, in milliseconds since 1970
  * @param endsAt the timeout of the request, likewise
  * @param parts the primitives of the service, and those that must run beside it
+ * @param expectedParts the parts that are to run on the target
+ * @param databases the promotable clones without a handover whose role moves to the target
  * @param checkTimes the target's attributes with the times of check results, before the move
  * @param watchMs how long the service must stay up; null to derive that from its monitors
  * @param arrived whether the service is only watched, so that its move has no effect any more
@@ -23,6 +25,8 @@ public record SwitchoverRecord(
     long begunAt,
     long endsAt,
     List<String> parts,
+    List<String> expectedParts,
+    List<String> databases,
     SortedMap<String, String> checkTimes,
     @Nullable Long watchMs,
     boolean arrived,
@@ -31,13 +35,33 @@ public record SwitchoverRecord(
   /** Returns the record of the watch. */
   public SwitchoverRecord afterArrival() {
     return new SwitchoverRecord(
-        source, target, begunAt, endsAt, parts, checkTimes, watchMs, true, null);
+        source,
+        target,
+        begunAt,
+        endsAt,
+        parts,
+        expectedParts,
+        databases,
+        checkTimes,
+        watchMs,
+        true,
+        null);
   }
 
   /** Returns the record of a return that begins at a time. */
   public SwitchoverRecord afterFailure(String cause, long time) {
     return new SwitchoverRecord(
-        source, target, time, endsAt, parts, checkTimes, watchMs, false, cause);
+        source,
+        target,
+        time,
+        endsAt,
+        parts,
+        expectedParts,
+        databases,
+        checkTimes,
+        watchMs,
+        false,
+        cause);
   }
 
   /** Leaves out the words of an agent, which may quote a secret. */

@@ -140,6 +140,7 @@ class DiagnosisRulesTest {
     }
     assertThat(ShippedRules.catalogue().rules())
         .filteredOn(rule -> rule.stage().equals(StageNames.DIAGNOSE))
+        .filteredOn(rule -> !SwitchoverRulesTest.covers(rule))
         .extracting(RuleDescription::name)
         .containsExactlyInAnyOrderElementsOf(fired);
   }

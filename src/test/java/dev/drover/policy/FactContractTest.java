@@ -74,6 +74,7 @@ class FactContractTest {
           Map.entry("ConstraintFacts", PLACE),
           Map.entry("Prerequisites DependsOn", ORDER),
           Map.entry("CheckRunner", VERIFY),
+          Map.entry("CheckRunner SwitchoverVerdict", StageNames.DIAGNOSE),
           Map.entry("CheckRunner ClusterProblem", StageNames.DIAGNOSE));
 
   /** The stage that runs next if facts are inserted after another. Some stages run repeatedly. */

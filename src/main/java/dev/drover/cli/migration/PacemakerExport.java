@@ -1,6 +1,5 @@
 package dev.drover.cli.migration;
 
-import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
@@ -21,6 +20,7 @@ import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.ConfigurationOverride.Kind;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.change.NodeMode;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.format.Sha256;
@@ -8,6 +7,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.NodeFlag;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.scheduler.conditions.MigrationThresholds;

@@ -6,6 +6,7 @@ import dev.drover.model.Grouping;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.LocationConstraint;
+import dev.drover.model.config.SwitchoverConstraint;
 import dev.drover.model.fact.ObservedMove;
 import dev.drover.model.fact.ObservedResource;
 import dev.drover.model.fact.ObservedStop;
@@ -157,7 +158,10 @@ final class ResourceObservations {
     String resource = move.resource();
     String node = move.node();
     // A move of Pacemaker that expires has a rule instead of a node.
-    if (resource == null || node == null || !LocationConstraint.isMadeByCommand(move.id())) {
+    if (resource == null
+        || node == null
+        || !LocationConstraint.isMadeByCommand(move.id())
+        || SwitchoverConstraint.anyMatches(move.id())) {
       return;
     }
     Optional<ConfigurationOverride> override =

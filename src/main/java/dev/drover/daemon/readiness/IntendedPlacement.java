@@ -1,6 +1,5 @@
 package dev.drover.daemon.readiness;
 
-import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
@@ -10,6 +9,7 @@ import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.simulator.chain.ChainSource;
@@ -98,12 +98,12 @@ final class IntendedPlacement {
     return healthy.toState();
   }
 
-
   private static List<SettingSet> withoutObstacles(
       Section section, String owner, List<SettingSet> sets) {
     return switch (section) {
       case NODE_ATTRIBUTES ->
-          SettingSet.without(sets, name -> NODE_MODES.contains(name) || PromotionScoreAttribute.matches(name));
+          SettingSet.without(
+              sets, name -> NODE_MODES.contains(name) || PromotionScoreAttribute.matches(name));
       case RESOURCE_UTILIZATION -> List.of();
       default -> sets;
     };

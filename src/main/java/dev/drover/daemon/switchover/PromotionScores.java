@@ -1,7 +1,7 @@
 package dev.drover.daemon.switchover;
 
-import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.state.StatusDraft;
 import java.time.Duration;
 import java.util.Optional;

@@ -95,7 +95,20 @@ record RunningSwitchover(
         return Optional.of(part.baseName() + " is unmanaged or in maintenance");
       }
     }
-    return Optional.empty();
+    return parts()
+        .filter(
+            part ->
+                part.targetRole() == Role.STOPPED
+                    && record.expectedParts().contains(part.baseName()))
+        .findFirst()
+        .map(part -> "an operator has stopped " + part.baseName());
+  }
+
+  /** Whether a return had begun, and its move has been turned to the target again. */
+  boolean isReturnWithdrawn() {
+    return record.failure() != null
+        && overrides.stream()
+            .anyMatch(each -> each.movesResource() && each.name().equals(record.target()));
   }
 
   boolean isOnline(String node) {

@@ -89,6 +89,15 @@ record SwitchedService(Decision decision, ResourceAssessment resource) {
     return nextInstances().stream().map(Instance::primitive).collect(Collectors.toSet());
   }
 
+  /** Returns where the decision runs a primitive, which may be part of another service. */
+  List<String> placedNodesOf(String primitive) {
+    return decision.assessment().primitivesNamed(primitive).stream()
+        .flatMap(instance -> Stream.ofNullable(decision.placements().get(instance.id())))
+        .filter(placement -> placement.nextRole().isActive())
+        .flatMap(placement -> Stream.ofNullable(placement.node()))
+        .toList();
+  }
+
   /** Whether all its instances are where the decision wants them. */
   boolean isAtRest() {
     return presentInstances().equals(nextInstances())

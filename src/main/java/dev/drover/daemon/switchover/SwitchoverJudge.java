@@ -77,11 +77,12 @@ public final class SwitchoverJudge {
       return MoveStatus.MOVING;
     }
     List<String> displaced =
-        failures.stream().filter(name -> !placedNodes(held, name).contains(node)).toList();
+        failures.stream().filter(name -> !held.placedNodesOf(name).contains(node)).toList();
     // A dependent that cannot run on the target, such as an address, must not wait for scores.
     Optional<String> stranded =
         displaced.stream()
-            .filter(name -> placedNodes(held, name).isEmpty() && !placedNodes(free, name).isEmpty())
+            .filter(
+                name -> held.placedNodesOf(name).isEmpty() && !free.placedNodesOf(name).isEmpty())
             .findFirst();
     if (stranded.isPresent()) {
       return MoveStatus.failed(describeFailure(stranded.get(), node));
@@ -179,16 +180,6 @@ public final class SwitchoverJudge {
     return FailCount.read(attributes, InstanceName::primitiveOf).entrySet().stream()
         .filter(each -> Objects.requireNonNullElse(each.getValue().lastFailure(), 0L) >= since)
         .map(Map.Entry::getKey)
-        .toList();
-  }
-
-  /** Returns where the decision about a service runs a primitive, which may be part of another. */
-  private static List<String> placedNodes(SwitchedService service, String primitive) {
-    Decision decision = service.decision();
-    return decision.assessment().primitivesNamed(primitive).stream()
-        .flatMap(instance -> Stream.ofNullable(decision.placements().get(instance.id())))
-        .filter(placement -> placement.nextRole().isActive())
-        .flatMap(placement -> Stream.ofNullable(placement.node()))
         .toList();
   }
 

@@ -207,14 +207,6 @@ public final class SwitchoverPlanner {
                   ShellCommand.quote(service.name()),
                   ShellCommand.quote(replaced.get().name())));
     }
-    SwitchoverRecord record =
-        SwitchoverRecords.create(
-            SwitchoverId.of(overrides.get(0)),
-            request.watch(),
-            cluster.planner().plan(cluster.state(), now),
-            cluster.state(),
-            now);
-    overrides.replaceAll(each -> each.withRecord(record));
     List<HandoverWait> handovers = findNewHandovers(service.decision(), first.decision());
     Optional<String> tooLong =
         handovers.stream()
@@ -235,6 +227,15 @@ public final class SwitchoverPlanner {
     if (request.isSafe() && !warnings.isEmpty()) {
       return new Rejected(warnings.get(0) + "\nhint: omit `--safe` to accept that");
     }
+    SwitchoverRecord record =
+        SwitchoverRecords.create(
+            SwitchoverId.of(overrides.get(0)),
+            request.watch(),
+            cluster.planner().plan(cluster.state(), now),
+            prediction.finalView().orElseThrow().decision(),
+            cluster.state(),
+            now);
+    overrides.replaceAll(each -> each.withRecord(record));
     ChangeEffect effect = ChangeEffect.of(forecast);
     String subject = (service.isPromotable() ? "the promoted role of " : "") + service.name();
     return new Accepted(

@@ -1,7 +1,9 @@
 package dev.drover.daemon.switchover;
 
 import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.SignerConfig;
 import dev.drover.model.fact.Colocation;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterState;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the record of a switchover, and chooses the primitives that it watches. */
@@ -32,11 +36,13 @@ final class SwitchoverRecords {
    * Returns the record of a switchover that begins now.
    *
    * @param plan the decision without the switchover
+   * @param outcome the decision that is expected with it
    */
   static SwitchoverRecord create(
       SwitchoverId id,
       @Nullable Duration watch,
       ExecutableDecision plan,
+      Decision outcome,
       ClusterState state,
       Instant now) {
     SwitchedService service = SwitchedService.find(plan.decision(), id.resource()).orElseThrow();
@@ -55,6 +61,14 @@ final class SwitchoverRecords {
         now.toEpochMilli(),
         id.endsAt(),
         parts,
+        findPlaced(parts, service.in(outcome), id.node()),
+        findDatabases(
+            service,
+            parts,
+            state,
+            clone ->
+                !clone.presentNodes().contains(id.node())
+                    && clone.in(outcome).nextNodes().contains(id.node())),
         checkTimes,
         watch == null ? null : watch.toMillis(),
         false,
@@ -71,16 +85,53 @@ final class SwitchoverRecords {
     SwitchedService service = SwitchedService.find(plan.decision(), id.resource()).orElseThrow();
     List<String> parts = findParts(service, plan.configuredColocations());
     Optional<Location> last = service.findLastLocation(state);
+    String source = last.map(location -> nodeBefore(id.node(), location)).orElse(id.node());
     return new SwitchoverRecord(
-        last.map(location -> nodeBefore(id.node(), location)).orElse(id.node()),
+        source,
         id.node(),
         Objects.requireNonNullElse(begunAt, last.map(Location::since).orElse(0L)),
         id.endsAt(),
         parts,
+        findPlaced(parts, service, id.node()),
+        findDatabases(
+            service,
+            parts,
+            state,
+            clone ->
+                clone.name().equals(service.name())
+                    || clone
+                        .findLastLocation(state)
+                        .filter(
+                            at ->
+                                at.node().equals(id.node())
+                                    && nodeBefore(id.node(), at).equals(source))
+                        .isPresent()),
         readTimes(state, id.node(), parts, List.of(CheckConfig.FAILED_AT)),
         null,
         false,
         null);
+  }
+
+  private static List<String> findPlaced(List<String> parts, SwitchedService service, String node) {
+    return parts.stream().filter(part -> service.placedNodesOf(part).contains(node)).toList();
+  }
+
+  /** Each promotable clone counts as a database, unless it is a signer with a handover. */
+  private static List<String> findDatabases(
+      SwitchedService service,
+      List<String> parts,
+      ClusterState state,
+      Predicate<SwitchedService> movesRole) {
+    List<String> signers =
+        SignerConfig.in(state.configuration()).stream().map(SignerConfig::resource).toList();
+    return service
+        .all()
+        .filter(SwitchedService::isPromotable)
+        .filter(each -> !Collections.disjoint(each.primitiveNames(), parts))
+        .filter(each -> Collections.disjoint(each.primitiveNames(), signers))
+        .filter(movesRole)
+        .map(SwitchedService::name)
+        .toList();
   }
 
   private static String nodeBefore(String target, Location last) {

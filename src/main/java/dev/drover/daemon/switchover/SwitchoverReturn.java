@@ -2,14 +2,12 @@ package dev.drover.daemon.switchover;
 
 import dev.drover.format.ShellCommand;
 import dev.drover.model.Score;
-import dev.drover.model.config.SignerConfig;
-import dev.drover.model.plan.NodeAssessment;
-import dev.drover.model.status.SignerConflict;
+import dev.drover.model.fact.SwitchoverVerdict;
+import dev.drover.model.fact.SwitchoverVerdict.Kind;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.SwitchoverProgress;
 import dev.drover.protocol.SwitchoverProgress.Phase;
 import dev.drover.protocol.SwitchoverProgress.Stage;
-import dev.drover.simulator.chain.HandoverForecast;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.SwitchoverRecord;
 import java.time.Duration;
@@ -50,18 +48,16 @@ final class SwitchoverReturn {
     source = record.source();
   }
 
-  /** Begins the return, waits for it to become safe, or ends the switchover without it. */
-  SwitchoverStep begin() {
-    Optional<String> veto = findVeto().or(this::findHaltedChain);
-    if (veto.isPresent()) {
-      return refuse(veto.get());
+  /** Begins or follows the return, waits, or ends the switchover without it, as the rules say. */
+  SwitchoverStep advance(SwitchoverPolicy policy) {
+    SwitchoverVerdict objection = policy.findObjection(running, judge).orElse(null);
+    if (objection != null) {
+      return objection.kind() == Kind.WAIT ? await(objection.reason()) : refuse(objection.reason());
     }
-    for (SwitchedDatabase database : SwitchedDatabase.findAll(judge, running)) {
-      Optional<String> risk = database.findRiskOfReturn();
-      if (risk.isPresent()) {
-        return database.awaitsScores() ? awaitScores(database) : refuse(risk.get());
-      }
-    }
+    return record.failure() == null || running.isReturnWithdrawn() ? begin() : follow();
+  }
+
+  private SwitchoverStep begin() {
     List<ConfigurationOverride> overrides =
         new ArrayList<>(List.of(toOverride(source, Score.INFINITY)));
     SwitchedService moved = judge.place(service, running.replacedBy(overrides));
@@ -80,11 +76,7 @@ final class SwitchoverReturn {
   }
 
   /** Judges a return that has begun. */
-  SwitchoverStep follow() {
-    Optional<String> veto = findVeto().or(this::findCrashedDatabase);
-    if (veto.isPresent()) {
-      return refuse(veto.get());
-    }
+  private SwitchoverStep follow() {
     MoveStatus status =
         running.awaitsDaemonOf(source)
             ? MoveStatus.MOVING
@@ -117,59 +109,6 @@ final class SwitchoverReturn {
         .orElse(running.age());
   }
 
-  /** Returns why the switchover must not start the service anywhere. */
-  private Optional<String> findVeto() {
-    return findOtherSigner().or(this::findUnconfirmedStop).or(running::findIntervention);
-  }
-
-  private Optional<String> findOtherSigner() {
-    return SignerConflict.underPresentNames(running.state()).stream()
-        .filter(conflict -> record.parts().contains(conflict.resource()))
-        .findFirst()
-        .map(
-            conflict ->
-                conflict.resource() + " has detected another signer\nhint: see `drover status`");
-  }
-
-  private Optional<String> findUnconfirmedStop() {
-    boolean isUnclean =
-        service
-            .decision()
-            .assessment()
-            .findNode(record.target())
-            .map(NodeAssessment::uncleanReason)
-            .isPresent();
-    return running
-        .parts()
-        .filter(part -> part.activeOn().contains(record.target()))
-        .filter(part -> isUnclean || (part.blocked() && part.failed()))
-        .findFirst()
-        .map(
-            part ->
-                "the stop of %s on %s is not confirmed%nhint: see `drover status`"
-                    .formatted(part.baseName(), record.target()));
-  }
-
-  /** A signer that may stay on the target is not stopped for a handover that cannot end. */
-  private Optional<String> findHaltedChain() {
-    if (!service.nextNodes().contains(record.target())) {
-      return Optional.empty();
-    }
-    return SignerConfig.in(running.state().configuration()).stream()
-        .map(SignerConfig::resource)
-        .filter(record.parts()::contains)
-        .map(signer -> HandoverForecast.of(signer, running.state(), judge.now()))
-        .filter(HandoverForecast::isHalted)
-        .findFirst()
-        .flatMap(forecast -> forecast.findObstacle(source));
-  }
-
-  private Optional<String> findCrashedDatabase() {
-    return SwitchedDatabase.findAll(judge, running).stream()
-        .flatMap(database -> database.findCrash().stream())
-        .findFirst();
-  }
-
   /** An operator may have banned the service from its former node meanwhile. */
   private Optional<String> findReplacedCommand(List<ConfigurationOverride> overrides) {
     return stored.stream()
@@ -188,9 +127,19 @@ final class SwitchoverReturn {
         .withRecord(record.afterFailure(cause, judge.now().toEpochMilli()));
   }
 
-  private SwitchoverStep awaitScores(SwitchedDatabase database) {
-    String text = "%s; waiting for new promotion scores of %s".formatted(cause, database.name());
-    return SwitchoverStep.of(new SwitchoverProgress(Stage.MOVING, text, Phase.AWAITING_DATA));
+  /** Keeps the service on the target meanwhile, for which a return that has begun is withdrawn. */
+  private SwitchoverStep await(String awaited) {
+    var progress =
+        new SwitchoverProgress(
+            Stage.MOVING, "%s; waiting for %s".formatted(cause, awaited), Phase.AWAITING_DATA);
+    if (record.failure() == null || running.isReturnWithdrawn()) {
+      return SwitchoverStep.of(progress);
+    }
+    List<ConfigurationOverride> stay =
+        List.of(toOverride(record.target(), Score.INFINITY).withRecord(record));
+    return findReplacedCommand(stay)
+        .map(this::refuse)
+        .orElseGet(() -> new SwitchoverStep(progress, stay));
   }
 
   private SwitchoverProgress returning() {

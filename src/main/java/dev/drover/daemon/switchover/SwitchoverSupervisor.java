@@ -16,11 +16,14 @@ import java.util.Optional;
 /** Leads a switchover from its move through the watch to its success, or to its return. */
 public final class SwitchoverSupervisor {
   private final SwitchoverJudge judge;
+  private final SwitchoverPolicy policy;
 
   /** All present overrides. */
   private final List<ConfigurationOverride> stored;
 
-  public SwitchoverSupervisor(SwitchoverJudge judge, List<ConfigurationOverride> stored) {
+  public SwitchoverSupervisor(
+      SwitchoverJudge judge, SwitchoverPolicy policy, List<ConfigurationOverride> stored) {
+    this.policy = policy;
     this.judge = judge;
     this.stored = stored;
   }
@@ -47,7 +50,7 @@ public final class SwitchoverSupervisor {
     var running = new RunningSwitchover(id, record, overrides, state, service, previous, age);
     String failure = record.failure();
     if (failure != null) {
-      return createReturn(running, failure).follow();
+      return handleFailure(running, failure);
     }
     SwitchoverStep step = moveOrWatch(running);
     boolean isWaiting = !step.progress().hasEnded() && step.replacements().isEmpty();
@@ -59,9 +62,9 @@ public final class SwitchoverSupervisor {
     if (running.awaitsDaemonOf(id.node())) {
       return SwitchoverStep.of(SwitchoverJudge.moving(id));
     }
-    Optional<String> failure = running.health().findFailure();
+    Optional<String> failure = policy.findFailure(running, judge.now());
     if (failure.isPresent()) {
-      return createReturn(running, failure.get()).begin();
+      return handleFailure(running, failure.get());
     }
     Optional<String> intervention = running.findIntervention();
     if (intervention.isPresent()) {
@@ -111,12 +114,6 @@ public final class SwitchoverSupervisor {
         && (isOverdue || running.timeIn(Phase.WATCHING).compareTo(health.watchTime()) >= 0)) {
       return SwitchoverStep.of(completed(id));
     }
-    if (isOverdue) {
-      String cause =
-          "the checks of %s have not passed on %s before the timeout"
-              .formatted(unchecked.orElseThrow(), id.node());
-      return createReturn(running, cause).begin();
-    }
     String text =
         "%s, and is watched for %s%s"
             .formatted(
@@ -152,8 +149,8 @@ public final class SwitchoverSupervisor {
         : timedOut(id);
   }
 
-  private SwitchoverReturn createReturn(RunningSwitchover running, String cause) {
-    return new SwitchoverReturn(judge, stored, running, cause);
+  private SwitchoverStep handleFailure(RunningSwitchover running, String cause) {
+    return new SwitchoverReturn(judge, stored, running, cause).advance(policy);
   }
 
   private static SwitchoverStep fail(SwitchoverId id, String cause) {

@@ -56,11 +56,25 @@ final class TargetHealth {
   /** Describes a failure since the record began. */
   Optional<String> findFailure() {
     return record.parts().stream()
-        .filter(part -> hasFailed(part, any -> true) || isNew(CheckConfig.FAILED_AT + part))
+        .filter(part -> findFailureOf(part).isPresent())
         .findFirst()
         .map(
             part ->
                 "%s has failed on %s (%s)".formatted(part, record.target(), describeFailure(part)));
+  }
+
+  /** Describes how a part has failed since the record began. */
+  Optional<String> findFailureOf(String part) {
+    return hasFailed(part, any -> true) || isNew(CheckConfig.FAILED_AT + part)
+        ? Optional.of(describeFailure(part))
+        : Optional.empty();
+  }
+
+  /** Whether a part was to run on the target, and the decision does not place it there. */
+  boolean lacksPlace(String part) {
+    return record.expectedParts().contains(part)
+        && configuration.findResource(part).isPresent()
+        && instances().noneMatch(each -> each.baseName().equals(part));
   }
 
   /** Returns the part that has failed last, and needs a cleanup. */
@@ -118,21 +132,24 @@ final class TargetHealth {
 
   /** Whether each part that is to run on the target has its role there. */
   boolean isUp() {
-    return instances()
-        .allMatch(
-            each ->
-                each.activeOn().contains(record.target())
-                    && !each.failed()
-                    && !SwitchedService.isChanging(each)
-                    && (each.role() == Role.PROMOTED) == isToBePromoted(each));
+    return record.parts().stream().noneMatch(this::lacksPlace)
+        && instances()
+            .allMatch(
+                each ->
+                    each.activeOn().contains(record.target())
+                        && !each.failed()
+                        && !SwitchedService.isChanging(each)
+                        && (each.role() == Role.PROMOTED) == isToBePromoted(each));
   }
 
   /** Returns a part whose checks have not passed in its present role. */
   Optional<String> findUnchecked() {
+    return record.parts().stream().filter(this::isUnchecked).findFirst();
+  }
+
+  boolean isUnchecked(String part) {
     return instances()
-        .filter(each -> runsChecks(each) && !hasPassed(each))
-        .map(ResourceAssessment::baseName)
-        .findFirst();
+        .anyMatch(each -> each.baseName().equals(part) && runsChecks(each) && !hasPassed(each));
   }
 
   private boolean runsChecks(ResourceAssessment instance) {

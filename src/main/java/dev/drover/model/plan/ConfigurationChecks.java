@@ -2,6 +2,7 @@ package dev.drover.model.plan;
 
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.Finding;
+import dev.drover.model.fact.SwitchoverVerdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,16 @@ public interface ConfigurationChecks {
   /** Runs the stage {@code 9-diagnose} on some facts; empty if the rules lack that stage. */
   default Optional<List<ClusterProblem>> diagnose(List<Object> observedFacts) {
     return Optional.empty();
+  }
+
+  /** Runs that stage on the facts of a switchover; empty if no rule judges switchovers. */
+  default Optional<List<SwitchoverVerdict>> judgeSwitchover(List<Object> observedFacts) {
+    return Optional.empty();
+  }
+
+  /** Whether a rule of this name is known to take part in the decision. */
+  default boolean hasRule(String name) {
+    return false;
   }
 
   /** Whether it is known that none of the rules of the decision names an option. */

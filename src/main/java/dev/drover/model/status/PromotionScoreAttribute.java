@@ -7,8 +7,12 @@ public final class PromotionScoreAttribute {
   private PromotionScoreAttribute() {}
 
   /** Returns the name of the attribute for a primitive, or for one of its instances. */
-  public static String of(String resource) { return PREFIX + resource; }
+  public static String of(String resource) {
+    return PREFIX + resource;
+  }
 
   /** Whether an attribute holds the promotion score of any resource. */
-  public static boolean matches(String attribute) { return attribute.startsWith(PREFIX); }
+  public static boolean matches(String attribute) {
+    return attribute.startsWith(PREFIX);
+  }
 }

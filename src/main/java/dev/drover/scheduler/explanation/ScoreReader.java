@@ -1,7 +1,7 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.Score;
+import dev.drover.model.config.SwitchoverConstraint;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.NodeScoreForAllResources;
 import dev.drover.model.fact.StickinessOnNode;
@@ -11,6 +11,7 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.problem.Remedy;
 import dev.drover.model.problem.RemedyKind;
 import dev.drover.model.status.InstanceName;
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.reason.NodeScore;
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
@@ -109,7 +110,11 @@ final class ScoreReader {
     String name = "";
     Origin origin;
     if (location.isPresent()) {
-      if (location.get().isMadeByCommand()) {
+      if (SwitchoverConstraint.RETURN.matches(location.get().id())) {
+        origin = Origin.FAILED_SWITCHOVER;
+      } else if (SwitchoverConstraint.anyMatches(location.get().id())) {
+        origin = Origin.SWITCHOVER;
+      } else if (location.get().isMadeByCommand()) {
         origin = term.score().isPositive() ? Origin.MOVE_COMMAND : Origin.BAN_COMMAND;
       } else {
         origin = Origin.CONSTRAINT;
@@ -303,6 +308,7 @@ final class ScoreReader {
       }
       AppliedLocation.behind(fact, context)
           .filter(AppliedLocation::isMadeByCommand)
+          .filter(location -> !SwitchoverConstraint.anyMatches(location.id()))
           .map(location -> RemedyKind.CLEAR_MOVES.of(location.preference().resource()))
           .ifPresent(remedies::add);
     }

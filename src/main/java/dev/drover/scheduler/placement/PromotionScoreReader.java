@@ -1,9 +1,9 @@
 package dev.drover.scheduler.placement;
 
-import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.scheduler.assessment.EvaluatedHistories;
 import dev.drover.scheduler.assessment.EvaluatedHistories.EvaluatedHistory;
 import dev.drover.scheduler.facts.NodeTable;

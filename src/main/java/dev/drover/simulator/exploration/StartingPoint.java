@@ -1,6 +1,5 @@
 package dev.drover.simulator.exploration;
 
-import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RequestedFencing;
 import dev.drover.model.Grouping;
@@ -11,6 +10,7 @@ import dev.drover.model.config.StatedWitnesses;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.model.task.Task;
 import dev.drover.rules.compiler.RuleLiterals;
 import dev.drover.rules.source.RuleFolder;

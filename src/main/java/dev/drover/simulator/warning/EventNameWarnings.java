@@ -1,6 +1,5 @@
 package dev.drover.simulator.warning;
 
-import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.SpellingSuggestion;
@@ -11,6 +10,7 @@ import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.InstanceName;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.PromotionScoreAttribute;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.scenario.ConfigurationChange;
@@ -76,7 +76,9 @@ final class EventNameWarnings {
   }
 
   private void addNames(Configuration source) {
-    source.allResources().forEach(resource -> knownAttributes.add(PromotionScoreAttribute.of(resource.id())));
+    source
+        .allResources()
+        .forEach(resource -> knownAttributes.add(PromotionScoreAttribute.of(resource.id())));
     source.tickets().forEach(constraint -> tickets.add(constraint.ticket()));
     ConfigurationSettings.listAttributeTests(source)
         .forEach(test -> knownAttributes.add(test.attribute()));

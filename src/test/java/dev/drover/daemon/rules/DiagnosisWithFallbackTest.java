@@ -2,6 +2,8 @@ package dev.drover.daemon.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.model.fact.SwitchoverVerdict;
+import dev.drover.model.fact.ObservedSwitchover;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.fact.ClusterProblem;
@@ -88,4 +90,11 @@ class DiagnosisWithFallbackTest {
         .containsExactly("node-standby", "rules-failed");
     assertThat(runs).hasValue(1);
   }
+
+@Test
+void builtInRulesJudgeASwitchoverIfTheStoredOnesDoNot() {
+ List<Object> facts = List.of(new ObservedSwitchover("web", "a", "b", true, true, false, "it is stopped"));
+
+ assertThat(diagnosis.judgeSwitchover(Map.of("1-assess/old.drl", ""), ConfigurationChecks.NONE, facts)).containsExactly(SwitchoverVerdict.veto("it is stopped"));
+}
 }

@@ -9,9 +9,12 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.daemon.rules.DiagnosisWithFallback;
 import dev.drover.daemon.switchover.SwitchoverJudge;
+import dev.drover.daemon.switchover.SwitchoverPolicy;
 import dev.drover.daemon.switchover.SwitchoverStep;
 import dev.drover.daemon.switchover.SwitchoverSupervisor;
+import dev.drover.protocol.Capability;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.SwitchoverId;
 import dev.drover.protocol.SwitchoverProgress;
@@ -41,6 +44,7 @@ public final class SwitchoverFinisher {
   private final ClusterRules rules;
   private final LeadershipManager leadership;
   private final QueryThread thread;
+  private final DiagnosisWithFallback diagnosis;
 
   /** The latest verdicts of this member, oldest switchover first. */
   private final Map<SwitchoverId, Verdict> verdicts = new LinkedHashMap<>();
@@ -60,6 +64,7 @@ public final class SwitchoverFinisher {
     this.stored = stored;
     this.rules = rules;
     this.leadership = leadership;
+    diagnosis = new DiagnosisWithFallback(rules.builtInPlanner());
     thread = new QueryThread("switchovers", context);
   }
 
@@ -78,7 +83,8 @@ public final class SwitchoverFinisher {
       judgedBy = new WeakReference<>(leader);
     }
     List<ConfigurationOverride> locations = stored.locationOverrides();
-    SwitchoverSupervisor supervisor = new SwitchoverSupervisor(createJudge(leader), locations);
+    SwitchoverSupervisor supervisor =
+        new SwitchoverSupervisor(createJudge(leader), createPolicy(), locations);
     for (SwitchoverId id : running) {
       if (pending.add(id)) {
         Verdict last = lastVerdict(id);
@@ -105,7 +111,8 @@ public final class SwitchoverFinisher {
       request.respond(JsonResponse.of(known));
     } else {
       var supervisor =
-          new SwitchoverSupervisor(createJudge(request.leader()), stored.locationOverrides());
+          new SwitchoverSupervisor(
+              createJudge(request.leader()), createPolicy(), stored.locationOverrides());
       thread.answer(() -> JsonResponse.of(supervisor.judgeEnded(id)), request.respond());
     }
   }
@@ -171,6 +178,13 @@ public final class SwitchoverFinisher {
         controller.state().status(),
         controller.isBusy(),
         context.clock().instant());
+  }
+
+  private SwitchoverPolicy createPolicy() {
+    Map<String, String> files = rules.filesForReports();
+    return new SwitchoverPolicy(
+        (checks, facts) -> diagnosis.judgeSwitchover(files, checks, facts),
+        stored.versions().nodesBefore(Capability.SWITCHOVER_RETURN, context.site().memberNames()));
   }
 
   private Instant now() {

@@ -15,6 +15,8 @@ public record NodeScore(String unit, String node, Score total, List<Part> parts)
     CONSTRAINT,
     MOVE_COMMAND,
     BAN_COMMAND,
+    SWITCHOVER,
+    FAILED_SWITCHOVER,
     STICKINESS,
     DEFAULT_STICKINESS,
     NODE,

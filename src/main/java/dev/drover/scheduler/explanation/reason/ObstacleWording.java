@@ -5,6 +5,7 @@ import dev.drover.model.Score;
 import dev.drover.model.config.ConditionExpression.AttributeTest;
 import dev.drover.model.config.ConditionExpression.DateTest;
 import dev.drover.model.config.LocationConstraint;
+import dev.drover.model.config.SwitchoverConstraint;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.NodeCapacity;
 import dev.drover.scheduler.explanation.reason.Reason.About;
@@ -236,6 +237,9 @@ final class ObstacleWording {
   }
 
   String locationBan(LocationBan ban, String id) {
+    if (SwitchoverConstraint.RETURN.matches(id)) {
+      return "a failed switchover " + wording.say(Phrases.of(ban.effect()), ban.node());
+    }
     if (LocationConstraint.isMadeByCommand(id) && ban.effect() == Effect.BANS) {
       return wording.say("it is banned from %s by a command", ban.node());
     }

@@ -254,6 +254,8 @@ final class Phrases {
         switch (factor.origin()) {
           case CONSTRAINT -> "the constraint `%s`";
           case MOVE_COMMAND -> "a move by a command";
+          case SWITCHOVER -> "a switchover in progress";
+          case FAILED_SWITCHOVER -> "a failed switchover";
           case BAN_COMMAND -> "a ban by a command";
           case STICKINESS -> "its `resource-stickiness`";
           case DEFAULT_STICKINESS -> "its default stickiness";

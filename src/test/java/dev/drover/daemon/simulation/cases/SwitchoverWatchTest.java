@@ -11,6 +11,7 @@ import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.levels.TestLevel;
 import dev.drover.model.status.OcfExitCode;
+import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.JsonResponse;
 import dev.drover.protocol.MessageCodec;
@@ -22,6 +23,7 @@ import dev.drover.protocol.SwitchoverProgress;
 import dev.drover.protocol.SwitchoverProgress.Phase;
 import dev.drover.protocol.SwitchoverProgress.Stage;
 import dev.drover.protocol.SwitchoverReport;
+import dev.drover.raft.replica.RaftReplica;
 import dev.drover.state.ConfigurationOverride;
 import dev.drover.state.LogEntry;
 import java.nio.file.Files;
@@ -423,5 +425,182 @@ class SwitchoverWatchTest {
     pass(5);
     comeBack.run();
     cluster.awaitRunning("peerservice", source);
+  }
+
+  /**
+   * The agent's scores follow the role, or prefer the former primary until the recovery is over.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "POSTGRESQL, true",
+    "POSTGRESQL, false",
+    "POSTGRESQL_PAIR, true",
+    "POSTGRESQL_PAIR, false"
+  })
+  void primaryThatCrashesDuringTheReturnKeepsItsRole(Shipped file, boolean areScoresOutdated)
+      throws Exception {
+    start(file);
+    beginWatch();
+    long before = countPromotionsElsewhere();
+    services(target).callTimes.put("demote db", Duration.ofSeconds(3));
+    crashOnTarget();
+    cluster.awaitCall("demote db " + target);
+    if (areScoresOutdated) {
+      setScores("1100", "1000");
+    }
+    services(target).callTimes.clear();
+    services(target).kill("db");
+    pass(40);
+    setScores("1000", "1100");
+
+    assertThat(awaitEnd()).contains("does not return", "may have newer data");
+    pass(20);
+    assertThat(countPromotionsElsewhere()).isEqualTo(before);
+    assertThat(hosts()).containsExactly(target);
+  }
+
+  private long countPromotionsElsewhere() {
+    return cluster.countCalls("promote db") - cluster.countCalls("promote db " + target);
+  }
+
+  @Test
+  void noReturnBeginsWhileAnOlderMemberCouldLead() throws Exception {
+    start(Shipped.POSTGRESQL);
+    beginWatch();
+    String older = cluster.awaitFollower();
+    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
+    RaftReplica log = leader.replica();
+    var status =
+        new ClusterMessage.LogStatus(
+            older, log.epoch(), log.logIdentity().id().toString(), false, false, false, 5, true);
+    crashOnTarget();
+    // The member itself keeps reporting its true version.
+    for (int step = 0; step < 1500; step++) {
+      leader
+          .loop()
+          .execute(() -> leader.messageReceived(cluster.machine(older).identity, null, status));
+      cluster.runFor(Duration.ofMillis(10));
+    }
+
+    assertThat(awaitEnd()).contains("does not return", older + " runs an older release");
+    assertThat(hosts()).containsExactly(target);
+  }
+
+  /** Adds a resource to the file of HAProxy, with a colocation. */
+  private static UnaryOperator<String> adding(String resource, String colocation) {
+    return text ->
+        text.replace("\nresources:\n", "\nresources:\n  - " + resource + "\n")
+            .replace("\nconstraints:\n", "\nconstraints:\n  - " + colocation + "\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void partThatLosesItsPlaceFailsTheWatch(boolean isDisabled) throws Exception {
+    start(
+        Shipped.HAPROXY,
+        adding(
+                    "{primitive: mail, agent: 'ocf:heartbeat:Dummy'}",
+                    "{colocate: mail, with: address, score: INFINITY, influence: false}")
+                .andThen(text -> text.replace("stickiness: 100", "stickiness: INFINITY"))
+            ::apply);
+    beginWatch();
+    if (isDisabled) {
+      cluster.succeed(
+          "amend",
+          Map.of(
+              "kind",
+              "RESOURCE_OPTION",
+              "subject",
+              "mail",
+              "name",
+              "target-role",
+              "value",
+              "Stopped"));
+      assertThat(awaitEnd()).contains("does not return", "an operator has stopped mail");
+    } else {
+      cluster.succeed("locate", Map.of("subject", "mail", "name", target, "value", "-INFINITY"));
+      assertReturned("mail can no longer run on " + target);
+    }
+  }
+
+/** Lets the address need any instance of a clone, which only the target may promote. */
+private void startWithPrimaryOnTarget() throws Exception {
+ start(Shipped.HAPROXY, adding("{clone: db-clone, options: {promotable: true}, of: {primitive: db, agent: 'ocf:pacemaker:Stateful',"
+  + " operations: [{operation: monitor, interval: 5s, role: Promoted}, {operation: monitor, interval: 6s, role: Unpromoted}],"
+  + " checks: {up: {http: 'http://127.0.0.1:8405/up', interval: 1s, timeout: 1s}}}}",
+  "{colocate: address, with: db-clone, score: INFINITY}"));
+ services(source).fixedPromotionScore = "-1000";
+ pass(25);
+ assertThat(services(target).state("db")).isEqualTo(State.PROMOTED);
+}
+
+@Test
+void cloneWhoseRoleStaysDoesNotPreventTheReturn() throws Exception {
+ startWithPrimaryOnTarget();
+ beginWatch();
+ crashOnTarget();
+
+ assertReturned("haproxy has failed");
+}
+
+@Test
+void partThatIsPromotedAlreadyNeedsNoNewPassOfItsChecks() throws Exception {
+ startWithPrimaryOnTarget();
+ begin(Duration.ofSeconds(30));
+
+ assertThat(awaitEnd()).endsWith("is complete");
+}
+
+@Test
+void databaseDoesNotReturnWithoutTheRuleThatProtectsIt() throws Exception {
+ start(Shipped.POSTGRESQL_PAIR);
+ cluster.succeed("policy-apply", Map.of("policy.yaml", "disable: [A database that fails after its promotion in a switchover is promoted on no other node]"));
+ pass(5);
+ beginWatch();
+ crashOnTarget();
+
+ assertThat(awaitEnd()).contains("does not return", "rules lack 3-score/switchover.drl");
+}
+
+  @Test
+  void returnDoesNotPassThroughAThirdNode() throws Exception {
+    start(Shipped.HAPROXY, text -> text.replace("[node1, node2]", "[node1, node2, node3]"));
+    cluster.succeed(
+        "config-apply",
+        Map.of(
+            "name",
+            "cluster.yaml",
+            "force",
+            "yes",
+            "text",
+            Files.readString(Path.of(shipped.path))
+                .replace("[node1, node2]", "[node1, node2, node3]")
+                .replace(
+                    "\nconstraints:\n",
+                    "\nconstraints:\n  - {locate: address, on: node3, score: 50}\n")));
+    pass(5);
+    beginWatch();
+    crashOnTarget();
+
+    assertReturned("haproxy has failed");
+    assertThat(cluster.countCalls("start address node3")).isZero();
+  }
+
+  @Test
+  void returnIsNotExplainedAsAnOperatorsMove() throws Exception {
+    start(Shipped.POSTGRESQL_PAIR);
+    beginWatch();
+    services(target).callTimes.put("demote db", Duration.ofSeconds(5));
+    crashOnTarget();
+    await(progress -> progress.phase() == Phase.RETURNING);
+    pass(1);
+    assertThat(why()).contains("switchover").doesNotContain("command", "operator");
+
+    assertReturned("address has failed");
+    assertThat(why()).contains("fail").doesNotContain("operator");
+  }
+
+  private String why() {
+    return cluster.succeed("why", Map.of("subject", shipped.resource));
   }
 }
