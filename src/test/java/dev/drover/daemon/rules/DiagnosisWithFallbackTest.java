@@ -2,12 +2,12 @@ package dev.drover.daemon.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.drover.model.fact.SwitchoverVerdict;
-import dev.drover.model.fact.ObservedSwitchover;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.fact.ClusterProblem;
 import dev.drover.model.fact.ObservedMode;
+import dev.drover.model.fact.ObservedSwitchover;
+import dev.drover.model.fact.SwitchoverVerdict;
 import dev.drover.model.plan.ConfigurationChecks;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,10 +91,14 @@ class DiagnosisWithFallbackTest {
     assertThat(runs).hasValue(1);
   }
 
-@Test
-void builtInRulesJudgeASwitchoverIfTheStoredOnesDoNot() {
- List<Object> facts = List.of(new ObservedSwitchover("web", "a", "b", true, true, false, "it is stopped"));
+  @Test
+  void builtInRulesJudgeASwitchoverIfTheStoredOnesDoNot() {
+    List<Object> facts =
+        List.of(new ObservedSwitchover("web", "a", "b", true, true, false, "it is stopped"));
 
- assertThat(diagnosis.judgeSwitchover(Map.of("1-assess/old.drl", ""), ConfigurationChecks.NONE, facts)).containsExactly(SwitchoverVerdict.veto("it is stopped"));
-}
+    assertThat(
+            diagnosis.judgeSwitchover(
+                Map.of("1-assess/old.drl", ""), ConfigurationChecks.NONE, facts))
+        .containsExactly(SwitchoverVerdict.veto("it is stopped"));
+  }
 }

@@ -442,9 +442,10 @@ class SwitchoverWatchTest {
     start(file);
     beginWatch();
     long before = countPromotionsElsewhere();
-    services(target).callTimes.put("demote db", Duration.ofSeconds(3));
+    services(target).callTimes.put("notify db", Duration.ofSeconds(4));
     crashOnTarget();
-    cluster.awaitCall("demote db " + target);
+    await(progress -> progress.phase() == Phase.RETURNING);
+    assertThat(services(target).state("db")).isEqualTo(State.PROMOTED);
     if (areScoresOutdated) {
       setScores("1100", "1000");
     }
@@ -523,44 +524,51 @@ class SwitchoverWatchTest {
     }
   }
 
-/** Lets the address need any instance of a clone, which only the target may promote. */
-private void startWithPrimaryOnTarget() throws Exception {
- start(Shipped.HAPROXY, adding("{clone: db-clone, options: {promotable: true}, of: {primitive: db, agent: 'ocf:pacemaker:Stateful',"
-  + " operations: [{operation: monitor, interval: 5s, role: Promoted}, {operation: monitor, interval: 6s, role: Unpromoted}],"
-  + " checks: {up: {http: 'http://127.0.0.1:8405/up', interval: 1s, timeout: 1s}}}}",
-  "{colocate: address, with: db-clone, score: INFINITY}"));
- services(source).fixedPromotionScore = "-1000";
- pass(25);
- assertThat(services(target).state("db")).isEqualTo(State.PROMOTED);
-}
+  /** Lets the address need any instance of a clone, which only the target may promote. */
+  private void startWithPrimaryOnTarget() throws Exception {
+    start(
+        Shipped.HAPROXY,
+        adding(
+            "{clone: db-clone, options: {promotable: true}, of: {primitive: db, agent: 'ocf:pacemaker:Stateful',"
+                + " operations: [{operation: monitor, interval: 5s, role: Promoted}, {operation: monitor, interval: 6s, role: Unpromoted}],"
+                + " checks: {up: {http: 'http://127.0.0.1:8405/up', interval: 1s, timeout: 1s}}}}",
+            "{colocate: address, with: db-clone, score: INFINITY}"));
+    services(source).fixedPromotionScore = "-1000";
+    pass(25);
+    assertThat(services(target).state("db")).isEqualTo(State.PROMOTED);
+  }
 
-@Test
-void cloneWhoseRoleStaysDoesNotPreventTheReturn() throws Exception {
- startWithPrimaryOnTarget();
- beginWatch();
- crashOnTarget();
+  @Test
+  void cloneWhoseRoleStaysDoesNotPreventTheReturn() throws Exception {
+    startWithPrimaryOnTarget();
+    beginWatch();
+    crashOnTarget();
 
- assertReturned("haproxy has failed");
-}
+    assertReturned("haproxy has failed");
+  }
 
-@Test
-void partThatIsPromotedAlreadyNeedsNoNewPassOfItsChecks() throws Exception {
- startWithPrimaryOnTarget();
- begin(Duration.ofSeconds(30));
+  @Test
+  void partThatIsPromotedAlreadyNeedsNoNewPassOfItsChecks() throws Exception {
+    startWithPrimaryOnTarget();
+    begin(Duration.ofSeconds(30));
 
- assertThat(awaitEnd()).endsWith("is complete");
-}
+    assertThat(awaitEnd()).endsWith("is complete");
+  }
 
-@Test
-void databaseDoesNotReturnWithoutTheRuleThatProtectsIt() throws Exception {
- start(Shipped.POSTGRESQL_PAIR);
- cluster.succeed("policy-apply", Map.of("policy.yaml", "disable: [A database that fails after its promotion in a switchover is promoted on no other node]"));
- pass(5);
- beginWatch();
- crashOnTarget();
+  @Test
+  void databaseDoesNotReturnWithoutTheRuleThatProtectsIt() throws Exception {
+    start(Shipped.POSTGRESQL_PAIR);
+    cluster.succeed(
+        "policy-apply",
+        Map.of(
+            "policy.yaml",
+            "disable: [A database that fails after its promotion in a switchover is promoted on no other node]"));
+    pass(5);
+    beginWatch();
+    crashOnTarget();
 
- assertThat(awaitEnd()).contains("does not return", "rules lack 3-score/switchover.drl");
-}
+    assertThat(awaitEnd()).contains("does not return", "rules lack 3-score/switchover.drl");
+  }
 
   @Test
   void returnDoesNotPassThroughAThirdNode() throws Exception {
@@ -594,10 +602,12 @@ void databaseDoesNotReturnWithoutTheRuleThatProtectsIt() throws Exception {
     crashOnTarget();
     await(progress -> progress.phase() == Phase.RETURNING);
     pass(1);
-    assertThat(why()).contains("switchover").doesNotContain("command", "operator");
+    assertThat(why()).contains("because of a failed switchover").doesNotContain("command");
 
     assertReturned("address has failed");
-    assertThat(why()).contains("fail").doesNotContain("operator");
+    assertThat(why())
+        .contains("moved from " + target)
+        .doesNotContain("an operator moved it or a colocated resource from " + target);
   }
 
   private String why() {
