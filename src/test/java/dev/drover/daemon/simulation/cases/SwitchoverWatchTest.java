@@ -440,15 +440,21 @@ class SwitchoverWatchTest {
   void primaryThatCrashesDuringTheReturnKeepsItsRole(Shipped file, boolean areScoresOutdated)
       throws Exception {
     start(file);
-    beginWatch();
+    if (areScoresOutdated) {
+      setScores("1100", "1000");
+      pass(20);
+      begin(TIMEOUT);
+      await(progress -> progress.stage() == Stage.AWAITING_SCORES);
+      cluster.awaitRunning("address", target);
+    } else {
+      beginWatch();
+    }
     long before = countPromotionsElsewhere();
     services(target).callTimes.put("notify db", Duration.ofSeconds(4));
     crashOnTarget();
     await(progress -> progress.phase() == Phase.RETURNING);
+    // The notification delays the demotion.
     assertThat(services(target).state("db")).isEqualTo(State.PROMOTED);
-    if (areScoresOutdated) {
-      setScores("1100", "1000");
-    }
     services(target).callTimes.clear();
     services(target).kill("db");
     pass(40);
