@@ -45,7 +45,7 @@ public final class ElectingMajority {
   private boolean hasLeader;
   private boolean isPolling;
 
-  /** The running time at which the last leader was lost; null if there is one, or never was. */
+  /** The running time at which the wait for an election began; null if there is none. */
   private @Nullable Instant lostAt;
 
   /** The longest delay by slow disks since then. An election keeps its pace if they recover. */
@@ -65,8 +65,7 @@ public final class ElectingMajority {
   }
 
   void leaderLost() {
-    // A new daemon on a slow disk may also have services, and join an election.
-    if (hasLeader || (lostAt == null && !health.electionDelay().isZero())) {
+    if (hasLeader) {
       lostAt = context.pauses().runningTime();
       electionDelay = Duration.ZERO;
       answers.clear();
@@ -76,6 +75,10 @@ public final class ElectingMajority {
 
   /** Begins to ask the voters if an election takes longer than usual. Called once a second. */
   public void check() {
+    if (!hasLeader && lostAt == null && !health.electionDelay().isZero()) {
+      // A restarted daemon has had no leader yet, but may have services too.
+      lostAt = context.pauses().runningTime();
+    }
     if (!isPolling && isLeaderlessFor(context.site().electionTimeout().min())) {
       poll();
     }

@@ -97,6 +97,13 @@ class NodeMetricsTest {
   }
 
   @Test
+  void showsTheTimeOfSyncs() {
+    sample.causeTrouble();
+
+    assertValues("drover_data_sync_seconds", " 0.6\n");
+  }
+
+  @Test
   void reportsMaintenanceMode() throws Exception {
     assertThat(sample.scrape()).contains("\nha_cluster_pacemaker_maintenance_mode_enabled 0.0\n");
     sample.beginMaintenance();

@@ -174,6 +174,7 @@ final class SampleMetrics implements AutoCloseable {
     draft.node("b").attributes().put("fail-count-db#start_0", "2");
     state = draft.toState();
     context.statistics().leaderElected();
+    context.statistics().syncsMeasured(Duration.ofMillis(600));
     context.statistics().heartbeatsLost("b");
     context.statistics().measure(scheduler::decideWithAgentCalls).plan(state, NOW);
     FencingRecord fencing =

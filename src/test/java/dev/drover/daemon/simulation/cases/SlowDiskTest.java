@@ -116,6 +116,24 @@ class SlowDiskTest {
   }
 
   @Test
+  void witnessElectsTheActiveMember() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.WITNESS)) {
+      if (cluster.awaitLeader().equals("n1")) {
+        cluster.restart("n1");
+      }
+      cluster.runFor(Duration.ofSeconds(10));
+      slowDown(cluster, 3000);
+      cluster.runFor(MEASURING_TIME);
+
+      cluster.cutPower("n2");
+
+      assertThat(cluster.awaitLeader()).isEqualTo("n1");
+      cluster.assertFenced("n2");
+      assertThat(cluster.countCalls("stop web")).isZero();
+    }
+  }
+
+  @Test
   void majorityThatNeverElectsStopsAndEachStatusShowsIt() {
     try (ScriptedCluster cluster = threeMembers(true)) {
       slowDown(cluster, 600);
