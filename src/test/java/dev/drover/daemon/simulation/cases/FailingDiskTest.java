@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,13 @@ class FailingDiskTest {
   @Test
   void eventsShowTheDiskFaultAndTheLostVote() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      // Otherwise n1 may report the fault both before and after it has taken the vote.
+      if (cluster.awaitLeader().equals("n1")) {
+        var unused =
+            cluster.machine("n1").member().orElseThrow().replica().transferLeadership(Set.of("n2"));
+      }
+      cluster.await("n2 leads", () -> cluster.awaitLeader().equals("n2"));
+      cluster.runFor(Duration.ofSeconds(2));
       Runnable repair = cluster.begin(Step.Kind.READ_ONLY_DISK, "n2");
       cluster.runFor(Duration.ofSeconds(30));
       repair.run();
@@ -283,7 +291,7 @@ class FailingDiskTest {
       String node = cluster.awaitFollower();
       cluster.breakFencing();
       for (int round = 0; round < 4; round++) {
-        cluster.machine(node).killDaemon();
+        cluster.machine(node).killDaemonAndStartWithin(Duration.ofSeconds(1));
         cluster.runFor(Duration.ofSeconds(5));
       }
       assertTrue(cluster.isLogged(node + " counts as lost"), cluster::log);
