@@ -594,6 +594,8 @@ class SwitchoverWatchTest {
                     "\nconstraints:\n  - {locate: address, on: node3, score: 50}\n")));
     pass(5);
     beginWatch();
+    // The next start then begins before the leader judges the switchover again.
+    services(target).callTimes.put("stop address", Duration.ofMillis(5));
     crashOnTarget();
 
     assertReturned("haproxy has failed");
