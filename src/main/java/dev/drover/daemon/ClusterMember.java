@@ -236,10 +236,11 @@ public final class ClusterMember
   }
 
   private CompletableFuture<Void> awaitIdle() {
-    return context
-        .loop()
-        .waitUntil(
-            () -> !parts.nodeWorker.isChangingResources() && !parts.fencingMessages.isFencing());
+    return context.loop().waitUntil(this::isIdle);
+  }
+
+  private boolean isIdle() {
+    return !parts.nodeWorker.isChangingResources() && !parts.fencingMessages.isFencing();
   }
 
   private void registerMessageHandlers() {
@@ -288,7 +289,10 @@ public final class ClusterMember
     parts.restartAllowance.setAnnounced(
         from.name(), health.isExitPlanned() && !health.isShuttingDown());
     if (health.isExitPlanned()) {
-      parts.failureDetector.restarts().exitAnnounced(from.name(), health.daemonId());
+      parts
+          .failureDetector
+          .restarts()
+          .exitAnnounced(from.name(), health.daemonId(), health.isShuttingDown());
     }
   }
 
@@ -663,11 +667,18 @@ public final class ClusterMember
     return CompletableFuture.supplyAsync(
             parts.leadershipTransfer::transferBeforeRestart, context.loop())
         .thenCompose(transferred -> transferred)
-        .thenComposeAsync(
-            transferred -> parts.pair.prepareRestart(timeSinceHeartbeat), context.loop())
-        .thenCompose(prepared -> awaitIdle())
+        .thenCompose(transferred -> awaitMomentToRestart());
+  }
+
+  /** The pair's step comes last, because its check of the contact is soon outdated. */
+  private CompletableFuture<Void> awaitMomentToRestart() {
+    return awaitIdle()
         .thenCompose(idle -> awaitConfirmedResults())
-        .thenCompose(confirmed -> awaitIdle());
+        .thenCompose(confirmed -> awaitIdle())
+        .thenComposeAsync(idle -> parts.pair.prepareRestart(timeSinceHeartbeat), context.loop())
+        .thenComposeAsync(
+            prepared -> isIdle() ? CompletableFuture.completedFuture(null) : awaitMomentToRestart(),
+            context.loop());
   }
 
   /** A result that is lost with this process would count as an interrupted operation. */

@@ -5,10 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +16,11 @@ import java.util.function.Supplier;
  */
 public final class DaemonRestarts {
   private record Restart(Instant end, boolean hasReturned) {}
+
+  private enum Exit {
+    RESTART,
+    SHUTDOWN
+  }
 
   /**
    * A machine that falls silent so soon after a sign of a restart may have a daemon without
@@ -35,8 +38,8 @@ public final class DaemonRestarts {
   /** When each node was last seen amid a restart. */
   private final Map<String, Instant> lastSigns = new HashMap<>();
 
-  /** The nodes whose latest daemon has announced its exit. */
-  private final Set<String> announcedExits = new HashSet<>();
+  /** What the latest daemon of each node has announced. */
+  private final Map<String, Exit> announcedExits = new HashMap<>();
 
   private final Map<String, Instant> unseenStarts = new HashMap<>();
 
@@ -46,14 +49,12 @@ public final class DaemonRestarts {
   }
 
   /** Handles that a daemon is about to exit. It repeats that message, which gains it no time. */
-  public void exitAnnounced(String node, String daemonId) {
+  public void exitAnnounced(String node, String daemonId, boolean isShutdown) {
     if (!daemonId.equals(exitingDaemons.put(node, daemonId))) {
       daemonMissing(node);
     }
-    if (isRestarting(node)) {
-      announcedExits.add(node);
-      noteSign(node);
-    }
+    announcedExits.put(node, isShutdown ? Exit.SHUTDOWN : Exit.RESTART);
+    noteSign(node);
   }
 
   /** Notes that a node is amid a restart now. */
@@ -95,12 +96,12 @@ public final class DaemonRestarts {
   void machineSilent(String node, SiteConfiguration site) {
     Instant now = clock.instant();
     Instant lastSign = lastSigns.remove(node);
+    Exit announced = announcedExits.get(node);
     if (lastSign != null
+        && announced != Exit.SHUTDOWN
         && now.isBefore(lastSign.plus(site.heartbeat().timeout()).plus(CONTACT_TIME))) {
       Duration timeToStart =
-          announcedExits.contains(node)
-              ? site.timeouts().unresponsive()
-              : site.timeouts().restart();
+          announced == Exit.RESTART ? site.timeouts().unresponsive() : site.timeouts().restart();
       unseenStarts.put(node, now.plus(timeToStart));
     }
   }

@@ -24,6 +24,9 @@ import java.util.List;
  *   <li>a new daemon that has had no contact;
  *   <li>a member that yields, and knows that its partner's daemon was restarting.
  * </ol>
+ *
+ * <p>A member waits for whole rounds, because both count their waits anew when silent devices
+ * answer again.
  */
 public final class FencingSchedule {
   private final NodeContext context;
@@ -63,12 +66,14 @@ public final class FencingSchedule {
     Duration turn = latest.waitDuringChange(committed, isFirst, planned);
     Duration round = max(latest.round(), committed.round());
     if (!membership.lossConfirmation().wasEverReachable(partner)) {
-      return turn.plus(timeUntil(roundOfNewDaemon(startedAt, round)));
+      return timeUntil(roundOfNewDaemon(startedAt, round)).isZero() ? turn : turn.plus(round);
     }
     return restarts
         .latestUnseenStart(partner)
         .filter(start -> latest.yields(planned) || committed.yields(planned))
-        .map(start -> max(turn, timeUntil(roundOfNewDaemon(start, round).plus(round))))
+        .map(start -> timeUntil(roundOfNewDaemon(start, round).plus(round)))
+        .filter(left -> !left.isZero())
+        .map(left -> Collections.max(List.of(turn, left, round.multipliedBy(2))))
         .orElse(turn);
   }
 
@@ -84,7 +89,8 @@ public final class FencingSchedule {
   /** Returns from when a daemon counts its turn, if it has had no contact since its start. */
   private Instant roundOfNewDaemon(Instant start, Duration round) {
     return start
-        .plus(max(round, membership.lossConfirmation().bootTimeout()))
+        .plus(membership.lossConfirmation().bootTimeout())
+        .plus(round)
         .plus(membership.nodeTimeout().get());
   }
 

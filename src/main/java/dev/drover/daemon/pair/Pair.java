@@ -70,7 +70,7 @@ public final class Pair {
             context, replicatedState, membership, leadership, logStatusExchange, nodeWorker);
     splitLoser =
         new SplitLoser(context, membership.log(), failover, logStatusExchange, nodeWorker, health);
-    ownRestart = new OwnRestart(context, membership, failover);
+    ownRestart = new OwnRestart(context, replicatedState, membership, health, failover);
     partnerRestart =
         new PartnerRestart(
             membership, messaging.connections(), restarts, failover, leadership, powerFencing);

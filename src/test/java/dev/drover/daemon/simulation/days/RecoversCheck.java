@@ -36,8 +36,8 @@ final class RecoversCheck {
   /** The time between the turns in which the members of a pair fence. */
   private static final long OFFSET_MILLIS = 10_000;
 
-  /** With the delay and the grace, the 116 s for which a backup waits for a restarting daemon. */
-  private static final long RESTART_ROUNDS_MILLIS = 81_000;
+  /** With the delay and the grace, the 136 s for which a backup waits for a restarting daemon. */
+  private static final long RESTART_ROUNDS_MILLIS = 101_000;
 
   private final TrueState state;
 
