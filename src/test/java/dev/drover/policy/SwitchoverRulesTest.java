@@ -49,7 +49,11 @@ class SwitchoverRulesTest {
         yields("thirdNode", Kind.REFUSAL),
         yields("unprotected", Kind.REFUSAL),
         yields("crashed obstacle scoresPending unprotected", Kind.REFUSAL),
-        yields("crashed recovering returning", Kind.WAIT, Kind.REFUSAL),
+        yields("crashed recovering returning", Kind.HOLD, Kind.REFUSAL),
+        yields("unsettled", Kind.HOLD),
+        yields("unsettled arrived"),
+        yields("unsettled overdue"),
+        yields("unsettled returning"),
         yields("crashed recovering arrived", Kind.REFUSAL),
         yields("crashed recovering overdue", Kind.REFUSAL),
         yields("obstacle", Kind.REFUSAL),
@@ -116,7 +120,8 @@ class SwitchoverRulesTest {
                 given.has("recovering"),
                 given.text("obstacle"),
                 given.has("scoresPending"),
-                given.has("unprotected"))));
+                given.has("unprotected"),
+                given.has("unsettled"))));
     if (!given.has("returning")) {
       session.insertAll(
           List.of(

@@ -95,6 +95,13 @@ record RunningSwitchover(
         return Optional.of(part.baseName() + " is unmanaged or in maintenance");
       }
     }
+    return Optional.empty();
+  }
+
+  /**
+   * Describes the stop of any part by an operator. Unlike an intervention, it lets the move end.
+   */
+  Optional<String> findStoppedPart() {
     return parts()
         .filter(
             part ->

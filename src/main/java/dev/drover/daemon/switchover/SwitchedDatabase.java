@@ -45,7 +45,8 @@ final class SwitchedDatabase {
         hasCrashed && isRecovering(),
         findObstacle().orElse(""),
         areScoresPending(),
-        !wasLastPromotedOn(source) && !clone.decision().checks().hasRule(PROTECTING_RULE));
+        !wasLastPromotedOn(source) && !clone.decision().checks().hasRule(PROTECTING_RULE),
+        isUnsettled());
   }
 
   /** A withdrawn return remembers the crash, also after a cleanup. */
@@ -83,11 +84,20 @@ final class SwitchedDatabase {
         : Optional.of("the instance of %s there is not running".formatted(clone.name()));
   }
 
-  private boolean areScoresPending() {
+  private boolean isUnsettled() {
+    return clone.presentNodes().contains(target)
+        && !clone.nextNodes().isEmpty()
+        && !clone.nextNodes().contains(target)
+        && isWithinSettlingTime();
+  }
+
+  private boolean isWithinSettlingTime() {
     PromotionScores scores = new PromotionScores(running.state(), clone.primitiveNames());
-    boolean hasTime =
-        !clone.runsProperlyOn(target)
-            || running.timeIn(Phase.AWAITING_DATA).compareTo(scores.settlingTime()) < 0;
+    return running.timeIn(Phase.AWAITING_DATA).compareTo(scores.settlingTime()) < 0;
+  }
+
+  private boolean areScoresPending() {
+    boolean hasTime = !clone.runsProperlyOn(target) || isWithinSettlingTime();
     // Another replica may be ready to end the outage.
     return wasLastPromotedOn(target)
         && hasTime

@@ -53,7 +53,12 @@ public final class SwitchoverPolicy {
               olderMembers.stream().findFirst().orElse(""),
               findThirdNode(running).orElse("")));
     }
-    return conclude(running, facts).filter(verdict -> verdict.kind() != Kind.FAILURE).findFirst();
+    List<SwitchoverVerdict> verdicts =
+        conclude(running, facts).filter(verdict -> verdict.kind() != Kind.FAILURE).toList();
+    // A hold alone does not object to the return.
+    return verdicts.stream().allMatch(verdict -> verdict.kind() == Kind.HOLD)
+        ? Optional.empty()
+        : verdicts.stream().findFirst();
   }
 
   private Stream<SwitchoverVerdict> conclude(RunningSwitchover running, List<Object> facts) {
@@ -74,7 +79,7 @@ public final class SwitchoverPolicy {
             record.arrived(),
             record.arrived() && service.nextNodes().equals(List.of(record.target())),
             running.isOverdue(now),
-            running.findIntervention().orElse("")));
+            running.findIntervention().or(running::findStoppedPart).orElse("")));
     TargetHealth health = running.health();
     boolean isUp = health.isUp();
     List<SignerConflict> conflicts = List.copyOf(SignerConflict.underPresentNames(running.state()));

@@ -52,7 +52,8 @@ final class SwitchoverReturn {
   SwitchoverStep advance(SwitchoverPolicy policy) {
     SwitchoverVerdict objection = policy.findObjection(running, judge).orElse(null);
     if (objection != null) {
-      return objection.kind() == Kind.WAIT ? await(objection.reason()) : refuse(objection.reason());
+      boolean continues = objection.kind() == Kind.HOLD || objection.kind() == Kind.WAIT;
+      return continues ? await(objection.reason()) : refuse(objection.reason());
     }
     return record.failure() == null || running.isReturnWithdrawn() ? begin() : follow();
   }

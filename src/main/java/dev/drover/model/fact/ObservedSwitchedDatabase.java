@@ -14,6 +14,8 @@ import dev.drover.model.contract.Stage;
  * @param scoresPending whether the agent may still raise the source's score, and no third node is
  *     to take over
  * @param unprotected whether the cluster's rules would continue a return after a crash
+ * @param unsettled whether it is promoted on the target, and scores that may be outdated prefer
+ *     another node
  */
 @InputFact(from = Stage.DIAGNOSE)
 public record ObservedSwitchedDatabase(
@@ -22,4 +24,5 @@ public record ObservedSwitchedDatabase(
     boolean recovering,
     String obstacle,
     boolean scoresPending,
-    boolean unprotected) {}
+    boolean unprotected,
+    boolean unsettled) {}

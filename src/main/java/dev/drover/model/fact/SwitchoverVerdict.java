@@ -18,11 +18,13 @@ public record SwitchoverVerdict(Kind kind, String reason) {
     Objects.requireNonNull(reason, "reason");
   }
 
-  /** Lists what can follow from a verdict. Of the last three, an earlier one takes precedence. */
+  /** Lists what can follow from a verdict. Of the last four, an earlier one takes precedence. */
   public enum Kind {
     /** The switchover has failed, so that its service is to return. */
     FAILURE,
-    /** A failed switchover ends at once, without a return. */
+    /** A veto or refusal ends the switchover only after what the reason names. */
+    HOLD,
+    /** A failed switchover ends without a return, whatever that would wait for. */
     VETO,
     /** A failed switchover waits for what the reason names, unless there is a veto. */
     WAIT,
@@ -35,7 +37,12 @@ public record SwitchoverVerdict(Kind kind, String reason) {
     return new SwitchoverVerdict(Kind.FAILURE, reason);
   }
 
-  /** A failed switchover ends at once, without a return. */
+  /** A veto or refusal ends the switchover only after what the reason names. */
+  public static SwitchoverVerdict hold(String reason) {
+    return new SwitchoverVerdict(Kind.HOLD, reason);
+  }
+
+  /** A failed switchover ends without a return, whatever that would wait for. */
   public static SwitchoverVerdict veto(String reason) {
     return new SwitchoverVerdict(Kind.VETO, reason);
   }

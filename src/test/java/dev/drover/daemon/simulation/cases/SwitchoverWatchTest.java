@@ -441,11 +441,7 @@ class SwitchoverWatchTest {
       throws Exception {
     start(file);
     if (areScoresOutdated) {
-      setScores("1100", "1000");
-      pass(20);
-      begin(TIMEOUT);
-      await(progress -> progress.stage() == Stage.AWAITING_SCORES);
-      cluster.awaitRunning("address", target);
+      arriveWithOutdatedScores();
     } else {
       beginWatch();
     }
@@ -466,6 +462,77 @@ class SwitchoverWatchTest {
     assertThat(hosts()).containsExactly(target);
   }
 
+  private void arriveWithOutdatedScores() {
+    setScores("1100", "1000");
+    pass(20);
+    begin(TIMEOUT);
+    await(progress -> progress.stage() == Stage.AWAITING_SCORES);
+    cluster.awaitRunning("address", target);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void disabledDependentDoesNotLeaveThePrimaryToOutdatedScores(boolean hasCrashed)
+      throws Exception {
+    start(Shipped.POSTGRESQL_PAIR);
+    arriveWithOutdatedScores();
+    long before = countPromotionsElsewhere();
+    if (hasCrashed) {
+      services(target).kill("db");
+      await(progress -> progress.phase() == Phase.AWAITING_DATA);
+    }
+    cluster.succeed(
+        "amend",
+        Map.of(
+            "kind",
+            "RESOURCE_OPTION",
+            "subject",
+            "address",
+            "name",
+            "target-role",
+            "value",
+            "Stopped"));
+    pass(12);
+    setScores("1000", "1200");
+
+    assertThat(awaitEnd()).contains("an operator has stopped address");
+    pass(10);
+    assertThat(countPromotionsElsewhere()).isEqualTo(before);
+  }
+
+  @Test
+  void refusedReturnDoesNotLeaveThePrimaryToOutdatedScores() throws Exception {
+    start(Shipped.POSTGRESQL_PAIR);
+    arriveWithOutdatedScores();
+    long before = countPromotionsElsewhere();
+    crashOnTarget();
+    passWithAnOlderMember(18);
+    setScores("1000", "1200");
+    String older = passWithAnOlderMember(10);
+
+    assertThat(awaitEnd()).contains("does not return", older + " runs an older release");
+    assertThat(countPromotionsElsewhere()).isEqualTo(before);
+  }
+
+  /** Returns the member that seems to run release 0.5.0 meanwhile. */
+  private String passWithAnOlderMember(int seconds) {
+    String older = cluster.awaitFollower();
+    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
+    RaftReplica log = leader.replica();
+    var status =
+        new ClusterMessage.LogStatus(
+            older, log.epoch(), log.logIdentity().id().toString(), false, false, false, 5, true);
+
+    // The member itself keeps reporting its true version.
+    for (int step = 0; step < seconds * 100; step++) {
+      leader
+          .loop()
+          .execute(() -> leader.messageReceived(cluster.machine(older).identity, null, status));
+      cluster.runFor(Duration.ofMillis(10));
+    }
+    return older;
+  }
+
   private long countPromotionsElsewhere() {
     return cluster.countCalls("promote db") - cluster.countCalls("promote db " + target);
   }
@@ -474,20 +541,8 @@ class SwitchoverWatchTest {
   void noReturnBeginsWhileAnOlderMemberCouldLead() throws Exception {
     start(Shipped.POSTGRESQL);
     beginWatch();
-    String older = cluster.awaitFollower();
-    ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
-    RaftReplica log = leader.replica();
-    var status =
-        new ClusterMessage.LogStatus(
-            older, log.epoch(), log.logIdentity().id().toString(), false, false, false, 5, true);
     crashOnTarget();
-    // The member itself keeps reporting its true version.
-    for (int step = 0; step < 1500; step++) {
-      leader
-          .loop()
-          .execute(() -> leader.messageReceived(cluster.machine(older).identity, null, status));
-      cluster.runFor(Duration.ofMillis(10));
-    }
+    String older = passWithAnOlderMember(15);
 
     assertThat(awaitEnd()).contains("does not return", older + " runs an older release");
     assertThat(hosts()).containsExactly(target);
