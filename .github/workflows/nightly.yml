@@ -21,6 +21,7 @@ jobs:
           # The lab, systemd, container engines and a fresh Debian need namespaces and mounts.
           - {check: exhaustive, minutes: 300, options: --init --privileged}
           - {check: seeds, minutes: 90, options: --init}
+          - {check: reverts, minutes: 60, options: --init}
           - {check: releases, minutes: 60, options: --init}
           - {check: slow, minutes: 90, options: --init}
           - {check: packages, minutes: 60, options: --init --privileged}

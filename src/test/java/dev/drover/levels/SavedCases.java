@@ -18,7 +18,7 @@ enum SavedCases {
       "stories",
       "SimulationTest#storyKeepsAllGuarantees",
       "src/test/simulation",
-      "(?!open/|validators/|run$).*"),
+      "(?!open/|sweeps/|validators/|run$).*"),
   OPEN_STORIES(
       "open stories", "OpenStoriesTest#storyStillShowsItsFault", "src/test/simulation/open", ".*"),
   SCENARIOS(

@@ -23,7 +23,7 @@ public final class FaultInjector {
   private static final Set<String> CHANGING_TASKS = Set.of("start", "stop", "promote", "demote");
 
   /** The source of the lines of the trace that describe steps. */
-  private static final String SOURCE = "story";
+  static final String SOURCE = "story";
 
   record DroppedStep(Step step, String reason) {
     @Override

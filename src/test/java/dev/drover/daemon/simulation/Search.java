@@ -121,7 +121,7 @@ public final class Search implements Callable<Integer> {
   public Integer call() throws Exception {
     if (!storyFiles.isEmpty()) {
       for (Path file : storyFiles) {
-        run(file.toString(), Story.parse(Files.readString(file)), Duration.ZERO);
+        replay(file);
       }
       return Math.min(1, violations.get());
     }
@@ -133,7 +133,11 @@ public final class Search implements Callable<Integer> {
               seed < firstSeed + seedCount && violations.get() < maxViolations;
               seed = nextSeed.getAndIncrement()) {
             try {
-              run("seed " + seed, StoryGenerator.generate(seed, mixes), StoryGenerator.LENGTH);
+              run(
+                  "seed " + seed,
+                  StoryGenerator.generate(seed, mixes),
+                  StoryGenerator.LENGTH,
+                  new ArrayList<>());
             } catch (RuntimeException e) {
               throw new IllegalStateException("seed " + seed + " cannot be simulated", e);
             }
@@ -158,12 +162,24 @@ public final class Search implements Callable<Integer> {
     return Math.min(1, violations.get());
   }
 
-  private void run(String name, Story given, Duration length) throws IOException {
-    Story story = new Story(withOptions(given.setup()), given.steps());
+  private void replay(Path file) throws IOException {
+    SavedStory saved = SavedStory.read(file);
     List<String> trace = new ArrayList<>();
+    Story.Outcome outcome = run(file.toString(), saved.story(), Duration.ZERO, trace);
+    if (outcome.violation().isEmpty()) {
+      for (String miss : saved.judge(outcome, trace).misses()) {
+        violations.incrementAndGet();
+        print("# " + file + ": " + miss);
+      }
+    }
+  }
+
+  private Story.Outcome run(String name, Story given, Duration length, List<String> trace)
+      throws IOException {
+    Story story = new Story(withOptions(given.setup()), given.steps());
     CRC32 digest = new CRC32();
-    Optional<Violation> violation =
-        story.run(
+    Story.Outcome outcome =
+        story.play(
             length,
             line -> {
               digest.update(line.getBytes(StandardCharsets.UTF_8));
@@ -172,6 +188,7 @@ public final class Search implements Callable<Integer> {
                 print(line);
               }
             });
+    Optional<Violation> violation = outcome.violation();
     int count = finished.incrementAndGet();
     if (count % PROGRESS_INTERVAL == 0 && count < seedCount) {
       print("%d of %d seeds".formatted(count, seedCount));
@@ -201,6 +218,7 @@ public final class Search implements Callable<Integer> {
                 + shorter);
       }
     }
+    return outcome;
   }
 
   private Setup withOptions(Setup given) {

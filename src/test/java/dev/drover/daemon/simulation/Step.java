@@ -235,11 +235,11 @@ public record Step(
         isEvent ? new EventPattern(awaited.replace("\"", "")) : null);
   }
 
-  private static long millis(String seconds) {
+  static long millis(String seconds) {
     return new BigDecimal(seconds).movePointRight(3).longValueExact();
   }
 
-  private static String seconds(long millis) {
+  static String seconds(long millis) {
     return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString() + "s";
   }
 

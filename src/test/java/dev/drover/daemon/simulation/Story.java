@@ -11,11 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A cluster and all that happens to it. Its text is kept as a regression test. */
+/** A cluster and all that happens to it. A {@link SavedStory} keeps it as a test. */
 public record Story(Setup setup, List<Step> steps) {
   private static final Pattern HEADER =
       Pattern.compile(
           "seed (\\d+), (?:members (\\d+), workers (\\d+)|file (?<file>[^, ]+))(?<features>(?:, [a-z-]+)*)");
+
+  record Outcome(Optional<Violation> violation, List<FaultInjector.DroppedStep> droppedSteps) {}
 
   /** Reads the result of {@link #toString}. Lines that begin with {@code #} are comments. */
   public static Story parse(String text) {
@@ -55,7 +57,12 @@ public record Story(Setup setup, List<Step> steps) {
 
   /** Runs the story for at least a duration. */
   public Optional<Violation> run(Duration minimum, Consumer<String> trace) {
-    try (SimulatedCluster cluster = new SimulatedCluster(setup, trace)) {
+    return play(minimum, trace).violation();
+  }
+
+  Outcome play(Duration minimum, Consumer<String> trace) {
+    SimulatedCluster cluster = new SimulatedCluster(setup, trace);
+    try (cluster) {
       if (setup.file() == null) {
         cluster.play(steps, minimum);
       } else if (setup.has(Setup.Feature.ANY_FAULTS)) {
@@ -63,9 +70,9 @@ public record Story(Setup setup, List<Step> steps) {
       } else {
         new OrdinaryDay(cluster).play(steps);
       }
-      return Optional.empty();
+      return new Outcome(Optional.empty(), cluster.faults.droppedSteps());
     } catch (Violation violation) {
-      return Optional.of(violation);
+      return new Outcome(Optional.of(violation), cluster.faults.droppedSteps());
     }
   }
 

@@ -1,9 +1,11 @@
 package dev.drover.daemon.simulation.cases;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.simulation.Mix;
+import dev.drover.daemon.simulation.SavedStory;
 import dev.drover.daemon.simulation.Search;
 import dev.drover.daemon.simulation.Shrinker;
 import dev.drover.daemon.simulation.Step;
@@ -15,7 +17,6 @@ import dev.drover.policy.Sweeps;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -38,13 +38,14 @@ import picocli.CommandLine;
  */
 @Execution(ExecutionMode.CONCURRENT)
 class SimulationTest {
-  private static final Path STORIES = Path.of("src/test/simulation");
   private static final int SEED_COUNT = 10;
 
-  static Stream<Path> stories() throws IOException {
-    try (Stream<Path> files = Files.walk(STORIES)) {
-      return files.filter(file -> file.toString().endsWith(".story")).sorted().toList().stream();
-    }
+  static List<Path> stories() throws IOException {
+    return SavedStory.filesIn("incidents", "regressions");
+  }
+
+  static List<Path> storiesWithoutMarks() throws IOException {
+    return SavedStory.filesIn("sweeps");
   }
 
   static LongStream seeds() {
@@ -54,9 +55,21 @@ class SimulationTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("stories")
   void storyKeepsAllGuarantees(Path file) throws IOException {
-    Story story = Story.parse(Files.readString(file));
+    SavedStory story = SavedStory.read(file);
+    assertTrue(story.hasMarks(), file + " needs a line `reaches \"TEXT\"`; see docs/testing.md");
+    assertFalse(story.hasKnownFault(), file + " must not expect a violation");
 
-    assertEquals(Optional.empty(), story.run(line -> {}));
+    SavedStory.Verdict verdict = story.run();
+
+    assertEquals(Optional.empty(), verdict.violation(), file.toString());
+    assertEquals(List.of(), verdict.misses(), "try `src/test/simulation/run reseed " + file + "`");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("storiesWithoutMarks")
+  @Tag(TestLevel.SWEEPS)
+  void storyWithoutMarksKeepsAllGuarantees(Path file) throws IOException {
+    assertEquals(Optional.empty(), SavedStory.read(file).story().run(line -> {}));
   }
 
   @Test
