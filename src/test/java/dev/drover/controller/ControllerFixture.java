@@ -2,9 +2,14 @@ package dev.drover.controller;
 
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.executor.NonReloadableParameters;
+import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFiles;
+import dev.drover.model.AgentId;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeFlag;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
@@ -65,6 +70,36 @@ public class ControllerFixture implements ActionDispatcher {
     controller =
         new ClusterController(
             scheduler::decideWithAgentCalls, this, TransitionListener.NONE, token, state);
+  }
+
+  /** Returns a controller that has started all nodes and resources of a cluster file. */
+  public static ControllerFixture settled(String yaml) throws Exception {
+    ClusterState state = ClusterFileReader.read(yaml, "cluster.yaml");
+    ControllerFixture fixture = new ControllerFixture(state, new LeaderToken(1, 1, 0));
+    fixture.startNodes(
+        state.configuration().nodes().stream().map(NodeConfig::name).toArray(String[]::new));
+    return fixture.finishOperations();
+  }
+
+  /**
+   * Returns the report of a node that has started services with the agents {@code ocf:test:NAME}.
+   */
+  public static NodeReport reportOfStarts(String node, String... services) {
+    List<Claim> started = new ArrayList<>();
+    for (String name : services) {
+      started.add(
+          new Claim(name, false, Claim.Evidence.UNVERIFIED, AgentId.parse("ocf:test:" + name), ""));
+    }
+    return new NodeReport(node, node + "-1", List.of(), List.of(), null, null, null, null, started);
+  }
+
+  void configure(String yaml) throws Exception {
+    controller.configurationChanged(
+        ClusterFileReader.read(yaml, "cluster.yaml").configuration(), now);
+  }
+
+  NodeState node(String name) {
+    return controller.state().status().findNode(name).orElseThrow();
   }
 
   @Override
@@ -166,7 +201,7 @@ public class ControllerFixture implements ActionDispatcher {
   }
 
   /** Returns the pending operations, each as {@code start web node1}. */
-  List<String> pendingOperationNames() {
+  public List<String> pendingOperationNames() {
     return pendingOperations.values().stream().map(ControllerFixture::operationName).toList();
   }
 

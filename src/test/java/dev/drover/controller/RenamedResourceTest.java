@@ -42,6 +42,15 @@ class RenamedResourceTest {
   }
 
   @Test
+  void newNameWithAnotherAgentIsProbedAfterOldNameHasStopped() throws Exception {
+    start();
+
+    fixture.configure(CLUSTER.replace("disk", "volume"));
+
+    assertEquals(RESTART_OF_GROUP, finishOneByOne());
+  }
+
+  @Test
   void leaderThatNeverSawTheOldConfigurationKeepsTheOrder() throws Exception {
     start();
     fixture.controller.prepareConfiguration(renamed(), ControllerFixture.NOW);

@@ -81,6 +81,7 @@ public final class SimulatedConnection implements Connection {
   public boolean send(Frame frame) {
     if (isOpen) {
       cluster.faults.sending(other.process.machine.name, link, frame);
+      cluster.network.sending(frame);
       enqueue(frame);
     }
     return isOpen;

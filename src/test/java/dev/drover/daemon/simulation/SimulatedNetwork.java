@@ -1,10 +1,15 @@
 package dev.drover.daemon.simulation;
 
 import dev.drover.daemon.membership.HostProbe;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.MessageCodec;
 import dev.drover.transport.Backoff;
 import dev.drover.transport.Connection.ConnectionListener;
+import dev.drover.transport.Frame;
 import dev.drover.transport.peer.Address;
 import dev.drover.virtual.VirtualTime;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The links between the machines. Each direction of each link can fail on its own. */
 public final class SimulatedNetwork {
@@ -37,6 +44,9 @@ public final class SimulatedNetwork {
 
   /** Whether replication works despite all faults, as if it had connected again first. */
   public boolean isReplicationSpared;
+
+  /** Is told of each message that a daemon sends; null if none needs to be decoded. */
+  public @Nullable Consumer<ClusterMessage> onMessage;
 
   private record Endpoint(SimulatedMachine machine, int link) {
     boolean answersAt(String host) {
@@ -75,6 +85,16 @@ public final class SimulatedNetwork {
   void attach(SimulatedMachine machine) {
     for (int link = 0; link < links; link++) {
       endpoints.put(machine.host(link), new Endpoint(machine, link));
+    }
+  }
+
+  void sending(Frame frame) {
+    if (onMessage != null && frame.kind() != Frame.HEARTBEAT) {
+      try {
+        onMessage.accept(MessageCodec.decodeMessage(frame.kind(), frame.payload()));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 

@@ -1,0 +1,97 @@
+package dev.drover.daemon.simulation.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.simulation.ScriptedCluster;
+import dev.drover.daemon.simulation.Setup;
+import dev.drover.daemon.simulation.Step;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.OperationAssignment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Calls the leader directly, to give it events in an order that a story reaches only by chance. */
+class LeaderRaceTest {
+  private static final Duration DELIVERY_TIME = Duration.ofSeconds(1);
+
+  private final ScriptedCluster cluster = new ScriptedCluster(Setup.of(1, 1));
+  private final List<ClusterMessage> messages = new ArrayList<>();
+  private ActiveLeader leader;
+
+  @BeforeEach
+  void startWebOnWorker() {
+    cluster.start(cluster.configuration().replace("web, on: n1", "web, on: w1"));
+    cluster.machine("w1").services.callTimes.put("stop web", Duration.ofSeconds(3));
+    cluster.simulation.network.onMessage = messages::add;
+    leader = cluster.machine("n1").member().orElseThrow().activeLeader();
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  @Test
+  void resultOfLostNodeIsNotConfirmed() {
+    beginStop();
+    // Without a decision, the node is neither fenced nor asked for a report.
+    leader.clusterController().pausePlanning();
+    leader.declareLost("w1");
+
+    cluster.await(
+        "the result arrives",
+        () -> messages.stream().anyMatch(ClusterMessage.OperationResultMessage.class::isInstance));
+    commit();
+
+    assertThat(messages).noneMatch(ClusterMessage.ResultsCommitted.class::isInstance);
+  }
+
+  @Test
+  void repetitionIsDroppedAfterANewDecision() {
+    OperationAssignment stop = beginStop();
+    leader.reassignOperation(stop.withToken(leader.token()));
+    commit();
+    assertThat(messages).anyMatch(ClusterMessage.OperationAssignmentMessage.class::isInstance);
+    messages.clear();
+
+    LeaderToken before = leader.token();
+    leader.reassignOperation(stop.withToken(before));
+    leader.clusterController().replan(cluster.simulation.startTime.plus(cluster.now()));
+    commit();
+
+    assertThat(leader.token()).isGreaterThan(before);
+    assertThat(messages).noneMatch(ClusterMessage.OperationAssignmentMessage.class::isInstance);
+  }
+
+  @Test
+  void operationThatCannotBeSentDoesNotFail() {
+    cluster.machine("w1").killDaemonAndStartWithin(Duration.ofSeconds(10));
+    cluster.runFor(Duration.ofSeconds(3));
+
+    cluster.begin(Step.Kind.MOVE, "n1", "web");
+    cluster.awaitRunning("web", "n1");
+
+    cluster.assertLogged("w1: the daemon ends", "web on w1: stop requested", "w1: joined");
+    assertThat(cluster.log()).doesNotContain("stop failed");
+    cluster.assertFenced();
+  }
+
+  private OperationAssignment beginStop() {
+    cluster.begin(Step.Kind.MOVE, "n1", "web");
+    cluster.awaitCall("stop web w1");
+    messages.clear();
+    return leader.clusterController().pendingOperations().get(0);
+  }
+
+  /** Appends a state, so that the messages that wait for a commit are sent. */
+  private void commit() {
+    leader.replicate(leader.clusterController().state(), List.of());
+    cluster.runFor(DELIVERY_TIME);
+  }
+}
