@@ -43,6 +43,40 @@ class FaultyNodesTest {
     }
   }
 
+  private void start(String daemonId) {
+    nodes.heartbeatsChanged(PEER, true);
+    nodes.daemonSeen(PEER, daemonId, false);
+  }
+
+  @Test
+  void exitBeforeALongAbsenceIsNoPartOfARestartLoop() {
+    start("first");
+    exitAfter(2);
+    start("second");
+    exitAfter(2);
+    runFor(300);
+
+    start("third");
+    exitAfter(2);
+
+    assertFalse(nodes.isFaulty(PEER));
+  }
+
+  @Test
+  void daemonThatHangsHasNotExited() {
+    start("first");
+    exitAfter(2);
+    start("second");
+    exitAfter(2);
+    start("third");
+
+    nodes.disconnected(PEER, false);
+    nodes.heartbeatsChanged(PEER, false);
+    runFor(2);
+
+    assertFalse(nodes.isFaulty(PEER));
+  }
+
   @Test
   void earlierReleaseEndsTheRestartLoop() {
     for (int round = 0; round < 3; round++) {

@@ -82,6 +82,19 @@ class LeaderRaceTest {
     cluster.assertFenced();
   }
 
+  @Test
+  void fencingThatIsCancelledBeforeItsCommitIsNotSent() {
+    Runnable recover = cluster.begin(Step.Kind.HANG_DISK, "n1");
+    leader.declareLost("w1");
+    assertThat(leader.runningFencing()).hasSize(1);
+
+    leader.announceLeadership("w1");
+    cluster.runFor(DELIVERY_TIME);
+    recover.run();
+
+    cluster.assertFenced();
+  }
+
   private OperationAssignment beginStop() {
     cluster.begin(Step.Kind.MOVE, "n1", "web");
     cluster.awaitCall("stop web w1");
