@@ -29,15 +29,22 @@ class MigrationRaceTest {
     fixture = ControllerFixture.settled(CLUSTER);
   }
 
+  /** Returns a report that shows that the machine has kept running. */
+  private static NodeReport reportOfSource(String daemon) {
+    return new NodeReport("a", daemon, List.of(), List.of()).with("boot", List.of());
+  }
+
   @Test
   void interruptedStopOfSourceLeavesTargetRunning() throws Exception {
+    fixture.controller.nodeReported(reportOfSource("a-2"), NOW);
+    fixture.finishOperations();
     fixture.configure(CLUSTER.replace("on: a", "on: b"));
     fixture.finishOperationsExcept("stop vm a");
     assertThat(fixture.events).contains("vm on b: migrate_from succeeded");
     assertThat(fixture.pendingOperationNames()).containsExactly("stop vm a");
 
     fixture.pendingOperations.clear();
-    fixture.controller.nodeReported(new NodeReport("a", "a-2", List.of(), List.of()), NOW);
+    fixture.controller.nodeReported(reportOfSource("a-3"), NOW);
     fixture.finishOperations();
 
     assertThat(fixture.events)

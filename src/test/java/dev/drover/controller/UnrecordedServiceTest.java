@@ -20,7 +20,7 @@ class UnrecordedServiceTest {
         - group: site
           members: [{primitive: disk, agent: "ocf:test:disk"}, {primitive: app, agent: "ocf:test:app"}]
       constraints:
-        - {locate: site, on: b, score: -INFINITY, resource-discovery: never}
+        - {locate: site, on: b, score: -INFINITY, discovery: never}
       """;
 
   @Test

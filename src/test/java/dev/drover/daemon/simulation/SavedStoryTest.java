@@ -58,7 +58,7 @@ class SavedStoryTest {
         """
         20s on "agent: stop web" show-status subject
         20s on fencing restart n1
-        21s kill-service n1 web
+        21s standby n1 for 5s
         22s wipe-disk n1
         reaches "n1: agent: stop web"
         reaches "show-status subject (n1)" within 0s

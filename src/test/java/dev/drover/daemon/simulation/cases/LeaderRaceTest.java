@@ -8,8 +8,10 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.LeaderToken;
+import dev.drover.protocol.NodeReport;
 import dev.drover.protocol.OperationAssignment;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +64,10 @@ class LeaderRaceTest {
 
     LeaderToken before = leader.token();
     leader.reassignOperation(stop.withToken(before));
-    leader.clusterController().replan(cluster.simulation.startTime.plus(cluster.now()));
+    leader
+        .clusterController()
+        .changeStatus(
+            status -> status.node("n1").attributes().put("standby", "true"), "standby", now());
     commit();
 
     assertThat(leader.token()).isGreaterThan(before);
@@ -71,15 +76,17 @@ class LeaderRaceTest {
 
   @Test
   void operationThatCannotBeSentDoesNotFail() {
-    cluster.machine("w1").killDaemonAndStartWithin(Duration.ofSeconds(10));
-    cluster.runFor(Duration.ofSeconds(3));
+    cluster.cutPower("w1");
+    cluster.assertFenced("w1");
 
-    cluster.begin(Step.Kind.MOVE, "n1", "web");
-    cluster.awaitRunning("web", "n1");
+    // The node has booted and reported, and its connection is gone again.
+    leader
+        .clusterController()
+        .nodeReported(new NodeReport("w1", "new daemon", List.of(), List.of()), now());
+    List<OperationAssignment> probes = leader.clusterController().pendingOperations();
+    cluster.runFor(DELIVERY_TIME);
 
-    cluster.assertLogged("w1: the daemon ends", "web on w1: stop requested", "w1: joined");
-    assertThat(cluster.log()).doesNotContain("stop failed");
-    cluster.assertFenced();
+    assertThat(leader.clusterController().pendingOperations()).isNotEmpty().isEqualTo(probes);
   }
 
   @Test
@@ -93,6 +100,10 @@ class LeaderRaceTest {
     recover.run();
 
     cluster.assertFenced();
+  }
+
+  private Instant now() {
+    return cluster.simulation.startTime.plus(cluster.now());
   }
 
   private OperationAssignment beginStop() {
