@@ -82,6 +82,22 @@ class OperationExecutorTest {
   }
 
   @Test
+  void leaderMayOverlookALocalStopUntilItHasConfirmedIt() {
+    LeaderToken leader = new LeaderToken(1, 5, 3);
+    LeaderToken alone = new LeaderToken(1, 6, 0);
+    OperationAssignment start = FakeResourceAgent.createAssignment(leader, "start", "web", 0, "d");
+    operationExecutor.startOperation(
+        FakeResourceAgent.createAssignment(alone, "stop", "disk", 0, "d"));
+    operationExecutor.returnToLeader(leader);
+
+    assertTrue(operationExecutor.mayOverlookLocalChanges(start));
+    agents.endOperation("stop disk", 0);
+    assertTrue(operationExecutor.mayOverlookLocalChanges(start));
+    operationExecutor.confirmResults(1);
+    assertFalse(operationExecutor.mayOverlookLocalChanges(start));
+  }
+
+  @Test
   void keepsResultsUntilConfirmed() {
     operationExecutor.startOperation(FakeResourceAgent.createAssignment("start", "web"));
     agents.endOperation("start web", 0);

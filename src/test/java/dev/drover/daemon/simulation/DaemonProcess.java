@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 /** One process of a daemon, and the environment in which it runs. */
 public final class DaemonProcess implements DaemonEnvironment {
   public static final String EVENT_LOOP = "drover";
-  static final String AGENTS = "agents";
+  public static final String AGENTS = "agents";
 
   final SimulatedMachine machine;
   public final VirtualProcess threads;

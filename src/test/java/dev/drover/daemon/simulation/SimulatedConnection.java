@@ -79,9 +79,8 @@ public final class SimulatedConnection implements Connection {
 
   @Override
   public boolean send(Frame frame) {
-    if (isOpen) {
+    if (isOpen && cluster.network.passes(frame)) {
       cluster.faults.sending(other.process.machine.name, link, frame);
-      cluster.network.sending(frame);
       enqueue(frame);
     }
     return isOpen;

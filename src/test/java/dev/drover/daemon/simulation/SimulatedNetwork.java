@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +45,8 @@ public final class SimulatedNetwork {
   /** Whether replication works despite all faults, as if it had connected again first. */
   public boolean isReplicationSpared;
 
-  /** Is told of each message that a daemon sends; null if none needs to be decoded. */
-  public @Nullable Consumer<ClusterMessage> onMessage;
+  /** Sees each message that a daemon sends, and returns false to lose it; null to decode none. */
+  public @Nullable Predicate<ClusterMessage> messageFilter;
 
   private record Endpoint(SimulatedMachine machine, int link) {
     boolean answersAt(String host) {
@@ -88,13 +88,13 @@ public final class SimulatedNetwork {
     }
   }
 
-  void sending(Frame frame) {
-    if (onMessage != null && frame.kind() != Frame.HEARTBEAT) {
-      try {
-        onMessage.accept(MessageCodec.decodeMessage(frame.kind(), frame.payload()));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+  boolean passes(Frame frame) {
+    try {
+      return messageFilter == null
+          || frame.kind() == Frame.HEARTBEAT
+          || messageFilter.test(MessageCodec.decodeMessage(frame.kind(), frame.payload()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

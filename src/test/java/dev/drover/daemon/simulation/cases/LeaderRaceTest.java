@@ -30,7 +30,7 @@ class LeaderRaceTest {
   void startWebOnWorker() {
     cluster.start(cluster.configuration().replace("web, on: n1", "web, on: w1"));
     cluster.machine("w1").services.callTimes.put("stop web", Duration.ofSeconds(3));
-    cluster.simulation.network.onMessage = messages::add;
+    cluster.simulation.network.messageFilter = messages::add;
     leader = cluster.machine("n1").member().orElseThrow().activeLeader();
   }
 

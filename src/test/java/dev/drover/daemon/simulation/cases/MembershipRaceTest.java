@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.core.NodeListFile;
+import dev.drover.daemon.simulation.DaemonProcess;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.protocol.ClusterMessage;
+import dev.drover.raft.replica.RaftReplica;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Holds a member in the state in which a change of the membership must reach it. */
+/** Holds a member in the state in which a message or a fault must reach it. */
 class MembershipRaceTest {
   @Test
   void listOfNodesIsStoredOnlyAfterTheDiskHasRecovered() throws IOException {
@@ -28,6 +31,58 @@ class MembershipRaceTest {
       recover.run();
       cluster.runFor(Duration.ofSeconds(20));
       assertThat(file.read().orElseThrow().names()).contains("m1");
+    }
+  }
+
+  @Test
+  void lostRequestForAVoteIsRepeatedWhileNothingCanFence() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.SAFE_TWICE)) {
+      cluster.simulation.network.messageFilter =
+          message -> !(message instanceof ClusterMessage.VoteMessage);
+      cluster.begin(Step.Kind.LOSE_LOG, "n2");
+      cluster.awaitLog("`n2` has lost its log and cannot vote");
+
+      cluster.simulation.network.messageFilter = null;
+
+      cluster.awaitLog("n1 continues without the vote of n2");
+    }
+  }
+
+  @Test
+  void overdueOperationIsNotBlamedOnAReadOnlyDisk() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      String member = cluster.awaitFollower();
+      cluster.begin(Step.Kind.READ_ONLY_DISK, member);
+      cluster.awaitLog(member + ": disk fault");
+
+      cluster.machine(member).pause(DaemonProcess.AGENTS, Duration.ofSeconds(50));
+      cluster.begin(Step.Kind.CLEANUP, "n1", "web");
+
+      cluster.assertFenced();
+      assertThat(cluster.log()).doesNotContain("is blocked by its disk");
+    }
+  }
+
+  @Test
+  void memberWithoutAVoteStopsFollowingALeaderThatHasLostItsLog() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      cluster.simulation.raft.stalledVoters.add("n2");
+      cluster.boot("n2");
+      cluster.await(
+          "n2 follows n1",
+          () ->
+              cluster
+                  .machine("n2")
+                  .member()
+                  .map(ClusterMember::replica)
+                  .map(RaftReplica::leader)
+                  .isPresent());
+
+      cluster.begin(Step.Kind.LOSE_LOG, "n1");
+      cluster.runFor(Duration.ofSeconds(20));
+
+      assertThat(cluster.machine("n2").member().orElseThrow().leader()).as(cluster::log).isNull();
     }
   }
 
