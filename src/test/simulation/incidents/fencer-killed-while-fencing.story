@@ -2,4 +2,8 @@
 seed 1, members 3, workers 1
 59s on fencing apply leader
 60s power-loss w1
-61.5s kill-daemon leader
+60s on "changed the configuration" kill-daemon leader
+reaches "w1: fencing starts here, for"
+reaches "changed the configuration"
+reaches "kill-daemon"
+reaches "is fenced"

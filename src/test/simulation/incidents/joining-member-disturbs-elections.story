@@ -5,3 +5,6 @@ seed 1, members 3, workers 0
 66s wipe-disk n1
 71s kill-daemon n1
 76s restart n1
+reaches "story: 66s wipe-disk"
+reaches "story: 71s kill-daemon"
+reaches "is a member"

@@ -7,3 +7,6 @@ seed 1, members 3, workers 1, remote-node
 60s lose-power-switch n2 for 40s
 60s lose-power-switch n3 for 40s
 80s restart w1
+reaches "fencing failed"
+reaches "w1 on *: stop requested"
+reaches "story: 80s restart"

@@ -6,3 +6,6 @@ seed 1, members 2, workers 0, anti-colocation, priority-delay
 150s expect-stopped n1 web
 160s confirm-accepting-loss n2
 190s expect-running n1 web
+reaches "shutdown allowed"
+reaches "has no vote"
+reaches "confirms that * is down, and accepts the loss of changes that only it has"

@@ -5,3 +5,7 @@ seed 1, members 2, workers 0, priority-delay
 110s power-loss n2
 160s confirm-accepting-loss n2
 190s expect-running n1 web
+reaches "has a later log"
+reaches "is not a member yet: a new voter does not catch up"
+reaches "is lost, and this member cannot continue alone: it has no vote"
+reaches "confirms that * is down, and accepts the loss of changes that only it has"

@@ -6,3 +6,6 @@ seed 320687, members 3, workers 0, two-links, anti-colocation
 60.1s kill-service host spare
 60.6s on assignment isolate subject for 5.2s
 74.2s pause-daemon n1 for 29.3s
+reaches "fencing failed"
+reaches "story: 74.2s pause-daemon"
+reaches "rejoined the cluster (daemon kept running)"

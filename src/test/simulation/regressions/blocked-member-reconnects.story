@@ -10,3 +10,5 @@ seed 4401551, members 2, workers 0, anti-colocation, promotable, device-delay, s
 292.3s hang-disk n1 all for 215s
 293.6s separate n1 n2 for 18.2s
 323.9s follow-status leader
+reaches "story: 293.6s separate"
+reaches "this member gives up its vote, so that * can continue"

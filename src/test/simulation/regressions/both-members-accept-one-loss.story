@@ -9,3 +9,7 @@ seed 1, members 2, workers 0, validator, priority-delay
 260s show-status n1
 300s power-loss n2 for 100s
 390s expect-running n1 web
+reaches "confirms that * is down, and accepts the loss of changes that only it has"
+reaches "story: 180s confirm-accepting-loss"
+reaches "has a later log"
+reaches "fencing * done"

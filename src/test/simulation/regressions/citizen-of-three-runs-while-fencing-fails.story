@@ -5,3 +5,6 @@ seed 1, members 2, workers 0, witness, validator
 120s expect-running n1 spare
 120s expect-stopped n1 web
 240s expect-running n1 web
+reaches "fencing failed"
+reaches "story: 120s expect-running"
+reaches "fencing succeeded"

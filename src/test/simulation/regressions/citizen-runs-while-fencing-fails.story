@@ -7,3 +7,7 @@ seed 1, members 2, workers 0, validator, priority-delay, power-check
 220s expect-running n1 spare
 220s expect-stopped n1 web
 300s expect-running n1 web
+reaches "fencing * failed"
+reaches "spare dies"
+reaches "agent: start spare"
+reaches "fencing * done"

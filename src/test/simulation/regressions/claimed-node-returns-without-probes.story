@@ -7,3 +7,5 @@ seed 1, members 3, workers 0, anti-colocation, device-delay
 68s shut-down n2 for 25s
 80s configure n1 enable-startup-probes=false
 82s move n2 spare
+reaches "web on *: start refused by the safety gate"
+reaches "web on *: probe found the resource running"

@@ -6,3 +6,6 @@ seed 230, members 3, workers 1, group, guest-node
 480.1s shut-down leader for 0.2s
 485.2s cleanup leader app
 490.8s standby leader for 21.8s
+reaches "cleanup of app"
+reaches "agent: stop app"
+reaches "agent: stop disk"

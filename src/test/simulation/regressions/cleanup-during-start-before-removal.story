@@ -6,3 +6,6 @@ seed 1, members 2, workers 0, group
 60s kill-service n2 app
 72s cleanup n1 app
 73s configure-for-good leader base+remove-group
+reaches "cleanup of app"
+reaches "app on *: start cancelled"
+reaches "agent: stop disk"

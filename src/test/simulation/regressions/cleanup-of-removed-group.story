@@ -2,4 +2,7 @@
 seed 1, members 2, workers 0, slow-agents, validator
 60s configure leader remove
 60.3s cleanup leader web
-60.4s kill-daemon leader
+60s on "cleanup of web" kill-daemon leader
+reaches "agent: stop web"
+reaches "cleanup of web"
+reaches "agent: stop vip1"

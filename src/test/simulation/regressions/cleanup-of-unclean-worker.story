@@ -5,3 +5,6 @@ seed 1, members 3, workers 1, slow-agents
 61s shut-down w1 for 100s
 62s isolate w1 for 60s
 75s cleanup n1 web
+reaches "w1: fencing failed"
+reaches "cleanup of web"
+reaches "is fenced"

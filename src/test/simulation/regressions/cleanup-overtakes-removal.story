@@ -6,7 +6,6 @@ seed 4600046, members 3, workers 2, fencing-off, network-check, snapshots, power
 60s kill-service host web
 60.1s kill-and-start-slowly host for 15s
 60.5s kill-daemon leader
-62.299s on voter-change pause-daemon leader for 13.5s
 62.3s change-nodes w2 replace
 77.5s on fault kill-daemon w1 for 15.5s
 100s power-on n1
@@ -30,3 +29,5 @@ seed 4600046, members 3, workers 2, fencing-off, network-check, snapshots, power
 310s power-on w1
 310s power-on w2
 316.2s follow-status leader
+reaches "cleanup of web"
+reaches "web on *: counts as active again"

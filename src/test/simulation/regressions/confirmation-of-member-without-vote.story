@@ -4,3 +4,6 @@ seed 402579, members 3, workers 0
 270s on voter-change kill-daemon leader
 270.1s wipe-disk host
 276.1s confirm-off host
+reaches "is being added to the members"
+reaches "story: 270s on voter-change power-loss"
+reaches "confirms that * is down"

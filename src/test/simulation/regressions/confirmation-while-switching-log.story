@@ -3,4 +3,7 @@ seed 322377, members 2, workers 0, priority-delay, slow-disks
 310s power-on n2
 480.1s power-loss n2
 485.3s cleanup n2 web
-497.8s confirm-off n2
+480s on "fencing n2 done" confirm-off n2
+reaches "fencing * done"
+reaches "confirm-off" within 0.1s
+reaches "confirms that * is down"

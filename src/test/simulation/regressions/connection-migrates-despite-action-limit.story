@@ -8,3 +8,6 @@ seed 1, members 2, workers 1, remote-node, anti-colocation
 60s move n2 spare
 63s standby n1 for 100s
 66s power-loss n2 for 100s
+reaches "story: 63s standby"
+reaches "w1 on *: migrate_from succeeded"
+reaches "fencing * done"

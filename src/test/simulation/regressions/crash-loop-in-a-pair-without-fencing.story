@@ -1,13 +1,11 @@
 # A daemon kept crashing in a pair without fencing, and the status did not offer a confirmation.
 seed 8200439, members 2, workers 0, two-links, network-check, safe-twice
-60s on fencing power-loss n2 for 16.4s
 62.2s device-hangs leader for 215s
 74.5s power-loss n2 for 215s
 76.6s pause-event-loop n1 for 0.9s
 77.6s device-hangs n1 for 215s
 270s on fault lose-packets subject for 4.8s
 270s on assignment fade-link subject used for 0.6s
-270s on fencing cleanup leader proxy
 270.1s restart host
 270.4s on daemon-start power-loss leader for 14.6s
 278.92s configure n2 unmark
@@ -21,3 +19,6 @@ seed 8200439, members 2, workers 0, two-links, network-check, safe-twice
 490s crash-loop leader
 500.4s configure n2 unmark
 506.9s kill-service host web
+reaches "is lost and the rules do not fence it: nothing is started here"
+reaches "the cluster waits"
+reaches "confirms that * is down"

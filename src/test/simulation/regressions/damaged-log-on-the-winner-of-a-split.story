@@ -1,6 +1,5 @@
 # The winner found its log damaged, and rejected the leader of the remaining log for its lower epoch.
 seed 8200349, members 2, workers 0, two-links, slow-agents, network-check, slow-disks, safe-twice
-60s on fencing standby leader for 18.9s
 60s kill-service host web
 64s separate n1 n2 for 2.615s
 64.361s configure n2 unmark
@@ -16,12 +15,11 @@ seed 8200349, members 2, workers 0, two-links, slow-agents, network-check, slow-
 270.1s kill-and-start-slowly host for 7.8s
 272.3s fill-disk n2 for 215s
 272.61s configure n1 unmark
-293s damage-snapshot n2
-480s on assignment lose-packets subject for 30.5s
-480s on fencing move leader web
 480s kill-service host web
 480.1s shut-down host for 5.6s
 484.9s separate n1 n2 for 6.3s
 485.822s configure n2 parameters=2
-489.6s confirm-off host
 493.8s cleanup n1 web
+reaches "lost and not fenced"
+reaches "/data/log/log/da0ffdea-65de-3163-a957-5898249c095d: wrong checksum"
+reaches "the log cannot be opened: the other member may lead a log that would have lost"

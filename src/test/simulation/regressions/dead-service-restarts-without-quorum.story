@@ -8,3 +8,6 @@ seed 3, members 5, workers 0, slow-agents, no-fencing-rules, no-ordering-rules
 72s isolate n2 for 60s
 72s isolate n3 for 60s
 72s isolate n4 for 60s
+reaches "web on *: monitor failed"
+reaches "the majority is unreachable: the rules decide what * does without quorum"
+reaches "web on *: start refused by the safety gate"

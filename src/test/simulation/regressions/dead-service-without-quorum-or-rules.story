@@ -6,3 +6,6 @@ seed 1, members 3, workers 0, no-ordering-rules
 90s cleanup n1 web
 120s device-fails n3 for 60s
 121s partition n3 for 50s
+reaches "cleanup of web"
+reaches "web on *: may be active (this member's log lacks its start)"
+reaches "web on *: start refused by the safety gate"

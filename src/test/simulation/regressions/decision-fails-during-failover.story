@@ -3,3 +3,5 @@ seed 1, members 3, workers 0
 60s power-loss n3
 60.1s decision-throws n1
 200s expect-running n1 web
+reaches "internal error"
+reaches "fencing requested"

@@ -3,3 +3,5 @@ seed 1, members 2, workers 0
 60s power-loss n2
 60.1s decision-throws n1
 200s expect-running n1 web
+reaches "internal error"
+reaches "fencing * done"

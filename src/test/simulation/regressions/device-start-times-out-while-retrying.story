@@ -4,3 +4,4 @@ seed 1, members 2, workers 0, retrying-device
 20s lose-power-switch n2 for 215s
 30s standby n1 for 10s
 45s standby n2 for 10s
+reaches "start failed (exit 1, the switch does not answer)"

@@ -3,7 +3,6 @@ seed 8200342, members 2, workers 0, two-links, group, network-check, slow-disks,
 69.7s isolate n1 for 8.8s
 70s read-only-disk host for 215s
 87.3s kill-service host web
-270s on voter-change standby subject for 215s
 270s kill-service host web
 277.3s standby n2 for 4.9s
 282.6s hang-disk n1 all for 21.9s
@@ -13,8 +12,8 @@ seed 8200342, members 2, workers 0, two-links, group, network-check, slow-disks,
 287.8s isolate n2 for 18s
 292s hang-disk n1 all for 215s
 311.2s configure n2 rename
-480s on fencing pause-daemon subject for 0.7s
 480.1s power-loss host for 3.3s
 480.2s decision-throws host
-481s on fencing device-hangs subject for 30.2s
 496.5s separate n1 n2 for 1.738s
+reaches "takes over without fencing: * cannot write to /data: Read-only file system"
+reaches "takes over without fencing: * cannot write to /data: its disk hangs"

@@ -6,3 +6,7 @@ seed 1, members 3, workers 1, spare-machines
 80s change-nodes m1 add
 110s move w1 web
 140s protect w1 web
+reaches "story: 60s hang-disk"
+reaches "leads, epoch"
+reaches "was added to the cluster"
+reaches "w1: agent: start web"

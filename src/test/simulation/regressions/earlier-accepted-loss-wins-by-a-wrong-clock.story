@@ -9,3 +9,6 @@ seed 1, members 2, workers 0, validator, priority-delay
 250s power-loss n1 for 150s
 330s confirm-accepting-loss n1
 395s protect n2 web
+reaches "story: 330s confirm-accepting-loss"
+reaches "has a later log"
+reaches "vip1 on *: probe found the resource running"

@@ -11,3 +11,5 @@ seed 11431, members 4, workers 1, two-links, promotable, device-delay, guest-nod
 262.5s change-nodes leader remove
 270s on operation isolate subject for 13.9s
 270.1s kill-service host db
+reaches "db on *: monitor failed"
+reaches "the majority is unreachable"

@@ -7,3 +7,6 @@ seed 1, members 3, workers 0
 81s shut-down n3 for 200s
 82s device-fails n1 for 200s
 83s isolate n3 for 200s
+reaches "web on *: start timed out"
+reaches "fencing failed here"
+reaches "fencing failed 10 times in a row"

@@ -9,3 +9,6 @@ seed 3892844, members 2, workers 2, anti-colocation, promotable, slow-agents, de
 65s configure leader base+is-managed=false+rename+parameters=3
 74.7s move host web
 77.3s configure-for-good leader base+rename+parameters=3
+reaches "w2: fencing requested"
+reaches "fence n*: peer"
+reaches "w2: fencing failed here (the leader no longer requests it)" within 1s

@@ -3,3 +3,5 @@ seed 4, members 3, workers 0, validator, fencing-off
 20s protect n3 web
 24s fill-disk n3 for 90s
 50s fence n2
+reaches "cannot write to /data: No space left on device"
+reaches "fence-node exits with 1"

@@ -7,3 +7,6 @@ seed 1, members 2, workers 0, witness
 90s power-loss n2 for 100s
 90s power-loss q for 100s
 150s expect-running n1 web
+reaches "the majority is unreachable: the rules decide what * does without quorum"
+reaches "web on *: may be active (this member's log lacks its start)"
+reaches "web on *: probe found the resource running"

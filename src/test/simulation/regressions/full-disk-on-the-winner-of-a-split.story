@@ -9,3 +9,6 @@ seed 8200366, members 2, workers 0, two-links, network-check, snapshots, safe-tw
 496.9s isolate n2 for 12.3s
 518.7s set-attribute n2
 519.7s power-loss n2
+reaches "lost and not fenced"
+reaches "has taken over without fencing, and its history is kept: this member stops"
+reaches "takes over without fencing: * cannot write to /data: Read-only file system"

@@ -9,3 +9,6 @@ seed 4, members 2, workers 2, guest-node
 175s device-fails n2 for 70s
 180s confirm-accepting-loss n1
 200s separate n2 w2 for 120s
+reaches "web on w2: counts as active again"
+reaches "story: 200s separate"
+reaches "vm on w1: probe found the resource running"

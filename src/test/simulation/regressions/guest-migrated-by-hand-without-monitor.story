@@ -5,3 +5,5 @@ seed 1, members 3, workers 1, guest-node
 80s pause-daemon n2 for 0.5s
 80s configure-for-good n1 base+unmonitored-vm
 120s expect-running n1 web
+reaches "vm on *: probe failed"
+reaches "vm on *: probe found the resource running"

@@ -6,3 +6,5 @@ seed 1, members 3, workers 1, guest-node
 130s expect-running n1 web
 200s expect-running n1 web
 320s protect w1 web
+reaches "w1 on *: start failed"
+reaches "w1 on *: fail count cleared"

@@ -5,3 +5,6 @@ seed 1, members 3, workers 1, guest-node, live-migration
 70s move-by-hand n2 vm
 80s power-loss n3 for 5s
 120s configure-for-good n1 base+prefer=n1
+reaches "story: 70s move-by-hand"
+reaches "story: 80s power-loss"
+reaches "vm on *: probe found the resource running"

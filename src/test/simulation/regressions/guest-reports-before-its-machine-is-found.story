@@ -8,3 +8,5 @@ seed 1, members 2, workers 1, guest-node, spare-machines
 140s move w1 web
 170s power-loss n1
 220s follow-status n2
+reaches "accepts the loss"
+reaches "vm on v1: probe found the resource running"

@@ -5,3 +5,6 @@ seed 4704808, members 2, workers 0, two-links, priority-delay, power-check, vali
 85.2s kill-service host web
 280s hang-disk host for 215s
 291.1s kill-service host web
+reaches "is not a member yet: a new voter does not catch up"
+reaches "story: 280s hang-disk"
+reaches "continues without the vote of *: * cannot write to /data: its disk hangs"

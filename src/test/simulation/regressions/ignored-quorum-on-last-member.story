@@ -6,3 +6,7 @@ seed 1, members 3, workers 0
 85s kill-service n1 web
 110s expect-running n1 web
 115s partition n1 for 60s
+reaches "the majority is unreachable: the rules decide what * does without quorum"
+reaches "web on *: monitor failed"
+reaches "agent: start web"
+reaches "is fenced"

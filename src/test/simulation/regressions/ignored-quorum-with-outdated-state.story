@@ -4,3 +4,5 @@ seed 1, members 2, workers 0, witness
 60s shut-down n1 for 40s
 90s power-loss n2 for 100s
 180s separate n1 n2 for 100s
+reaches "the majority is unreachable: the rules decide what * does without quorum"
+reaches "is not fenced: this node has no quorum"

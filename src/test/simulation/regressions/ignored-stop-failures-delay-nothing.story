@@ -15,3 +15,8 @@ seed 1, members 2, workers 0
 210s kill-service n1 web
 225s kill-service n1 web
 240s expect-running n1 web
+reaches "web on *: stop failed"
+reaches "agent: start web"
+reaches "web on *: stop failed"
+reaches "agent: start web"
+reaches "web on *: stop failed"

@@ -4,3 +4,6 @@ seed 1, members 3, workers 0, slow-agents
 30s move n2 web
 60s on operation kill-daemon n2
 60s move n3 web
+reaches "n2: agent: stop web"
+reaches "story: 60s on operation kill-daemon"
+reaches "web on n2: stop requested"

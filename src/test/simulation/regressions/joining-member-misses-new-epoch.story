@@ -4,3 +4,5 @@ seed 228, members 2, workers 0, spare-machines
 60s device-fails host for 23s
 60s on fencing isolate subject for 215s
 60.1s power-loss host for 11.9s
+reaches "fencing * done"
+reaches "has a later log"

@@ -8,3 +8,7 @@ seed 1, members 2, workers 0, validator, priority-delay
 250s power-loss n1 for 150s
 330s confirm-accepting-loss n1
 395s protect n2 web
+reaches "accepts the loss"
+reaches "accepts the loss"
+reaches "accepts the loss"
+reaches "n1: `n2` has a later log"

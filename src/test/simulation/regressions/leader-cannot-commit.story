@@ -2,3 +2,6 @@
 seed 1, members 3, workers 0
 60s hang-disk n1
 70s power-loss n3
+reaches "cannot write to /data: its disk hangs"
+reaches "amend exits with 69"
+reaches "the cluster waits"

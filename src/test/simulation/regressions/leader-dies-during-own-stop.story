@@ -4,3 +4,5 @@ seed 2135, members 3, workers 0, group
 61.7s partition n3 n1,n3 for 29.5s
 270s on operation kill-daemon subject
 270s on fault shut-down n1 for 215s
+reaches "agent: stop"
+reaches "story: 270s on operation kill-daemon" within 1s

@@ -5,3 +5,5 @@ seed 1, members 3, workers 0, spare-machines
 63s change-nodes m1 add
 75s configure leader base+agent=other
 120s expect-running n2 web
+reaches "cannot write to /data: its disk hangs"
+reaches "is being added"

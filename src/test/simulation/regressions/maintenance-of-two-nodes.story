@@ -6,3 +6,6 @@ seed 1, members 5, workers 0
 70s maintenance n1 for 5s
 100s kill-service n3 web
 140s expect-running n3 web
+reaches "shutdown allowed"
+reaches "`maintenance` of * is `false`"
+reaches "web on *: monitor failed"

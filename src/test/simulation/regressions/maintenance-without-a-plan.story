@@ -6,3 +6,7 @@ seed 1, members 3, workers 1
 61s configure n3 prefer=n1+maintenance-mode=true
 62s move-by-hand n2 web
 64s configure n3 prefer=n1
+reaches "story: 60s kill-daemon"
+reaches "story: 62s move-by-hand"
+reaches "story: 64s configure"
+reaches "web on *: probe found the resource running"

@@ -4,3 +4,5 @@ seed 1, members 3, workers 0
 60s power-loss n3
 60s crash-loop n2
 60s read-only-disk n3
+reaches "counts as lost: its daemon keeps restarting"
+reaches "the cluster waits"

@@ -5,3 +5,6 @@ seed 1, members 5, workers 0
 60s wipe-disk n2
 60s on voter-change fill-disk n2 for 30s
 80s kill-daemon leader
+reaches "replication failed"
+reaches "story: 80s kill-daemon"
+reaches "the log of * has not arrived"

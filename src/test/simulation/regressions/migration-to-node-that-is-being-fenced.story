@@ -11,3 +11,7 @@ seed 5922954, members 3, workers 1, two-links, slow-disks, remote-node, spare-ma
 273s device-hangs leader for 4.2s
 285.9s fade-link n3 1 for 5.7s
 287.7s shut-down n1 for 3.8s
+reaches "fencing requested"
+reaches "joined the cluster"
+reaches "migrate_to requested" within 1s
+reaches "fencing failed"

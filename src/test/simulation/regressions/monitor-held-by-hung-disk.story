@@ -4,3 +4,6 @@ seed 3891809, members 3, workers 0, promotable
 70s hang-disk n2 all for 215s
 79.8s configure-for-good leader base+failure-timeout=60s+no-quorum-policy=demote+enable-startup-probes=false
 87.5s kill-service host web
+reaches "cannot write to /data: its disk hangs"
+reaches "probe requested"
+reaches "counts as lost: its daemon is blocked by its disk"

@@ -5,3 +5,6 @@ seed 1, members 3, workers 0
 80s move-by-hand n1 web
 110s configure n2 base
 140s expect-running n2 web
+reaches "story: 80s move-by-hand"
+reaches "web on *: start refused by the safety gate"
+reaches "is fenced"

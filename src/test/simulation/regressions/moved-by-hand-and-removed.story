@@ -7,3 +7,7 @@ seed 1, members 3, workers 0, recordings
 76s cleanup n1 web
 80s configure n1 enable-startup-probes=false+remove
 120s configure n1 enable-startup-probes=false
+reaches "web is moved here by hand"
+reaches "story: 80s configure"
+reaches "story: 120s configure"
+reaches "web on *: probe found the resource running"

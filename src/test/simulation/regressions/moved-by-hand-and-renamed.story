@@ -6,3 +6,6 @@ seed 1, members 3, workers 0
 70s shut-down n1 for 100s
 75s maintenance n1 for 80s
 80s configure n2 rename+parameters=5
+reaches "web is moved here by hand"
+reaches "web-b on *: start refused by the safety gate"
+reaches "fencing succeeded"

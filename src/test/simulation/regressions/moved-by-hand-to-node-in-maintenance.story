@@ -5,3 +5,6 @@ seed 1, members 3, workers 0
 60s configure n1 prefer=n1+is-managed=false
 70s move-by-hand n2 web
 80s configure n1 prefer=n1
+reaches "story: 70s move-by-hand"
+reaches "web on *: probe found the resource running"
+reaches "`maintenance` of * is `false`"

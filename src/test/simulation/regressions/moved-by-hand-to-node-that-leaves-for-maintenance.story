@@ -6,3 +6,6 @@ seed 1, members 3, workers 0
 70s shut-down n1 for 60s
 75s maintenance n1 for 40s
 80s configure n2 base
+reaches "web is moved here by hand"
+reaches "web on *: start refused by the safety gate"
+reaches "`maintenance` of * is `false`"

@@ -6,3 +6,5 @@ seed 1, members 3, workers 1, remote-node
 90s move-if-unmanaged w1 web
 92s shut-down w1 for 215s
 100s configure n1 prefer=n1
+reaches "web is moved here by hand"
+reaches "web on *: start refused by the safety gate"

@@ -6,3 +6,6 @@ seed 1, members 4, workers 0, spare-machines
 75s configure n2 is-managed=false+rename
 80s change-nodes n1 remove
 95s configure-for-good n2 rename
+reaches "nodes-change exits with 1: * is unreachable, and may still run services"
+reaches "web-b on *: start refused by the safety gate"
+reaches "was removed from the cluster"

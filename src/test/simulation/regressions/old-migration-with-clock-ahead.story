@@ -6,3 +6,7 @@ seed 857, members 3, workers 1, remote-node
 45s move n3 w1
 50s jump-clock leader -86400
 60s power-loss n3 for 5s
+reaches "story: 40s jump-clock"
+reaches "migrate_from succeeded"
+reaches "story: 50s jump-clock"
+reaches "is fenced"

@@ -4,3 +4,6 @@ seed 1, members 3, workers 0, validator
 40s fill-disk n3 for 200s
 60s configure-for-good leader base+prefer=n3+ban=n1+ban=n2
 100s power-loss n1 for 100s
+reaches "web on *: is not in this member's configuration"
+reaches "agent: stop web"
+reaches "agent: stop vip1"

@@ -1,4 +1,7 @@
 # The daemon of the primary restarts during a probe. Its history was removed, and a second instance was promoted.
-seed 40114, members 3, workers 0, promotable, slow-agents
-60s on operation fill-disk subject for 28.1s
-78.2s standby leader for 4.3s
+seed 1, members 3, workers 0, promotable
+60s on "db on *: probe requested" kill-daemon primary
+61s cleanup leader db
+reaches "db on *: probe requested"
+reaches "the daemon ends" within 0.1s
+reaches "joined the cluster"

@@ -4,3 +4,6 @@ seed 1, members 3, workers 0
 70s configure n1 maintenance-mode=true+remove
 80s configure n1 remove
 100s expect-stopped n1 web
+reaches "story: 70s configure"
+reaches "story: 80s configure"
+reaches "agent: stop web"

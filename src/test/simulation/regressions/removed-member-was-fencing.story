@@ -10,3 +10,5 @@ seed 2021, members 4, workers 1, witness, two-links, guest-node, spare-machines
 270.1s power-loss n2 for 215s
 270.7s on fencing pause-daemon subject for 10.7s
 275.7s change-nodes n4 replace
+reaches "fencing starts here"
+reaches "was removed from the cluster" within 5s

@@ -6,3 +6,6 @@ seed 3903448, members 3, workers 0
 277.6s configure leader base+migration-threshold=3+shutdown-lock=true+shutdown-lock-limit=30s+concurrent-fencing=false+rename+agent=other
 480.1s isolate host for 4.4s
 480.8s configure leader base+migration-threshold=3+shutdown-lock=true+shutdown-lock-limit=30s+concurrent-fencing=false+ban-undiscovered=n3
+reaches "story: 480.8s configure"
+reaches "the state was not replicated, so its actions are not started"
+reaches "web-b on *: stop requested"

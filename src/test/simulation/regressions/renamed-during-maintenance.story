@@ -4,3 +4,6 @@ seed 1, members 3, workers 0, slow-agents
 60s configure n1 on-fail=fence+maintenance-mode=true
 70s configure n1 on-fail=fence+maintenance-mode=true+rename
 80s configure n1 on-fail=fence+rename
+reaches "web-b on *: probe found the resource running"
+reaches "agent: stop web"
+reaches "agent: start web"

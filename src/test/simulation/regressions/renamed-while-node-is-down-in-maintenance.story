@@ -9,3 +9,7 @@ seed 1, members 3, workers 0
 170s device-fails n2 for 100s
 180s kill-service n2 web
 220s expect-running n2 web
+reaches "shutdown allowed"
+reaches "web-b on *: probe found the resource running"
+reaches "story: 150s shut-down"
+reaches "web-b on *: monitor failed"

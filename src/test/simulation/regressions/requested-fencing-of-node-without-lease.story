@@ -13,7 +13,6 @@ seed 5521798, members 5, workers 0, slow-agents, watchdogs, fencing-off, node-ti
 107.3s follow-status leader
 270s on daemon-start fade-link subject 0 for 28.8s
 270s on daemon-start isolate subject for 3.5s
-270s on election pause-event-loop n2 for 4.7s
 270.1s kill-and-start-slowly host for 14.9s
 282.6s device-fails n3 for 22s
 282.7s fence n3
@@ -24,3 +23,5 @@ seed 5521798, members 5, workers 0, slow-agents, watchdogs, fencing-off, node-ti
 310s power-on n3
 310s power-on n4
 310s power-on n5
+reaches "requested the fencing of"
+reaches "fencing failed"

@@ -5,3 +5,6 @@ seed 2, members 3, workers 0, promotable
 70s isolate n2 for 60s
 70s isolate n3 for 60s
 128s kill-daemon n2
+reaches "agent: stop db"
+reaches "story: 128s kill-daemon"
+reaches "db on n2: probe requested"

@@ -5,3 +5,6 @@ seed 5203469, members 3, workers 0, two-links, group, promotable, fencing-off, p
 70.6s restart bystander
 77.6s crash-loop bystander for 7.4s
 80.8s block-replication bystander for 23.1s
+reaches "story: 70.5s cut-link"
+reaches "its daemon has exited and has 4* s to return" within 2s
+reaches "story: 77.6s crash-loop"

@@ -6,10 +6,8 @@ seed 3890804, members 3, workers 0, two-links, fencing-off, network-check
 100s power-on n1
 100s power-on n2
 100s power-on n3
-270s on voter-change kill-daemon subject
 270s on election move subject web
 270s on fault fade-link subject 0 for 21.9s
-270s on fencing move leader web
 272.3s move n2 web
 284.1s shut-down n1 for 215s
 289.6s move n1 web
@@ -19,3 +17,6 @@ seed 3890804, members 3, workers 0, two-links, fencing-off, network-check
 520s power-on n1
 520s power-on n2
 520s power-on n3
+reaches "cannot write to /data: Read-only file system"
+reaches "requests its shutdown"
+reaches "counts as lost: its daemon keeps restarting"

@@ -8,7 +8,6 @@ seed 5820143, members 2, workers 0, witness, slow-agents, watchdogs, slow-disks,
 109.9s follow-status leader
 270s on fencing standby leader for 215s
 270.1s isolate n2 for 215s
-270.8s on election kill-daemon subject
 278.4s cut-link n2 0 for 1.6s
 282.9s device-fails n2 for 34s
 283s power-loss n2 for 78s
@@ -18,3 +17,5 @@ seed 5820143, members 2, workers 0, witness, slow-agents, watchdogs, slow-disks,
 491.7s device-hangs n1 for 64s
 491.8s fence n1
 510s kill-service host web
+reaches "requested the fencing of"
+reaches "disk fault"

@@ -8,3 +8,6 @@ seed 1, members 3, workers 0, promotable, checks, ready-spares
 60s kill-instance n1 db
 75s expect-promoted n3 db
 75s expect-running n3 address
+reaches "n2: agent: start db"
+reaches "db on *: monitor failed"
+reaches "n3: agent: promote db"

@@ -7,3 +7,6 @@ seed 1, members 3, workers 0, promotable, checks, ready-spares
 60s power-loss n1 for 100s
 80s expect-promoted n3 db
 80s expect-running n3 address
+reaches "n2: agent: start db"
+reaches "story: 60s power-loss"
+reaches "n3: agent: promote db"

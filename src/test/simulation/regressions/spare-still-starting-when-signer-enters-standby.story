@@ -6,3 +6,6 @@ seed 1, members 3, workers 0, promotable, checks, ready-spares
 60s standby n1 for 100s
 68s expect-promoted n3 db
 68s expect-running n3 address
+reaches "n2: agent: start db"
+reaches "story: 60s standby"
+reaches "n3: agent: promote db"

@@ -7,3 +7,6 @@ seed 1, members 3, workers 0, watchdogs
 200s shut-down n1 for 300s
 202s configure-for-good n2 base
 300s expect-running n2 web
+reaches "web-b on *: probe found the resource running"
+reaches "story: 200s shut-down"
+reaches "web-b on *: stop requested"

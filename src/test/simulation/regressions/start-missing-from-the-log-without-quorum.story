@@ -6,3 +6,6 @@ seed 3706457, members 2, workers 0, witness
 70s move n1 web
 90s power-loss n2
 90s power-loss q
+reaches "the majority is unreachable: the rules decide what * does without quorum"
+reaches "web on *: may be active (this member's log lacks its start)"
+reaches "agent: stop web"

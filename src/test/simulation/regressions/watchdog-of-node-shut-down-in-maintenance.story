@@ -4,3 +4,6 @@ seed 11, members 3, workers 1, watchdogs
 60s move-by-hand n2 web
 62s shut-down n2 for 150s
 67s configure-for-good leader base
+reaches "watchdog lease: no longer required"
+reaches "web on w1: start refused by the safety gate"
+reaches "fencing failed"

@@ -10,8 +10,12 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.virtual.VirtualProcess;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Holds a member in the state in which a message or a fault must reach it. */
@@ -55,8 +59,11 @@ class MembershipRaceTest {
       cluster.begin(Step.Kind.READ_ONLY_DISK, member);
       cluster.awaitLog(member + ": disk fault");
 
-      cluster.machine(member).pause(DaemonProcess.AGENTS, Duration.ofSeconds(50));
+      VirtualProcess threads = cluster.machine(member).process().threads;
+      threads.pauseThread(DaemonProcess.AGENTS);
       cluster.begin(Step.Kind.CLEANUP, "n1", "web");
+      cluster.runFor(Duration.ofSeconds(55));
+      threads.resume();
 
       cluster.assertFenced();
       assertThat(cluster.log()).doesNotContain("is blocked by its disk");
@@ -84,6 +91,54 @@ class MembershipRaceTest {
 
       assertThat(cluster.machine("n2").member().orElseThrow().leader()).as(cluster::log).isNull();
     }
+  }
+
+  @Test
+  void halfAddedMemberDoesNotContinueAlone() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      cluster.boot("n2");
+      awaitLogOf(cluster, "n2", log -> log.isChangingVoters() && log.hasVote("n2"));
+      cluster.begin(Step.Kind.HANG_DISK, "n1");
+      cluster.runFor(Duration.ofSeconds(2));
+
+      cluster.cutPower("n1");
+
+      cluster.assertFenced();
+      cluster.assertLogged("`n2` was still being added");
+    }
+  }
+
+  @Test
+  void fencedRemoteNodeThatReturnsInMaintenanceLosesItsFailure() {
+    Setup setup = Setup.of(1, 1, Setup.Feature.REMOTE_NODE, Setup.Feature.RECONNECT_INTERVAL);
+    try (ScriptedCluster cluster = new ScriptedCluster(setup).start(setup.configuration())) {
+      Runnable restorePower = cluster.cutPower("w1");
+      cluster.awaitLog("w1: fencing succeeded");
+      cluster.begin(Step.Kind.CONFIGURE, "n1", "maintenance-mode=true");
+      assertThat(cluster.succeed("status", Map.of("full", ""))).contains("fail-count");
+
+      restorePower.run();
+      cluster.awaitLog("w1: joined", 2);
+
+      assertThat(cluster.succeed("status", Map.of("full", ""))).doesNotContain("fail-count");
+    }
+  }
+
+  /** Stops the time at the very event after which a member's log meets a condition. */
+  private static void awaitLogOf(
+      ScriptedCluster cluster, String member, Predicate<RaftReplica> condition) {
+    BooleanSupplier holds =
+        () ->
+            cluster
+                .machine(member)
+                .member()
+                .map(ClusterMember::replica)
+                .filter(condition)
+                .isPresent();
+    assertThat(cluster.simulation.time.runUntil(holds, Duration.ofMinutes(1)))
+        .as(cluster::log)
+        .isTrue();
   }
 
   @Test
