@@ -5,3 +5,7 @@ seed 1, members 2, workers 0, priority-delay, validator, unit
 62s expect-absent bystander web
 80s foreign-start bystander web
 82s expect-absent bystander web
+reaches "web on *: started outside the cluster"
+reaches "agent: stop web"
+reaches "web on *: started outside the cluster"
+reaches "agent: stop web"

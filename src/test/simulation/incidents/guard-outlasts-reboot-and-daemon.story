@@ -7,3 +7,6 @@ seed 1, members 2, workers 0, priority-delay, validator, unit, guarded-unit
 75s power-loss bystander for 10s
 85.5s foreign-start bystander web
 85.6s expect-absent bystander web
+reaches "systemd refuses to start web"
+reaches "power on"
+reaches "systemd refuses to start web"

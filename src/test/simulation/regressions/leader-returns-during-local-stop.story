@@ -8,3 +8,6 @@ seed 465090, members 2, workers 2, two-links, promotable, slow-agents, device-de
 76.5s shut-down n2 for 28.1s
 270s on election pause-daemon subject for 16.6s
 270.1s shut-down n1 for 215s
+reaches "the cluster has no leader: * stops its own resources"
+reaches "agent: demote db"
+reaches "leads, epoch"

@@ -6,3 +6,7 @@ seed 1, members 2, workers 0, slow-disks, spare-machines
 70s power-loss n2 for 10s
 75s damage-snapshot n1
 76s power-loss n1 for 10s
+reaches "story: 60s on voter-change isolate"
+reaches "story: 70s power-loss"
+reaches "the cluster waits"
+reaches "accepts the loss"

@@ -5,3 +5,5 @@ seed 1, members 2, workers 1, validator
 60s shut-down n1 for 44s
 93s set-attribute n2
 94s damage-snapshot n2
+reaches "accepts the loss"
+reaches "spare on w1: probe found the resource running"

@@ -7,3 +7,6 @@ seed 1, members 2, workers 1
 120s power-loss n1 for 300s
 120s separate n2 w1 for 100s
 150s confirm-accepting-loss n1
+reaches "w1: fencing succeeded"
+reaches "confirms that * is down, and accepts the loss of changes that only it has"
+reaches "w1: fencing requested"

@@ -8,3 +8,6 @@ seed 1, members 2, workers 2, guest-node
 100s power-loss n1 for 300s
 100s separate n2 w2 for 200s
 140s confirm-accepting-loss n1
+reaches "accepts the loss"
+reaches "vm on w1: probe found the resource running"
+reaches "w2 on w1: start failed"

@@ -5,3 +5,5 @@ seed 1, members 2, workers 1, remote-node
 100s power-loss n1 for 300s
 100s separate n2 w1 for 200s
 140s confirm-accepting-loss n1
+reaches "confirms that * is down, and accepts the loss of changes that only it has"
+reaches "w1: fencing succeeded"

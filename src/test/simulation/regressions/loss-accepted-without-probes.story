@@ -6,3 +6,5 @@ seed 1, members 2, workers 1
 80s move w1 web
 100s power-loss n1 for 300s
 140s confirm-accepting-loss n1
+reaches "confirms that * is down, and accepts the loss of changes that only it has"
+reaches "web on w1: probe found the resource running"

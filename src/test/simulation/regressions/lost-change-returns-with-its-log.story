@@ -6,3 +6,6 @@ seed 3709021, members 2, workers 0, power-check, validator
 86.5s power-loss n2 for 215s
 108.8s follow-status leader
 140s damage-snapshot n1
+reaches "accepts the loss"
+reaches "wrong checksum"
+reaches "accepts the loss"

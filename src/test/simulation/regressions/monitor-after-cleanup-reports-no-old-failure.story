@@ -4,3 +4,6 @@ seed 1, members 2, workers 0, validator
 60s kill-service n2 web
 130s cleanup n1 web
 132s protect n2 web
+reaches "web on *: monitor failed"
+reaches "cleanup of web"
+reaches "agent: start web"

@@ -6,3 +6,6 @@ seed 1, members 2, workers 0
 70s move-by-hand n2 web
 80s shut-down n2
 110s configure n1 enable-startup-probes=false+prefer=n1
+reaches "story: 70s move-by-hand"
+reaches "web on *: start refused by the safety gate"
+reaches "fencing succeeded"

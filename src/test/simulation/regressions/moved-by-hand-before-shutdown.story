@@ -5,3 +5,6 @@ seed 1, members 2, workers 0
 80s shut-down n1
 110s configure n2 base
 140s expect-running n2 web
+reaches "story: 70s move-by-hand"
+reaches "web on *: start refused by the safety gate"
+reaches "is fenced"

@@ -9,3 +9,7 @@ seed 1, members 2, workers 0
 250s power-loss n2 for 30s
 260s confirm-accepting-loss n2
 320s expect-running n1 web
+reaches "confirms that * is down, and accepts the loss of changes that only it has"
+reaches "story: 160s lose-log"
+reaches "waiting for one of"
+reaches "story: 260s confirm-accepting-loss"

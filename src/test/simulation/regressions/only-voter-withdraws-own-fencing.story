@@ -5,3 +5,6 @@ seed 5500094, members 2, workers 0, two-links, group, device-delay, priority-del
 70s block-replication n2 for 215s
 70.1s kill-service host web
 110.1s follow-status leader
+reaches "requested the fencing of"
+reaches "continues without the vote of *: nothing was committed"
+reaches "the request to fence it is withdrawn, because it has the only vote"

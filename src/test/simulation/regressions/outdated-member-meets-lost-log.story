@@ -7,3 +7,6 @@ seed 1, members 2, workers 0, priority-delay
 280s power-loss n2 for 30s
 290s confirm-accepting-loss n2
 350s expect-running n1 web
+reaches "story: 130s lose-log"
+reaches "waiting for one of"
+reaches "confirms that * is down, and accepts the loss of changes that only it has"

@@ -8,3 +8,5 @@ seed 5521601, members 2, workers 0, two-links, priority-delay, fencing-off, node
 75.7s kill-daemon host
 76.1s cleanup host web
 107.8s follow-status leader
+reaches "the cluster waits"
+reaches "is asked to give up its vote: it has lost its log"

@@ -4,3 +4,6 @@ seed 1, members 2, workers 0
 70s shut-down n2
 75s protect n2 web
 100s configure n1 rename
+reaches "shutdown allowed"
+reaches "web-b on *: start refused by the safety gate"
+reaches "fencing succeeded"

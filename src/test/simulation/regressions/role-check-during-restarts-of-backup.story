@@ -5,3 +5,7 @@ seed 4, members 2, workers 0, validator, priority-delay
 30s restart n1
 65s kill-daemon n1
 100s kill-and-start-slowly n1 for 3s
+reaches "is unreachable"
+reaches "joined the cluster (daemon started)"
+reaches "story: 65s kill-daemon"
+reaches "story: 100s kill-and-start-slowly"

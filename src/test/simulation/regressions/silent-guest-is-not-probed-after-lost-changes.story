@@ -7,3 +7,5 @@ seed 1, members 2, workers 2, guest-node
 140s power-loss n1 for 300s
 140s separate n2 w2 for 60s
 180s confirm-accepting-loss n1
+reaches "vm on w1: probe found the resource running"
+reaches "web on *: start refused by the safety gate"

@@ -8,3 +8,5 @@ seed 1, members 2, workers 2, guest-node, live-migration
 140s power-loss n1 for 300s
 140s separate n2 w2 for 50s
 180s confirm-accepting-loss n1
+reaches "vm on w1: probe found the resource running"
+reaches "agent: migrate vm"

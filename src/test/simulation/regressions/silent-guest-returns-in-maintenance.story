@@ -6,3 +6,6 @@ seed 2, members 2, workers 2, guest-node
 140s power-loss n1 for 300s
 140s isolate w2 for 50s
 180s confirm-accepting-loss n1
+reaches "vm on w1: probe found the resource running"
+reaches "web on *: start refused by the safety gate"
+reaches "`maintenance` of w1 is `false`"

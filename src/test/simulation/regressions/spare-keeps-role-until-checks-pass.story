@@ -7,3 +7,6 @@ seed 1, members 2, workers 0, promotable, checks, ready-spares
 95s expect-promoted n2 db
 135s expect-promoted n2 db
 160s expect-promoted n1 db
+reaches "db: check `healthy` does not pass: Connection refused"
+reaches "db: check `healthy` passes"
+reaches "n1: agent: promote db"

@@ -10,3 +10,7 @@ seed 1, members 2, workers 0, promotable, checks, ready-spares
 150s configure-for-good n1 base+prefer-primary=n1+db-start-timeout=10min+db-check=synced
 160s expect-promoted n1 db
 205s expect-promoted n1 db
+reaches "db: check `healthy` does not pass: Connection refused"
+reaches "db: check `healthy` passes"
+reaches "db: check `synced` does not pass: Connection refused"
+reaches "db: check `synced` passes"

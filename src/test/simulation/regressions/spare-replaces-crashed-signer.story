@@ -11,3 +11,5 @@ seed 1, members 2, workers 0, promotable, checks, ready-spares
 210s kill-instance n1 db
 225s expect-promoted n2 db
 300s expect-promoted n2 db
+reaches "db on *: monitor failed"
+reaches "n2: agent: promote db" within 5s

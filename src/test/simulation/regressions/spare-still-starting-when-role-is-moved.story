@@ -7,3 +7,6 @@ seed 1, members 2, workers 0, promotable, checks, ready-spares
 70s expect-promoted n1 db
 135s expect-promoted n1 db
 150s expect-promoted n2 db
+reaches "agent: start db"
+reaches "db-clone is moved to"
+reaches "agent: demote db"

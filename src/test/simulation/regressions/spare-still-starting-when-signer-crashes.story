@@ -6,3 +6,6 @@ seed 1, members 2, workers 0, promotable, checks, ready-spares
 89s start-slowly n1 db for 60s
 90s kill-instance n1 db
 150s expect-promoted n2 db
+reaches "n2: agent: start db"
+reaches "db on *: monitor failed"
+reaches "n2: agent: promote db"

@@ -6,3 +6,6 @@ seed 1, members 2, workers 0, promotable, checks, ready-spares
 60s start-slowly n1 db for 100s
 70s power-loss n1 for 20s
 150s expect-promoted n2 db
+reaches "n2: agent: start db"
+reaches "fencing * done"
+reaches "n2: agent: promote db"

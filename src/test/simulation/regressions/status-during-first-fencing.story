@@ -3,3 +3,6 @@ seed 3708520, members 2, workers 0, two-links, group, promotable, device-delay, 
 60s on fault device-hangs leader for 215s
 67.7s power-loss n1 for 215s
 113.1s follow-status leader
+reaches "the cluster waits"
+reaches "fencing * failed"
+reaches "confirms that * is down"

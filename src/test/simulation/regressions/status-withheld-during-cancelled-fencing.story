@@ -1,8 +1,6 @@
 # A member restarted while it was being fenced, never learned its partner's version, and so never asked for its vote.
 seed 4200737, members 2, workers 0, two-links, device-delay, priority-delay, network-check, snapshots
 25s configure-for-good n1 base+stop-on-fail=block+node-action-limit=1
-60s on daemon-start lose-packets n2 for 33.2s
-60s on fencing move leader web
 270s on assignment isolate subject for 1s
 270s on fencing move leader web
 270s kill-service host web
@@ -17,3 +15,6 @@ seed 4200737, members 2, workers 0, two-links, device-delay, priority-delay, net
 298s kill-service host web
 490s hang-disk host all
 492.5s kill-service host web
+reaches "fence *: peer was lost before it had left, and its vote is needed"
+reaches "is reachable"
+reaches "continues without the vote of *: * cannot write to /data: its disk hangs"

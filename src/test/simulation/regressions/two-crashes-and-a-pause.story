@@ -3,3 +3,7 @@ seed 1000644, members 2, workers 0, group
 69.7s lose-packets bystander for 16.2s
 485.5s crash-loop bystander
 494.1s pause-daemon bystander for 31s
+reaches "the daemon ends"
+reaches "the daemon ends"
+reaches "story: 494.1s pause-daemon"
+reaches "fence *: peer is no longer part of the cluster"

@@ -1,6 +1,7 @@
 # The cut-off member lacks the new configuration, and relies on the delay of the old one.
 seed 5203556, members 2, workers 0, priority-delay, network-check, snapshots, ordered-clones
 60s on fencing pause-daemon subject for 20.7s
-60s on voter-change fade-link subject 0 for 3.2s
 60.1s isolate host for 215s
 60.2s configure leader base+rename
+reaches "may be fencing this member too: its fencing waits 25 s instead of 15 s"
+reaches "fencing * done"

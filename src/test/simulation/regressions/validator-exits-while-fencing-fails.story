@@ -5,3 +5,6 @@ seed 1, members 2, workers 0, validator, priority-delay, power-check
 100s kill-service n2 web
 180s expect-running n2 web
 180s protect n2 web
+reaches "fencing * failed"
+reaches "web dies"
+reaches "agent: start web" within 30s

@@ -12,11 +12,12 @@ seed 8300384, members 2, workers 0, group, anti-colocation, network-check, safe-
 82.2s drop-sent leader 0 for 3.6s
 88s kill-service host web
 270s on daemon-start hang-disk subject all for 29.7s
-270s on assignment kill-service leader app
 286s isolate n1 for 4s
-480s on voter-change drop-sent leader 0
 480s on assignment kill-service subject spare
 484.9s move leader stack
 488s hang-disk leader for 12.7s
 492.1s separate n1 n2 for 2.47s
 497.2s drop-sent n2 0 for 2.6s
+reaches "its disk hangs"
+reaches "the disk works again"
+reaches "continues alone" within 5s

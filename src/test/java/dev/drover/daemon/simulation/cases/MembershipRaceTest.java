@@ -125,6 +125,24 @@ class MembershipRaceTest {
     }
   }
 
+  @Test
+  void memberWhoseLogLacksItsVoteContinuesAfterAConfirmation() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      cluster.machine("n2").wipeDisk();
+      cluster.boot("n2");
+      awaitLogOf(cluster, "n2", log -> log.hasVote("n1") && !log.hasVote("n2"));
+      cluster.cutPower("n1");
+      cluster.runFor(Duration.ofSeconds(2));
+      cluster.machine("n2").killDaemon();
+      cluster.runFor(Duration.ofSeconds(30));
+
+      cluster.succeed("fence-confirm", Map.of("node", "n1", "lose", ""));
+
+      cluster.awaitRunning("web", "n2");
+    }
+  }
+
   /** Stops the time at the very event after which a member's log meets a condition. */
   private static void awaitLogOf(
       ScriptedCluster cluster, String member, Predicate<RaftReplica> condition) {

@@ -1,0 +1,5 @@
+# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
+# The leader dies before it has stored the removal of the other member, which then did not vote for it.
+seed 51748, members 2, workers 0, two-links, group
+60s on voter-change kill-daemon leader
+60.1s shut-down host for 23.1s
