@@ -134,7 +134,21 @@ final class Partitions {
   Optional<SimulatedMachine> electedIn(List<SimulatedMachine> group) {
     return membersOf(group).stream()
         .filter(member -> member.isRunning() && cluster.raft.leads(member.name))
+        .filter(member -> !owesMajorityToWipedMember(member))
         .findFirst();
+  }
+
+  /** A member without a log keeps a leader in its term, but lets it commit nothing. */
+  private boolean owesMajorityToWipedMember(SimulatedMachine leader) {
+    List<SimulatedMachine> reached =
+        cluster.machines().stream()
+            .filter(machine -> machine.isRunning() && reaches(leader, machine))
+            .toList();
+    List<SimulatedMachine> withLog =
+        reached.stream().filter(machine -> !cluster.history.isWiped(machine.name)).toList();
+    return withLog.size() < reached.size()
+        && cluster.raft.isMajorityKnownTo(leader.name, namesOf(reached))
+        && !cluster.raft.isMajorityKnownTo(leader.name, namesOf(withLog));
   }
 
   static Optional<ActiveLeader> leaderIn(List<SimulatedMachine> group) {
