@@ -216,8 +216,10 @@ public final class LocalExaminer implements Examiner, AutoCloseable {
             .map(
                 each ->
                     new Defect(
-                        "the secret file for `%s` is missing, or does not contain exactly one line"
-                            .formatted(each.getKey()),
+                        "the secret file for `%s` is missing, or does not contain exactly one line: %s"
+                            .formatted(
+                                each.getKey(),
+                                each.getValue().substring(Secrets.FILE_PREFIX.length())),
                         RequiredFiles.findMissingIn(each.getValue()),
                         false))
             .toList());

@@ -83,7 +83,11 @@ class LocalExaminerTest {
   void secretFileNeedsALine() throws IOException {
     Path secret = Files.writeString(folder.resolve("secret"), "");
     Map<String, String> parameters = Map.of("password", "secret-file:" + secret);
-    assertThat(examine(ExaminationKind.SECRETS, parameters)).hasSize(1);
+    assertThat(examine(ExaminationKind.SECRETS, parameters))
+        .map(Defect::reason)
+        .singleElement()
+        .asString()
+        .endsWith(": " + secret);
     Files.writeString(secret, "hunter22");
     assertThat(examine(ExaminationKind.SECRETS, parameters)).isEmpty();
   }
