@@ -12,6 +12,8 @@ import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.HandoverWait;
 import dev.drover.model.plan.Outage;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FailCount;
+import dev.drover.model.status.InstanceName;
 import dev.drover.protocol.NameCheck;
 import dev.drover.protocol.OperatorRequest.BeginSwitchover;
 import dev.drover.protocol.ResponseData.ChangePreview;
@@ -33,6 +35,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates a switchover, and finds the overrides that carry it out. */
@@ -217,15 +220,15 @@ public final class SwitchoverPlanner {
     }
     ChangeForecast forecast = predictor.forecast(effective.apply(overrides));
     Forecast prediction = forecast.expected();
-    List<String> warnings = prediction.outages().stream().map(Outage::describe).toList();
+    List<String> outages = prediction.outages().stream().map(Outage::describe).toList();
     Optional<String> obstacle =
         findObstacle(service, target, overrides, prediction)
             .or(() -> findFailedExamination(target, prediction));
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
-    if (request.isSafe() && !warnings.isEmpty()) {
-      return new Rejected(warnings.get(0) + "\nhint: omit `--safe` to accept that");
+    if (request.isSafe() && !outages.isEmpty()) {
+      return new Rejected(outages.get(0) + "\nhint: omit `--safe` to accept that");
     }
     SwitchoverRecord record =
         SwitchoverRecords.create(
@@ -236,6 +239,8 @@ public final class SwitchoverPlanner {
             cluster.state(),
             now);
     overrides.replaceAll(each -> each.withRecord(record));
+    List<String> warnings =
+        Stream.concat(outages.stream(), describeEarlierFailures(record)).toList();
     ChangeEffect effect = ChangeEffect.of(forecast);
     String subject = (service.isPromotable() ? "the promoted role of " : "") + service.name();
     return new Accepted(
@@ -251,6 +256,20 @@ public final class SwitchoverPlanner {
             warnings),
         overrides,
         handovers);
+  }
+
+  /** Failures below the threshold prevent no failover, but their cause may still be there. */
+  private Stream<String> describeEarlierFailures(SwitchoverRecord record) {
+    return cluster.state().status().findNode(record.target()).stream()
+        .flatMap(
+            node ->
+                FailCount.read(node.attributes(), InstanceName::primitiveOf).entrySet().stream())
+        .filter(
+            each -> record.parts().contains(each.getKey()) && each.getValue().count().value() > 0)
+        .map(
+            each ->
+                "%s has failed on %s since its last cleanup, and may fail there again"
+                    .formatted(each.getKey(), record.target()));
   }
 
   /** This includes the services that would move along. */

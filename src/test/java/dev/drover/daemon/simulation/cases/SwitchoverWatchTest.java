@@ -205,6 +205,22 @@ class SwitchoverWatchTest {
     assertThat(cluster.countCalls("")).isEqualTo(calls);
   }
 
+  @Test
+  void nextSwitchoverWarnsOfTheFailureUntilACleanup() throws Exception {
+    start(Shipped.HAPROXY);
+    beginWatch();
+    services(target).kill(shipped.address);
+    assertReturned("address has failed on " + target);
+    BeginSwitchover dryRun = new BeginSwitchover(shipped.resource, target, TIMEOUT, true, true);
+
+    assertThat(send(dryRun).text())
+        .contains("address has failed on " + target + " since its last cleanup");
+
+    cluster.succeed("cleanup", Map.of("resource", shipped.address));
+    pass(10);
+    assertThat(send(dryRun).text()).contains("moves from").doesNotContain("has failed");
+  }
+
   @ParameterizedTest
   @EnumSource
   void serviceReturnsFromABackupWithARenamedInterface(Shipped file) throws Exception {
