@@ -173,8 +173,12 @@ final class ExaminedNodes {
             .filter(fault -> fault.provider().isEmpty() && !before.contains(fault))
             .map(
                 fault ->
-                    "%s: examination of %s failed (%s)"
-                        .formatted(node, fault.subject().describe(), fault.reason()));
+                    "%s: examination of %s %s (%s)"
+                        .formatted(
+                            node,
+                            fault.subject().describe(),
+                            fault.comesWithoutFailure() ? "has a notice" : "failed",
+                            fault.reason()));
     Stream<String> gone =
         before.stream()
             .filter(fault -> fault.provider().isEmpty())

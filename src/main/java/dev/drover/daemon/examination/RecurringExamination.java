@@ -234,7 +234,9 @@ final class RecurringExamination {
 
   private ExaminationState stateOf(JudgedFault judged) {
     String reason = judged.fault().reason();
-    if (judged.isObstacle() || judged.isProblem()) {
+    if (judged.fault().comesWithoutFailure() && !judged.isObstacle()) {
+      return state(judged.node(), Verdict.PASSED, "notice: " + reason);
+    } else if (judged.isObstacle() || judged.isProblem()) {
       return state(judged.node(), Verdict.FAILED, reason);
     }
     return judged.excuse() == null

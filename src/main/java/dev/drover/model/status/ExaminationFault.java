@@ -63,6 +63,11 @@ public record ExaminationFault(
         .collect(Collectors.joining(","));
   }
 
+  /** Whether an agent has printed this as a notice. The notice of a check is a failed run. */
+  public boolean comesWithoutFailure() {
+    return isNotice && subject.kind() == ExaminationKind.VALIDATION;
+  }
+
   /** Returns what was found, with the name of the check that has found it. */
   public String describe() {
     return switch (subject.kind()) {

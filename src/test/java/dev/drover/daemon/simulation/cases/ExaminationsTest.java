@@ -10,6 +10,7 @@ import dev.drover.daemon.simulation.SimulatedExaminations;
 import dev.drover.daemon.simulation.SimulatedMachine;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
+import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.ExaminationResult;
 import dev.drover.model.plan.ExaminationResult.Defect;
 import dev.drover.protocol.Capability;
@@ -111,6 +112,22 @@ class ExaminationsTest {
     repairBackup();
     assertThat(statusAfter(ROUND)).startsWith(READY);
     assertThat(cluster.countCalls("stop web")).isZero();
+  }
+
+  @Test
+  void noticeOfAnAgentIsNotCalledAFailure() {
+    ExaminationResult notice =
+        ExaminationResult.of(List.of(new ExaminationResult.Defect("low disk", List.of(), true)));
+    backup.results =
+        examination ->
+            examination.subject().kind() == ExaminationKind.VALIDATION
+                ? notice
+                : ExaminationResult.PASSED;
+    cluster.apply(withWeb("options: {x-drover-examine: idle}"));
+
+    assertThat(statusAfter(ROUND))
+        .contains("n2, `validate-all` of web: passed at", "(notice: low disk)");
+    assertThat(cluster.events()).contains("has a notice (low disk)");
   }
 
   @Test
