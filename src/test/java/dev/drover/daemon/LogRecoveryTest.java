@@ -91,8 +91,9 @@ class LogRecoveryTest {
       cluster.waitUntil("the cluster has no leader", () -> cluster.leader().isEmpty());
       cluster.start("b");
       cluster.waitUntil("b restarts", () -> cluster.isLogged("`a` has a later log"));
-      assertTrue(
-          cluster.isLogged("a continues without the vote of b: it has lost its log"), cluster::log);
+      cluster.waitUntil(
+          "a continues",
+          () -> cluster.isLogged("a continues without the vote of b: it has lost its log"));
       assertEquals(List.of(), cluster.fencedNodes());
       cluster.powerOff("b");
       cluster.start("b");
