@@ -65,6 +65,7 @@ final class ForecastTrial {
     cluster.start();
     onCluster("config apply --force " + original);
     awaitQuiet();
+    moveSignerToFirstNode();
     try (ClusterSession session = cluster.client("ann").open()) {
       placeholders.put("CHECKPOINT", ShownConfiguration.read(session).mark());
     }
@@ -97,6 +98,18 @@ final class ForecastTrial {
             hasRoles ? " --promoted" : "",
             "ORIGINAL",
             original.toString()));
+  }
+
+  /**
+   * A signer first starts on whichever node reports a block first. In the forecast for a file
+   * without a status, all report at once.
+   */
+  private void moveSignerToFirstNode() {
+    String first = shipped.file().nodeNames().get(0);
+    if (shipped.file().signer().isPresent() && !hostsService(first)) {
+      onCluster("resource switchover %s %s".formatted(shipped.service.movedResource(), first));
+      awaitQuiet();
+    }
   }
 
   private boolean hostsService(String node) {
