@@ -40,6 +40,8 @@ class OptionNamesTest {
           "cli/demo/DemoFolder.java",
           // metrics show them under the names of Pacemaker's exporter
           "daemon/metrics/ClusterMetrics.java",
+          // metrics show the thresholds, and a forecast is outdated when one is reached
+          "scheduler/conditions/MigrationThresholds.java",
           // explanations name the option that the rules have read
           "scheduler/explanation/",
           // nothing is decided about alert agents, so only their caller reads their options
@@ -59,6 +61,8 @@ class OptionNamesTest {
           "simulator/OrderCheck.java",
           "simulator/QuorumCheck.java",
           "simulator/SafetyChecks.java",
+          // the turns of a pair must stay apart, whichever rules each member has
+          "controller/FencingTurns.java",
           // a restored cluster begins in maintenance
           "change/ClusterRestoration.java",
           // a migration reads and writes Pacemaker's options, and previews the end of maintenance
