@@ -71,7 +71,8 @@ class PcsDifferentialTest {
   private final PcsRecording recording;
   private final String clusterFile;
   private final Configuration original;
-  private final String manual = Files.readString(Path.of("docs/pcs.md")).replaceAll("\\s+", " ");
+  private final String manual =
+      Files.readString(Path.of("docs/pacemaker.md")).replaceAll("\\s+", " ");
 
   /** Shared, because creating the commands takes longer than running one. */
   private final CommandLine drover;

@@ -16,8 +16,33 @@ import org.junit.jupiter.api.Test;
 /** Tests that every reference to the manual leads somewhere, and that every page can be found. */
 class ManualLinksTest {
   private static final Path INDEX = Path.of("docs/README.md");
-  private static final Path OPTIONS_INDEX = Path.of("docs/reference/README.md");
+  private static final Path REFERENCE_INDEX = Path.of("docs/reference/README.md");
   private static final Pattern PAGE_NAME = Pattern.compile("docs/[\\w/-]+\\.md");
+
+  /** Pages that only lead to their successor, for the sake of a link in a release. */
+  private static final List<Path> FORWARDING_PAGES = List.of(Path.of("docs/decisions.md"));
+
+  /** Releases print these links, or install files that contain them. Never remove one. */
+  private static final List<String> RELEASED_LINKS =
+      List.of(
+          "automation.md",
+          "decisions.md",
+          "disaster-recovery.md",
+          "drbd.md",
+          "install.md",
+          "monitoring.md",
+          "postgresql.md",
+          "reference/rule-language.md#former-names",
+          "reference/rule-language.md#tasks",
+          "two-members.md",
+          "worker-nodes.md");
+
+  @Test
+  void linksOfReleasedProgramsStillWork() {
+    ManualPage index = ManualPage.read(INDEX);
+    assertEquals(
+        List.of(), RELEASED_LINKS.stream().filter(link -> !hasTarget(index, link)).toList());
+  }
 
   @Test
   void everyLinkHasItsFileAndAnchor() throws IOException {
@@ -53,7 +78,8 @@ class ManualLinksTest {
     List<Path> unlisted =
         new ArrayList<>(ManualPage.readAll().stream().map(ManualPage::path).toList());
     unlisted.remove(INDEX);
-    for (Path path : List.of(INDEX, OPTIONS_INDEX)) {
+    unlisted.removeAll(FORWARDING_PAGES);
+    for (Path path : List.of(INDEX, REFERENCE_INDEX)) {
       ManualPage index = ManualPage.read(path);
       index.localLinks().forEach(link -> unlisted.remove(index.resolve(link)));
     }

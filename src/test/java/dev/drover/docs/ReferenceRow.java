@@ -35,12 +35,13 @@ record ReferenceRow(
   static final String IGNORED_SECTION = "Without effect";
 
   private static final Path FOLDER = Path.of("docs/reference");
+  private static final Path ALERTS_PAGE = Path.of("docs/monitoring.md");
   private static final String SEPARATOR = " ?\\| ?";
   private static final Pattern WORD = Pattern.compile("`([^`]+)`");
 
   static List<ReferenceRow> readAll() throws IOException {
     try (Stream<Path> pages = Files.list(FOLDER)) {
-      return pages
+      return Stream.concat(pages, Stream.of(ALERTS_PAGE))
           .filter(page -> !page.endsWith("facts.md"))
           .sorted()
           .flatMap(page -> read(page).stream())
@@ -115,6 +116,7 @@ record ReferenceRow(
       case "constraints.md Resource sets" -> "set";
       case "fence-devices.md Levels" -> "level";
       case "fence-devices.md Parameters" -> "fence-device";
+      case "monitoring.md Alert agents" -> "alert";
       default -> page.substring(0, page.indexOf('-'));
     };
   }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Which package may know which: what docs/architecture.md draws. */
+/** Which package may know which: what docs/contributing/architecture.md draws. */
 @Tag(TestLevel.LINT)
 class ArchitectureTest {
   private static final JavaClasses CLASSES =

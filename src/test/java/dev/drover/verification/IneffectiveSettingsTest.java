@@ -125,7 +125,7 @@ class IneffectiveSettingsTest {
     Pattern excuse = Pattern.compile("no\\s+effect|(is|are)\\s+\\[?ignored|ignores|not\\s+work");
     for (String page :
         List.of(
-            "alert-options",
+            "../monitoring",
             "cluster-file",
             "cluster-options",
             "constraints",

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Who decides for a member. {@link LeaderLossHandler} makes all transitions, which
- * docs/architecture.md draws.
+ * docs/contributing/architecture.md draws.
  */
 sealed interface FollowerState {
   /** The log has a leader, which may be this member. */

@@ -10,7 +10,7 @@ import dev.drover.daemon.pair.PairState.Waiting;
 import java.util.Map;
 import java.util.Set;
 
-/** The permitted changes of a {@link PairState}, which docs/architecture.md draws. */
+/** The permitted changes of a {@link PairState}, which docs/contributing/architecture.md draws. */
 final class PairTransitions {
   /** The states that may follow each state. */
   static final Map<Class<? extends PairState>, Set<Class<? extends PairState>>> SUCCESSORS =

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class PairTransitionsTest {
   @Test
   void diagramShowsEveryChangeOfState() throws IOException {
-    String page = Files.readString(Path.of("docs/architecture.md"));
+    String page = Files.readString(Path.of("docs/contributing/architecture.md"));
     List<String> drawn =
         Pattern.compile("\\w+ --> \\w+")
             .matcher(page.substring(page.indexOf("## States of a pair")))

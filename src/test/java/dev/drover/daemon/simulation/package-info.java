@@ -1,5 +1,6 @@
 /**
- * Runs real daemons on simulated machines, in one thread and in virtual time. See docs/testing.md.
+ * Runs real daemons on simulated machines, in one thread and in virtual time. See
+ * docs/contributing/testing.md.
  */
 @NullMarked
 package dev.drover.daemon.simulation;

@@ -56,7 +56,9 @@ class SimulationTest {
   @MethodSource("stories")
   void storyKeepsAllGuarantees(Path file) throws IOException {
     SavedStory story = SavedStory.read(file);
-    assertTrue(story.hasMarks(), file + " needs a line `reaches \"TEXT\"`; see docs/testing.md");
+    assertTrue(
+        story.hasMarks(),
+        file + " needs a line `reaches \"TEXT\"`; see docs/contributing/testing.md");
     assertFalse(story.hasKnownFault(), file + " must not expect a violation");
 
     SavedStory.Verdict verdict = story.run();
