@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,8 +18,6 @@ import java.util.stream.Stream;
  * @param optionKind the kind of object that has the option; the scope of options in the catalogue
  * @param values the allowed words or the type, as written
  * @param defaultValue the default, as written
- * @param rules the rule files that read the option, relative to {@code rules/}
- * @param classes the classes that read the option, relative to {@code dev.drover}
  */
 record ReferenceRow(
     String page,
@@ -28,9 +25,7 @@ record ReferenceRow(
     String optionKind,
     String name,
     String values,
-    String defaultValue,
-    TreeSet<String> rules,
-    TreeSet<String> classes) {
+    String defaultValue) {
   /** The section that only lists the names of options. */
   static final String IGNORED_SECTION = "Without effect";
 
@@ -52,12 +47,14 @@ record ReferenceRow(
   private static List<ReferenceRow> read(Path page) {
     List<ReferenceRow> rows = new ArrayList<>();
     String section = "";
+    boolean isInOptionTable = false;
     try {
       for (String line : Files.readAllLines(page)) {
-        String[] cells = line.split(SEPARATOR, -1);
+        isInOptionTable =
+            line.endsWith("| Values | Default |") || (isInOptionTable && line.startsWith("|"));
         if (line.startsWith("## ")) {
           section = line.substring(3);
-        } else if (line.startsWith("| `") && cells.length == 7) {
+        } else if (isInOptionTable && line.startsWith("| `")) {
           for (String each : forEachAction(line)) {
             rows.add(parse(page.getFileName().toString(), section, each.split(SEPARATOR, -1)));
           }
@@ -81,20 +78,13 @@ record ReferenceRow(
   }
 
   private static ReferenceRow parse(String page, String section, String[] cells) {
-    TreeSet<String> rules = new TreeSet<>();
-    TreeSet<String> classes = new TreeSet<>();
-    quotedWords(cells[5])
-        .filter(word -> !word.equals("nothing"))
-        .forEach(word -> (word.endsWith(".drl") ? rules : classes).add(word));
     String name = quotedWords(cells[1]).findFirst().orElseThrow();
-    return new ReferenceRow(
-        page, section, optionKind(page, section), name, cells[3], cells[4], rules, classes);
+    return new ReferenceRow(page, section, optionKind(page, section), name, cells[3], cells[4]);
   }
 
   private static ReferenceRow ignored(String page, String name) {
     String kind = optionKind(page, IGNORED_SECTION);
-    return new ReferenceRow(
-        page, IGNORED_SECTION, kind, name, "", "", new TreeSet<>(), new TreeSet<>());
+    return new ReferenceRow(page, IGNORED_SECTION, kind, name, "", "");
   }
 
   private static Stream<String> quotedWords(String cell) {
@@ -119,11 +109,6 @@ record ReferenceRow(
       case "monitoring.md Alert agents" -> "alert";
       default -> page.substring(0, page.indexOf('-'));
     };
-  }
-
-  /** Returns whether nothing reads the option, so that it has no effect. */
-  boolean hasNoReader() {
-    return rules.isEmpty() && classes.isEmpty();
   }
 
   @Override

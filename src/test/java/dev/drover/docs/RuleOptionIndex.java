@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the rule files that read an option. */
+/** Finds all options that the built-in rules read by name. */
 final class RuleOptionIndex {
   private static final Path FOLDER = Path.of("rules");
 
@@ -35,26 +35,6 @@ final class RuleOptionIndex {
   private static final Pattern FACT_WITH_OPTIONS =
       Pattern.compile("\\b(Resource|ConfiguredPrimitive|Operation|RecurringOperation)\\((?!\\))");
 
-  /** Options that rules read as fields of facts, with the patterns that find them. */
-  private static final Map<String, String> FACT_FIELDS =
-      Map.ofEntries(
-          Map.entry("operation on-fail", "\\bonFail\\(\\)"),
-          Map.entry("operation interval", "\\brecurs\\(\\)"),
-          Map.entry("connection reconnect_interval", "\\breconnectMs\\b"),
-          Map.entry("location discovery", fieldPattern("LocationPreference", "discovery")),
-          Map.entry("location role", fieldPattern("LocationPreference", "role")),
-          Map.entry("location score", fieldPattern("LocationPreference", "score")),
-          Map.entry("rule role", fieldPattern("LocationPreference", "role")),
-          Map.entry("rule score", fieldPattern("LocationPreference", "score")),
-          Map.entry("colocation score", fieldPattern("Colocation", "score")),
-          Map.entry("colocation influence", fieldPattern("ColocationPair", "influence")),
-          Map.entry("order kind", fieldPattern("OrderPair", "kind")),
-          Map.entry("order symmetrical", fieldPattern("OrderPair", "symmetry")),
-          Map.entry("ticket ticket", fieldPattern("TicketNeed", "ticket")),
-          Map.entry("ticket resource", fieldPattern("TicketNeed", "resource")),
-          Map.entry("ticket role", fieldPattern("TicketNeed", "role")),
-          Map.entry("ticket loss-policy", fieldPattern("TicketNeed", "lossPolicy")));
-
   private final Map<String, String> textByFile = new TreeMap<>();
   private final Map<String, TreeSet<String>> filesByOption = new TreeMap<>();
 
@@ -72,10 +52,6 @@ final class RuleOptionIndex {
       }
     }
     textByFile.forEach(this::read);
-  }
-
-  private static String fieldPattern(String fact, String part) {
-    return "\\b" + fact + "\\([^)]*\\b" + part + "\\b";
   }
 
   private void read(String file, String text) {
@@ -117,27 +93,10 @@ final class RuleOptionIndex {
     return filesByOption;
   }
 
-  /** Returns the rule files that read an option. */
-  TreeSet<String> filesReading(String kind, String name) {
-    String family = kind.equals("group") ? "resource" : kind;
-    TreeSet<String> files =
-        new TreeSet<>(filesByOption.getOrDefault(family + " " + name, new TreeSet<>()));
-    String part = FACT_FIELDS.get(kind + " " + name);
-    if (part != null) {
-      files.addAll(filesMatching(part));
-    }
-    return files;
-  }
-
   /** Returns the rule files that contain a word in quotes. */
   TreeSet<String> filesQuoting(String word) {
-    return filesMatching(Pattern.quote("\"" + word + "\""));
-  }
-
-  private TreeSet<String> filesMatching(String pattern) {
-    Pattern compiled = Pattern.compile(pattern);
     return textByFile.entrySet().stream()
-        .filter(file -> compiled.matcher(file.getValue()).find())
+        .filter(file -> file.getValue().contains("\"" + word + "\""))
         .map(Map.Entry::getKey)
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -9,10 +9,15 @@ import dev.drover.cli.common.UsageException;
 import dev.drover.cli.watch.WatchOption;
 import dev.drover.cli.watch.Watchable;
 import dev.drover.format.InputException;
+import dev.drover.format.OptionCatalogue;
+import dev.drover.format.OptionDefinition;
+import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.Prose;
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.FormerRuleNames;
+import dev.drover.rules.source.OptionReaders;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.RetiredRules;
@@ -48,7 +53,7 @@ import picocli.CommandLine.Spec;
       RulesNewCommand.class,
       RulesWeightsCommand.class
     },
-    footer = "  drover rules --stage 3-score")
+    footer = {"  drover rules --stage 3-score", "  drover rules --option fencing-enabled"})
 public final class RulesCommand implements Callable<Integer> {
   @Option(
       names = "--rules",
@@ -63,6 +68,13 @@ public final class RulesCommand implements Callable<Integer> {
       description = "List only the rules of this stage, such as 3-score.")
   private @Nullable String stage;
 
+  @Option(
+      names = "--option",
+      paramLabel = "NAME",
+      description =
+          "List only the rules that read this option, node attribute, or key of a constraint, such as location.score.")
+  private @Nullable String option;
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -71,11 +83,15 @@ public final class RulesCommand implements Callable<Integer> {
     if (stage != null && !catalogue.stages().contains(stage)) {
       throw UsageException.unknownWord(stage, "a stage", catalogue.stages());
     }
-    printRules(
+    List<RuleDescription> rules =
         catalogue.rules().stream()
             .filter(rule -> stage == null || rule.stage().equals(stage))
-            .toList(),
-        spec.commandLine().getOut());
+            .toList();
+    if (option != null) {
+      printReaders(rules, OptionCatalogue.currentName(option, OptionScope.values()));
+      return ExitCode.OK.number();
+    }
+    printRules(rules, spec.commandLine().getOut());
     Optional<Policy> policy = Policy.read(folder());
     if (policy.isPresent() && stage == null) {
       spec.commandLine()
@@ -84,6 +100,19 @@ public final class RulesCommand implements Callable<Integer> {
       spec.commandLine().getOut().flush();
     }
     return ExitCode.OK.number();
+  }
+
+  private void printReaders(List<RuleDescription> rules, String name) {
+    PrintWriter out = spec.commandLine().getOut();
+    List<RuleDescription> readers = OptionReaders.find(rules, name);
+    if (!readers.isEmpty()) {
+      printRules(readers, out);
+      return;
+    }
+    List<String> known = OptionCatalogue.load().all().stream().map(OptionDefinition::name).toList();
+    String hint = known.contains(name) ? "" : SpellingSuggestion.hintLine(name, known);
+    out.printf(
+        "No rule%s reads `%s` directly.%s%n", stage == null ? "" : " of " + stage, name, hint);
   }
 
   /** Returns the directory that the user named; null if there is none. */
