@@ -72,7 +72,7 @@ class PcsDifferentialTest {
   private final String clusterFile;
   private final Configuration original;
   private final String manual =
-      Files.readString(Path.of("docs/pacemaker.md")).replaceAll("\\s+", " ");
+      Files.readString(Path.of("docs/reference/pcs.md")).replaceAll("\\s+", " ");
 
   /** Shared, because creating the commands takes longer than running one. */
   private final CommandLine drover;

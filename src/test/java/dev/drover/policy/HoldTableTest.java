@@ -90,8 +90,8 @@ class HoldTableTest {
     Path found = Files.writeString(Path.of("target/holds-table.md"), table);
 
     softly
-        .assertThat(Files.readString(Path.of("docs/holds.md")).contains(table + "\n"))
-        .as("docs/holds.md has the table in %s", found)
+        .assertThat(Files.readString(Path.of("docs/reference/holds.md")).contains(table + "\n"))
+        .as("docs/reference/holds.md has the table in %s", found)
         .isTrue();
     softly.assertAll();
   }
