@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 public record ChangeEffect(
     List<PlannedChange> changes, String summary, ChangePreview preview, List<String> warnings) {
   private static final String UNSETTLED = "the simulated cluster does not settle";
+  private static final String AFTER_SCORES =
+      "The agent then chooses where to promote. With equal scores, this would follow";
 
   /** Describes a forecast. */
   public static ChangeEffect of(ChangeForecast forecast) {
@@ -68,7 +70,7 @@ public record ChangeEffect(
     ChangePreview all = ChangePreview.of(changes, problems);
     return new ChangeEffect(
         changes,
-        ChangeReport.withWarnings(changes, problems) + describe(waits),
+        ChangeReport.withWarnings(changes, problems) + describe(waits) + describeOpenEnds(forecast),
         new ChangePreview(all.hasActions(), all.disturbed(), problems, forecast.newDefeats(), end),
         warnings);
   }
@@ -131,6 +133,21 @@ public record ChangeEffect(
                             wait.resource(), wait.node(), DurationFormat.format(wait.margin())))
             .distinct()
             .toList());
+  }
+
+  /** Says what depends on the order of reports, or on the choice of an agent. */
+  private static String describeOpenEnds(ChangeForecast forecast) {
+    List<String> lines = new ArrayList<>();
+    forecast.rivals().forEach(rival -> lines.add(rival.describe()));
+    for (String primitive : forecast.findRescored()) {
+      lines.add(
+          "All instances of %s start anew, so its agent may choose another one to promote"
+              .formatted(primitive));
+    }
+    if (!forecast.afterScores().isEmpty()) {
+      lines.add(ChangeReport.of(AFTER_SCORES, forecast.afterScores()).stripTrailing());
+    }
+    return paragraph(lines);
   }
 
   private static String paragraph(List<String> lines) {

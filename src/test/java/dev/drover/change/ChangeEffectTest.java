@@ -15,6 +15,8 @@ import dev.drover.simulator.StepReport;
 import dev.drover.simulator.TestValidators.Form;
 import dev.drover.simulator.forecast.Forecaster;
 import dev.drover.simulator.scenario.InitialStatus;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +63,49 @@ class ChangeEffectTest {
     assertThat(preview.warnings()).isEmpty();
     assertThat(judgeFile(Set.of("Peer", "address", "signer"), read(MOVED)).orElseThrow().text())
         .contains("`citizen` would stop or move");
+  }
+
+  private static String describeEdit(String before, String after) throws InputException {
+    return new FileForecast(
+            SCHEDULER::decideWithAgentCalls,
+            read(before),
+            read(after),
+            Instant.parse("2026-01-01T00:00:00Z"))
+        .effect()
+        .text();
+  }
+
+  @Test
+  void otherNodesThatMayGetTheSignerAreNamed() throws Exception {
+    String file = Files.readString(Path.of("src/test/simulation/validators/followers.yaml"));
+    String ban = "  - {locate: validator, on: %s, score: -INFINITY}\n";
+
+    assertThat(describeEdit(file, file + ban.formatted("node1")))
+        .contains("validator goes to node3 instead of node2 if node3 reports the new block first");
+    assertThat(describeEdit(file, file + ban.formatted("node1") + ban.formatted("node3")))
+        .contains("node1 -> node2")
+        .doesNotContain("instead of");
+  }
+
+  @Test
+  void promotionThatAwaitsTheScoresOfAnAgentIsListed() throws InputException {
+    String file =
+        """
+        nodes: [a, b]
+        options: {fencing-enabled: false}
+        resources:
+          - clone: db-clone
+            options: {promotable: true, target-role: %s}
+            of: {primitive: db, agent: "ocf:test:db"}
+          - {primitive: address, agent: "ocf:test:address"}
+        constraints:
+          - {order: [promote db-clone, start address]}
+        """;
+
+    assertThat(describeEdit(file.formatted("Stopped"), file.formatted("Started")))
+        .containsSubsequence("Start", "db:1", "With equal scores", "Promote", "Start", "address");
+    assertThat(describeEdit(file.formatted("Stopped"), file.formatted("Unpromoted")))
+        .doesNotContain("With equal scores");
   }
 
   @Test

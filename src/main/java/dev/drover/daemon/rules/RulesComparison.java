@@ -147,6 +147,9 @@ public final class RulesComparison {
       }
       isHarmful |= isLost;
     }
+    newRules.findRivals(proposed).stream()
+        .filter(rival -> reported.contains(rival.signer()))
+        .forEach(rival -> add(situation, rival.describe()));
   }
 
   private static boolean losesRole(Map<String, Role> former, Map<String, Role> roles) {

@@ -4,6 +4,7 @@ import dev.drover.model.Role;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.DefeatedRequest;
+import dev.drover.model.plan.PlannedChange;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation;
 import java.util.LinkedHashSet;
@@ -21,12 +22,16 @@ import org.jspecify.annotations.Nullable;
  * @param expected ends at a handover whose block does not arrive
  * @param complete also has what follows such a handover when the chain resumes
  * @param explanation that of the last decision with the change
+ * @param rivals the other nodes to which signers may go
+ * @param afterScores what follows if the agents of new instances set equal promotion scores
  */
 public record ChangeForecast(
     @Nullable Decision before,
     Forecast expected,
     Forecast complete,
-    DecisionExplanation explanation) {
+    DecisionExplanation explanation,
+    List<HandoverRival> rivals,
+    List<PlannedChange> afterScores) {
   private static final int MAX_EXPLANATIONS = 10;
 
   /** Returns the requests that the change makes, and that holds prevent. */
@@ -37,6 +42,11 @@ public record ChangeForecast(
     }
     List<DefeatedRequest> known = before.explanation().defeatedRequests();
     return all.stream().filter(each -> !each.isAmong(known)).toList();
+  }
+
+  /** Returns the promoted primitives whose agents choose anew, because all instances restart. */
+  public List<String> findRescored() {
+    return new AwaitedScores(complete).findRescored();
   }
 
   /** Returns a node that the forecast fences at once, although the cluster has not managed to. */

@@ -248,6 +248,13 @@ public final class Forecast {
                     && activates(each.subject().resource(), node));
   }
 
+  /** Whether a primitive is started on a node. */
+  boolean starts(String primitive, String node) {
+    return actions.stream()
+        .filter(each -> each.action().task() == Task.START && node.equals(each.action().node()))
+        .anyMatch(each -> isPartOf(each.service(), List.of(primitive)));
+  }
+
   private boolean activates(String primitive, String node) {
     return actions.stream()
         .filter(

@@ -5,6 +5,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.plan.PlannedChange;
 import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OcfExitCode;
@@ -46,6 +47,7 @@ public final class Forecaster {
   private static final int MAX_WAITS = 5;
 
   private final TransitionPlanner planner;
+  private final HandoverRivals rivals;
   private final Scenario start;
   private final int votes;
   private final FaultCatalogue catalogue;
@@ -56,7 +58,8 @@ public final class Forecaster {
    * @param votes the number of members and witnesses with a vote
    */
   public Forecaster(TransitionPlanner planner, ClusterState state, Instant now, int votes) {
-    this.planner = new DecisionCache(planner, state.configuration());
+    rivals = new HandoverRivals(new DecisionCache(planner, state.configuration()));
+    this.planner = rivals::plan;
     this.votes = votes;
     start =
         new Scenario(
@@ -128,7 +131,33 @@ public final class Forecaster {
     Forecast expected = toForecast(simulator, steps);
     endStalledHandovers(simulator, steps);
     Forecast complete = toForecast(simulator, steps);
-    return new ChangeForecast(before, expected, complete, complete.explanation());
+    return new ChangeForecast(
+        before,
+        expected,
+        complete,
+        complete.explanation(),
+        findRivals(expected),
+        continueWithScores(simulator, complete));
+  }
+
+  /** Returns the other nodes to which the signers of one of this object's forecasts may go. */
+  public List<HandoverRival> findRivals(Forecast forecast) {
+    return rivals.findIn(forecast);
+  }
+
+  private List<PlannedChange> continueWithScores(ScenarioSimulator simulator, Forecast forecast) {
+    AwaitedScores awaited = new AwaitedScores(forecast);
+    List<ScenarioEvent> scores = awaited.assumeFirstScores();
+    if (scores.isEmpty() || !forecast.hasSettled()) {
+      return List.of();
+    }
+    Forecast scored = toForecast(simulator, settle(simulator, scores));
+    if (new AwaitedScores(scored).countPromoted() <= awaited.countPromoted()) {
+      return List.of();
+    }
+    List<PlannedChange> further = new ArrayList<>(scored.changes());
+    further.removeAll(forecast.changes());
+    return further;
   }
 
   private boolean addsNodes(ClusterState changed) {
@@ -146,8 +175,14 @@ public final class Forecaster {
     steps.addAll(settle(simulator, List.of()));
     Forecast expected = toForecast(simulator, steps);
     endStalledHandovers(simulator, steps);
+    Forecast complete = toForecast(simulator, steps);
     return new ChangeForecast(
-        presentDecision(), expected, toForecast(simulator, steps), withChange);
+        presentDecision(),
+        expected,
+        complete,
+        withChange,
+        findRivals(expected),
+        continueWithScores(simulator, complete));
   }
 
   /** Predicts what the rules do if each fencing is confirmed and each awaited block arrives. */

@@ -20,11 +20,12 @@ public final class ChangeReport {
   /** The first line of a report without changes. */
   private static final String NO_CHANGE = "Nothing that runs would change.";
 
-  private final BulletList out = new BulletList().startSection("Transition Summary");
+  private final BulletList out;
   private int nameWidth = 5;
   private int detailWidth = 5;
 
-  private ChangeReport(List<PlannedChange> changes) {
+  private ChangeReport(String heading, List<PlannedChange> changes) {
+    out = new BulletList().startSection(heading);
     for (PlannedChange change : changes) {
       if (change instanceof ResourceChange resource) {
         updateWidths(resource);
@@ -97,7 +98,12 @@ public final class ChangeReport {
 
   /** Writes changes that were already determined. */
   static String of(List<PlannedChange> changes) {
-    ChangeReport report = new ChangeReport(changes);
+    return of("Transition Summary", changes);
+  }
+
+  /** Lists changes below another heading. */
+  public static String of(String heading, List<PlannedChange> changes) {
+    ChangeReport report = new ChangeReport(heading, changes);
     for (PlannedChange change : changes) {
       if (change instanceof NodeChange node) {
         report.addLine(node);

@@ -32,6 +32,10 @@ import java.util.regex.Pattern;
 final class ForecastTrial {
   private static final Pattern CHANGE =
       Pattern.compile("(?m)^ *\\* (\\S+) +([^\\s:]+)\\S* +\\((.*?)\\)(.*)$");
+  private static final Pattern RIVAL =
+      Pattern.compile("(?m)^(?:  now: )?(\\S+) goes to (\\S+) instead of (\\S+) if ");
+  private static final Pattern CHOICE_OF_AGENT =
+      Pattern.compile("agent (then chooses where|may choose another one) to promote");
   private static final Pattern ONLY_FOR_CLUSTERS =
       Pattern.compile("(resource (restart|switchover)|config|cluster restore|migrate|policy) .*");
 
@@ -155,14 +159,57 @@ final class ForecastTrial {
             .sorted()
             .toList();
     if (command.startsWith("policy ")) {
-      PolicyForecast.check(forecasts.get("daemons"), calls, this::hasAgent);
+      String text = forecasts.get("daemons");
+      PolicyForecast.check(text, withForecastSigner(calls, text), this::hasAgent);
       return;
     }
     forecasts.forEach(
         (source, text) ->
             assertThat(callsIn(text))
                 .as("%s, `%s`, forecast for the %s:%n%s", shipped, command, source, text)
-                .isEqualTo(calls));
+                .isEqualTo(withForecastSigner(withForecastPrimary(calls, text), text)));
+  }
+
+  /** A start on a node that the forecast names as the alternative counts as the listed start. */
+  private static List<String> withForecastSigner(List<String> calls, String forecast) {
+    Map<String, String> listed = new HashMap<>();
+    RIVAL
+        .matcher(forecast)
+        .results()
+        .forEach(
+            rival ->
+                listed.put(
+                    "start %s %s".formatted(rival.group(1), rival.group(2)),
+                    "start %s %s".formatted(rival.group(1), rival.group(3))));
+    return calls.stream().map(call -> listed.getOrDefault(call, call)).sorted().toList();
+  }
+
+  /**
+   * If the forecast leaves the choice of the one primary to the agent, its promotion and the starts
+   * beside it count as those on the listed node.
+   */
+  private List<String> withForecastPrimary(List<String> calls, String forecast) {
+    List<String> chosen = promotedNodes(calls);
+    List<String> listed = promotedNodes(callsIn(forecast));
+    if (!CHOICE_OF_AGENT.matcher(forecast).find() || chosen.size() != 1 || listed.size() != 1) {
+      return calls;
+    }
+    return calls.stream()
+        .map(call -> followsPrimary(call) ? call.replace(chosen.get(0), listed.get(0)) : call)
+        .toList();
+  }
+
+  private boolean followsPrimary(String call) {
+    String resource = call.split(" ", -1)[1];
+    return call.startsWith("promote ")
+        || (call.startsWith("start ") && shipped.file().maxPromoted(resource) == 0);
+  }
+
+  private static List<String> promotedNodes(List<String> calls) {
+    return calls.stream()
+        .filter(call -> call.startsWith("promote "))
+        .map(call -> call.split(" ", -1)[2])
+        .toList();
   }
 
   private String expand(String line) throws IOException {
