@@ -39,6 +39,17 @@ final class ForecastTrial {
   private static final Pattern ONLY_FOR_CLUSTERS =
       Pattern.compile("(resource (restart|switchover)|config|cluster restore|migrate|policy) .*");
 
+  /**
+   * The commands that must exit with 1; their forecasts are compared too. A stopped service loses
+   * its admission to a waiting one, and a switchover is refused if the scores would undo it.
+   */
+  private static final Map<ShippedCluster, Set<String>> FAILING =
+      Map.of(
+          ShippedCluster.FAILOVER_RESERVE,
+          Set.of("resource restart api"),
+          ShippedCluster.QUARANTINE,
+          Set.of("resource switchover api elm --dry-run", "resource switchover api elm"));
+
   /** Longer than the checks of a new instance take. */
   private static final Duration QUIET_TIME = Duration.ofSeconds(45);
 
@@ -262,7 +273,8 @@ final class ForecastTrial {
 
   private String onCluster(String command) {
     String output = cluster.run("ann", List.of(command.split(" ")));
-    assertThat(output).as("%s, `%s`", shipped, command).startsWith("0\n");
+    boolean fails = FAILING.getOrDefault(shipped, Set.of()).contains(command);
+    assertThat(output).as("%s, `%s`", shipped, command).startsWith(fails ? "1\n" : "0\n");
     return output;
   }
 
