@@ -75,11 +75,14 @@ public final class ElectingMajority {
 
   /** Begins to ask the voters if an election takes longer than usual. Called once a second. */
   public void check() {
-    if (!hasLeader && lostAt == null && !health.electionDelay().isZero()) {
-      // A restarted daemon has had no leader yet, but may have services too.
+    // A restarted daemon has had no leader yet, but may have services too. Its grace period began
+    // with its start, so the answers would come too late if it waited for the next check.
+    boolean joinsSlowElection = !hasLeader && lostAt == null && !health.electionDelay().isZero();
+    if (joinsSlowElection) {
       lostAt = context.pauses().runningTime();
     }
-    if (!isPolling && isLeaderlessFor(context.site().electionTimeout().min())) {
+    if (!isPolling
+        && (joinsSlowElection || isLeaderlessFor(context.site().electionTimeout().min()))) {
       poll();
     }
   }

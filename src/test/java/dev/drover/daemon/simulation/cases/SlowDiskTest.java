@@ -162,4 +162,21 @@ class SlowDiskTest {
       assertThat(cluster.status()).doesNotContain("slow");
     }
   }
+
+  @Test
+  void restartedDaemonWaitsForAnElectionThatOtherDisksDelay() {
+    try (ScriptedCluster cluster = threeMembers(false)) {
+      String leader = cluster.awaitLeader();
+      cluster.begin(Kind.SLOW_SYNCS, "n2", "4000");
+      cluster.begin(Kind.SLOW_SYNCS, "n3", "4000");
+      cluster.runFor(MEASURING_TIME);
+      long elections = cluster.countLogLines(ELECTED);
+
+      cluster.machine("n1").killDaemon();
+      cluster.cutPower(leader);
+      cluster.awaitLog(ELECTED, elections + 1);
+
+      assertThat(cluster.countCalls("stop web")).as(cluster::log).isZero();
+    }
+  }
 }
