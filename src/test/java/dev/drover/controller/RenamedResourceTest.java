@@ -1,5 +1,7 @@
 package dev.drover.controller;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.format.yaml.ClusterFileReader;
@@ -89,5 +91,17 @@ class RenamedResourceTest {
       fixture.finishOperation(fixture.pendingOperations.keySet().iterator().next());
     }
     return finished;
+  }
+
+  @Test
+  void removedResourceWithoutAClaimIsStopped() throws Exception {
+    fixture =
+        ControllerFixture.settled(
+            CLUSTER.replace(
+                "resources:", "resources:\n  - {primitive: power, agent: \"stonith:fence_x\"}"));
+
+    assertThatCode(() -> fixture.configure(CLUSTER)).doesNotThrowAnyException();
+
+    assertThat(fixture.pendingOperationNames()).anyMatch(name -> name.startsWith("stop power"));
   }
 }

@@ -10,6 +10,7 @@ import dev.drover.controller.transition.ResourceCleanup;
 import dev.drover.daemon.command.check.DroppedNodeCheck;
 import dev.drover.executor.NonReloadableParameters;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
@@ -19,6 +20,7 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.Refusal;
 import dev.drover.model.task.Task;
+import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.protocol.NodeReport;
 import dev.drover.state.StatusDraft;
@@ -401,5 +403,66 @@ class SafetyGateTest {
 
     assertThatThrownBy(() -> DroppedNodeCheck.check(withoutA, state))
         .hasMessageContaining("`a` is missing under `nodes`, but web may be active there");
+  }
+
+  /** Lets b decide without quorum, from a state that lacks what the lost node a runs. */
+  private void loseQuorumWithOutdatedState(String... ownServices) {
+    blindRules();
+    fixture.controller.quorumLost(ControllerFixture.reportOfStarts("b", ownServices));
+    fixture.controller.changeStatus(
+        status -> {
+          status.node("a").clear();
+          status.node("a").releaseClaims();
+          status.node("a").markLost();
+        },
+        "outdated state",
+        NOW);
+    fixture.finishOperations();
+  }
+
+  @Test
+  void memberWithoutQuorumStartsNothingThatALostNodeMayRun() throws Exception {
+    start("", WEB);
+
+    loseQuorumWithOutdatedState();
+
+    assertThat(node("a").findClaim("web")).isNull();
+    assertStartIsRefused();
+  }
+
+  @Test
+  void memberWithoutQuorumDoesNotPromoteItsOwnInstance() throws Exception {
+    start("", promotable(""));
+    loseQuorumWithOutdatedState("db");
+
+    setPromotionScore("b");
+    fixture.finishOperations();
+
+    assertThat(Refusal.of(node("b")))
+        .containsExactly(new Refusal("db", Task.PROMOTE, List.of("a")));
+  }
+
+  @Test
+  void possibleManualStartOnAnAbsentNodeBlocksANewResourceWithOtherSettings() throws Exception {
+    start("", "{primitive: old, agent: \"systemd:old\"}");
+    Claim manual =
+        new Claim("old", false, Claim.Evidence.UNCHECKED, AgentId.parse("systemd:old"), "");
+    fixture.controller.pausePlanning();
+    fixture.controller.changeStatus(
+        status -> {
+          status.node("a").markShutDown(Set.of());
+          status.node("a").addClaim(manual);
+        },
+        "shutdown in maintenance",
+        NOW);
+
+    fixture.controller.configurationChanged(cluster("", WEB).configuration(), NOW);
+    fixture.controller.start(NOW);
+    fixture.finishOperations();
+
+    assertThat(fixture.events).noneMatch(event -> event.startsWith("web on b: start requested"));
+    assertThat(fixture.pendingFencings.values())
+        .extracting(FencingAssignment::target)
+        .containsExactly("a");
   }
 }

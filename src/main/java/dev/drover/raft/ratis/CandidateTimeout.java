@@ -26,7 +26,7 @@ final class CandidateTimeout implements DivisionProperties {
   private final RaftNode.Listener listener;
   private final AtomicLong termOfLastWait = new AtomicLong();
 
-  private CandidateTimeout(RaftServer.Division division, RaftNode.Listener listener) {
+  CandidateTimeout(RaftServer.Division division, RaftNode.Listener listener) {
     this.configured = division.properties();
     this.group = division.getInfo();
     this.listener = listener;

@@ -58,4 +58,13 @@ class DiskMonitorTest {
     monitor.logWaits(26);
     assertThat(monitor.problem().hasLasted()).isTrue();
   }
+
+  @Test
+  void diskThatWasOnlyFullIsUsedAfterOneProbe() {
+    problemAfter(30);
+
+    probeTakes(5);
+
+    assertThat(monitor.isWritable()).isTrue();
+  }
 }

@@ -62,6 +62,8 @@ public final class DaemonProcess implements DaemonEnvironment {
   @Nullable ConnectionListener acceptor;
   public ToolRequestFolder.@Nullable RequestHandler toolHandler;
 
+  public @Nullable NodeDirectory nodeDirectory;
+
   /** Null while the process starts. */
   public @Nullable Daemon daemon;
 
@@ -325,6 +327,7 @@ public final class DaemonProcess implements DaemonEnvironment {
 
   @Override
   public void follow(NodeDirectory nodes) {
-    /* There is no handshake, as if each session were resumed. */
+    // There is no handshake, as if each session were resumed.
+    nodeDirectory = nodes;
   }
 }

@@ -10,6 +10,7 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.virtual.VirtualProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -182,6 +183,45 @@ class MembershipRaceTest {
 
       cluster.awaitRunning("web", "n2");
       cluster.assertFenced("n1");
+    }
+  }
+
+  @Test
+  void memberWithoutAVoteStopsFollowingALostLeader() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      cluster.simulation.raft.stalledVoters.add("n2");
+      cluster.boot("n2");
+      awaitLogOf(cluster, "n2", log -> log.leader() != null);
+
+      cluster.cutPower("n1");
+      cluster.runFor(Duration.ofSeconds(20));
+
+      assertThat(cluster.machine("n2").member().orElseThrow().leader()).as(cluster::log).isNull();
+    }
+  }
+
+  @Test
+  void successorThatIsConnectedBeforeItsListArrivesIsNotFenced() {
+    Setup setup = Setup.of(1, 1);
+    try (ScriptedCluster cluster =
+        new ScriptedCluster(setup)
+            .start(setup.configuration().replace("web, on: w1", "web, on: n1"))) {
+      NodeList old = cluster.simulation.nodes.list();
+      ClusterMember member = cluster.machine("n1").member().orElseThrow();
+
+      // The connected node plays the successor, so it must not learn that it was replaced.
+      cluster.simulation.network.messageFilter =
+          message -> !(message instanceof ClusterMessage.NodeListMessage);
+      cluster
+          .machine("n1")
+          .process()
+          .nodeDirectory
+          .adopt(new NodeList(1, old.members(), old.workerNodes(), Map.of("w1", 0L), null));
+      member.stopDeciding();
+      member.resumeDeciding();
+
+      cluster.assertFenced();
     }
   }
 }

@@ -692,4 +692,14 @@ class SwitchoverWatchTest {
   private String why() {
     return cluster.succeed("why", Map.of("subject", shipped.resource));
   }
+
+  @Test
+  void failedPromotionIsNamedAlthoughTheDemotionFailsToo() throws Exception {
+    start(Shipped.POSTGRESQL_PAIR);
+    services(target).failingTasks.addAll(List.of("promote", "demote"));
+
+    begin(TIMEOUT);
+
+    assertThat(await(SwitchoverProgress::hasEnded).text()).contains("promote, and then demote");
+  }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Step;
+import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import java.time.Duration;
@@ -106,6 +107,21 @@ class WorkingVotesTest {
       cluster.awaitCall("stop web n1");
       assertThat(cluster.now().minus(start))
           .isBetween(Duration.ofSeconds(10), Duration.ofMillis(14_500));
+    }
+  }
+
+  @Test
+  void memberThatGetsNoEntriesIsNamedWithinSeconds() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      cluster.runFor(Duration.ofSeconds(20));
+      String leader = cluster.awaitLeader();
+      String follower = cluster.awaitFollower();
+
+      cluster.begin(Kind.BLOCK_REPLICATION, follower);
+      cluster.runFor(Duration.ofSeconds(6));
+
+      assertThat(cluster.sendTo(leader, "status", Map.of()).text().replaceAll("\\s+", " "))
+          .contains(follower + " is reachable, but does not receive the cluster state");
     }
   }
 }
