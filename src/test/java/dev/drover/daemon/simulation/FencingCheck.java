@@ -52,6 +52,7 @@ public final class FencingCheck {
   private record Request(String node, long bootMillis) {}
 
   final PairFencingCheck pair;
+  final AnnouncedRestarts announcedRestarts;
 
   private final List<Request> requests = new ArrayList<>();
   private final SimulatedCluster cluster;
@@ -76,6 +77,7 @@ public final class FencingCheck {
   FencingCheck(SimulatedCluster cluster) {
     this.cluster = cluster;
     this.time = cluster.time;
+    this.announcedRestarts = new AnnouncedRestarts(cluster);
     this.pair = new PairFencingCheck(cluster);
   }
 
@@ -98,6 +100,7 @@ public final class FencingCheck {
       boolean isBroken = isUrgent || !machine.isOn() || isCutOff(machine) || isStranded(machine);
       observeProtection(machine, isBroken);
       pair.observe(machine);
+      announcedRestarts.observe(machine, isBroken);
       if (isBroken) {
         lastBreakages.put(machine.name, time.millis());
       }
@@ -151,7 +154,7 @@ public final class FencingCheck {
     if (!machine.services.runs("web") || !machine.isRunning()) {
       healthySince.remove(machine.name);
       delayEnds.remove(machine.name);
-    } else if (!isBroken && cluster.activeLeader().isPresent()) {
+    } else if (!isBroken && cluster.partitions.elected().isPresent()) {
       healthySince.putIfAbsent(machine.name, time.millis());
     } else {
       Long since = healthySince.remove(machine.name);
@@ -198,12 +201,11 @@ public final class FencingCheck {
   }
 
   private boolean isRequestWithdrawn(String name) {
-    return cluster.activeLeader().isPresent()
+    return cluster.partitions.elected().isPresent()
         && cluster.machines().stream()
-            .flatMap(machine -> machine.member().stream())
-            .flatMap(
-                member ->
-                    member.replicatedState().current().state().status().findNode(name).stream())
+            .filter(machine -> !cluster.raft.entriesOf(machine.name).isEmpty())
+            .map(machine -> cluster.logs.replay(machine.name).state())
+            .flatMap(stored -> stored.status().findNode(name).stream())
             .allMatch(
                 node ->
                     node.has(NodeFlag.FENCING_REQUESTED)
@@ -217,7 +219,7 @@ public final class FencingCheck {
   private boolean isFencedWithoutQuorum(SimulatedMachine machine) {
     return cluster.changes.file().option("no-quorum-policy", "stop").equals("fence")
         && machine.site.role() == PeerRole.MEMBER
-        && cluster.activeLeader().isEmpty();
+        && cluster.partitions.elected().isEmpty();
   }
 
   private boolean isCutOff(SimulatedMachine machine) {
@@ -264,6 +266,7 @@ public final class FencingCheck {
    */
   void daemonStarted(String name) {
     startedDaemons.add(name);
+    announcedRestarts.daemonStarted(name);
   }
 
   private boolean isExcused(SimulatedMachine machine, Absence absence) {
@@ -294,7 +297,7 @@ public final class FencingCheck {
                                 && !cluster.nodes.voterNames().contains(other.getKey())
                                 && !cluster.setup.isGuest(machine.name))
                             || time.millis() - other.getValue() > CALM_MILLIS);
-    return isOnlyFault && elapsed < allowed;
+    return isOnlyFault && (elapsed < allowed || announcedRestarts.hasTimeLeft(machine.name));
   }
 
   /**

@@ -4,7 +4,6 @@ import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,8 +47,7 @@ final class MemberHistory {
     for (String name : cluster.nodes.voterNames()) {
       observeContact(cluster.machine(name));
     }
-    Optional<SimulatedMachine> leader =
-        cluster.partitions.electedIn(List.copyOf(cluster.machines()));
+    Optional<SimulatedMachine> leader = cluster.partitions.elected();
     boolean isLed = leader.isPresent();
     leader.ifPresent(elected -> lastLeader = elected.name);
     for (SimulatedMachine machine : cluster.machines()) {

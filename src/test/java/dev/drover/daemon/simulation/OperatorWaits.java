@@ -42,7 +42,7 @@ final class OperatorWaits {
     this.cluster = cluster;
     this.setup = cluster.setup;
     this.partitions = cluster.partitions;
-    this.logs = new StoredLogs(cluster);
+    this.logs = cluster.logs;
   }
 
   Optional<Waiting> find() {

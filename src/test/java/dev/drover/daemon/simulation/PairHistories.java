@@ -3,13 +3,13 @@ package dev.drover.daemon.simulation;
 import static dev.drover.raft.log.LogIdentity.followsTakeoverWithoutFencing;
 import static dev.drover.raft.log.LogIdentity.latestLoss;
 
-import dev.drover.daemon.ClusterMember;
 import dev.drover.raft.log.LogIdentity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,30 +70,27 @@ final class PairHistories {
 
   private boolean isOpen(LogIdentity log) {
     return cluster.machines().stream()
-        .flatMap(machine -> machine.member().map(ClusterMember::replica).stream())
-        .anyMatch(replica -> replica.logIdentity().equals(log));
+        .flatMap(machine -> cluster.raft.identityOfOpenLog(machine.name).stream())
+        .anyMatch(log::equals);
   }
 
   /**
    * Whether a member leads as the only voter of a log that a takeover without fencing has begun.
    */
-  static boolean leadsAfterTakeover(SimulatedMachine machine) {
-    return machine
-        .member()
-        .filter(member -> member.activeLeader() != null)
-        .map(ClusterMember::replica)
-        .filter(replica -> replica.isOnlyVoter() && followsTakeoverWithoutFencing(replica.epoch()))
-        .isPresent();
+  boolean leadsAfterTakeover(SimulatedMachine machine) {
+    return cluster.raft.isOnlyVoter(machine.name)
+        && logLedBy(machine).filter(log -> followsTakeoverWithoutFencing(log.epoch())).isPresent();
   }
 
   /** Whether a member leads a log other than the one that is followed. */
   boolean leadsOtherLog(SimulatedMachine machine) {
-    return followed != null
-        && machine
-            .member()
-            .filter(member -> member.activeLeader() != null)
-            .map(ClusterMember::replica)
-            .filter(replica -> !replica.logIdentity().equals(followed))
-            .isPresent();
+    return followed != null && logLedBy(machine).filter(log -> !log.equals(followed)).isPresent();
+  }
+
+  private Optional<LogIdentity> logLedBy(SimulatedMachine machine) {
+    return cluster
+        .raft
+        .identityOfOpenLog(machine.name)
+        .filter(log -> cluster.raft.leads(machine.name));
   }
 }

@@ -1,7 +1,5 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.daemon.ClusterMember;
-import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import java.util.Comparator;
@@ -138,6 +136,11 @@ final class Partitions {
         .findFirst();
   }
 
+  /** The same among all machines. */
+  Optional<SimulatedMachine> elected() {
+    return electedIn(List.copyOf(cluster.machines()));
+  }
+
   /** A member without a log keeps a leader in its term, but lets it commit nothing. */
   private boolean owesMajorityToWipedMember(SimulatedMachine leader) {
     List<SimulatedMachine> reached =
@@ -149,11 +152,5 @@ final class Partitions {
     return withLog.size() < reached.size()
         && cluster.raft.isMajorityKnownTo(leader.name, namesOf(reached))
         && !cluster.raft.isMajorityKnownTo(leader.name, namesOf(withLog));
-  }
-
-  static Optional<ActiveLeader> leaderIn(List<SimulatedMachine> group) {
-    return group.stream()
-        .flatMap(machine -> machine.member().map(ClusterMember::activeLeader).stream())
-        .findFirst();
   }
 }

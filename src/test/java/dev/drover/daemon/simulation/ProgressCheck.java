@@ -125,10 +125,7 @@ public final class ProgressCheck {
   }
 
   private void check(long calmMillis) {
-    partitions
-        .survivors()
-        .flatMap(Partitions::leaderIn)
-        .ifPresent(leader -> status.checkFailuresAreReal(leader.state()));
+    partitions.survivors().ifPresent(group -> LeaderCheck.checkFailures(group, status));
     Optional<String> inexcusable = findProblemDespiteWaits();
     Optional<String> problem = inexcusable.or(this::findProblem);
     Optional<OperatorWaits.Waiting> wait =
@@ -169,15 +166,14 @@ public final class ProgressCheck {
     }
     // The leader may fence the machines that it does not reach for ever, but web must run.
     boolean isExpected =
-        cluster.activeLeader().stream()
+        partitions.elected().map(leader -> cluster.logs.replay(leader.name).state()).stream()
             .anyMatch(
-                leader ->
+                stored ->
                     partitions.survivors().stream()
                         .filter(group -> waits.findWaitOf(group).isEmpty())
                         .anyMatch(
                             group ->
-                                recovery.countExpected("web", recovery.hosts(group, leader.state()))
-                                    > 0));
+                                recovery.countExpected("web", recovery.hosts(group, stored)) > 0));
     return isExpected && time.millis() - webRanMillis > OVERLAP_OUTAGE_MILLIS
         ? Optional.of("web runs nowhere while the partitions overlap")
         : Optional.empty();

@@ -1,13 +1,14 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.controller.ClusterController;
-import dev.drover.daemon.leader.ActiveLeader;
-import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.state.ClusterStateMachine;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what a cluster that has recovered would not show, in the true state of its machines. */
@@ -42,16 +43,15 @@ final class RecoveryCheck {
 
   /** Whether the configuration that has reached a member lets it stop all its services. */
   private boolean stopsWithoutQuorum(SimulatedMachine machine) {
-    return machine.member().stream()
-        .map(member -> member.replicatedState().current())
-        .allMatch(
-            known -> {
-              ClusterFile file = cluster.changes.fileWithText(known.snapshot().configurationText());
-              return !Operator.isInMaintenance(known.state(), machine.name)
-                  && file.manages("web")
-                  && !file.mayBlock()
-                  && file.option("no-quorum-policy", "stop").equals("stop");
-            });
+    if (cluster.raft.entriesOf(machine.name).isEmpty()) {
+      return true;
+    }
+    ClusterStateMachine stored = cluster.logs.replay(machine.name);
+    ClusterFile file = cluster.changes.fileWithText(stored.snapshot().configurationText());
+    return !Operator.isInMaintenance(stored.state(), machine.name)
+        && file.manages("web")
+        && !file.mayBlock()
+        && file.option("no-quorum-policy", "stop").equals("stop");
   }
 
   private boolean isImpaired(SimulatedMachine machine) {
@@ -61,15 +61,14 @@ final class RecoveryCheck {
   /** Finds a problem of the healthy machines that have the votes. An impaired one may lead them. */
   Optional<String> findProblem(List<SimulatedMachine> group) {
     List<SimulatedMachine> impaired = cluster.machines().stream().filter(this::isImpaired).toList();
-    ClusterController controller =
-        Partitions.leaderIn(group)
-            .or(() -> Partitions.leaderIn(impaired))
-            .map(ActiveLeader::clusterController)
-            .orElse(null);
-    if (controller == null) {
+    Stream<SimulatedMachine> elected =
+        Stream.concat(group.stream(), impaired.stream())
+            .filter(machine -> cluster.raft.leads(machine.name));
+    SimulatedMachine leader = LeaderCheck.findDeciding(elected).orElse(null);
+    if (leader == null) {
       return Optional.of("no member of " + Partitions.namesOf(group) + " leads");
     }
-    ClusterState state = controller.state();
+    ClusterState state = cluster.logs.replay(leader.name).state();
     if (!impaired.isEmpty()) {
       // An impaired machine may be fenced again and again, or keep others from their votes.
       return setup.singleServices().stream()
@@ -83,38 +82,18 @@ final class RecoveryCheck {
     return findMembershipProblem(group, state)
         .or(() -> findServiceProblem(group, state))
         .or(() -> cluster.restarts.findMissingRestart(group))
-        .or(
-            () ->
-                Optional.of("an action stays pending")
-                    .filter(
-                        text ->
-                            controller.isBusy() && !retriesGuestThatIsCutOff(controller, group)));
+        .or(() -> LeaderCheck.findPendingAction(leader, resourcesOfCutOffGuests(group)));
   }
 
-  /** Whether all operations belong to a further attempt to start a guest that cannot connect. */
-  private boolean retriesGuestThatIsCutOff(
-      ClusterController controller, List<SimulatedMachine> group) {
+  /** A guest that cannot connect is started again and again. */
+  private Set<String> resourcesOfCutOffGuests(List<SimulatedMachine> group) {
     return cluster.machines().stream()
         .filter(guest -> setup.isGuest(guest.name))
         .filter(
             guest ->
                 group.stream().noneMatch(other -> cluster.network.isLinked(other.name, guest.name)))
-        .anyMatch(
-            guest ->
-                !controller.pendingOperations().isEmpty()
-                    && !mayFenceOthers(controller, guest)
-                    && controller.pendingOperations().stream()
-                        .map(pending -> pending.operation().entry().resource())
-                        .allMatch(List.of(guest.name, Setup.VM)::contains));
-  }
-
-  private boolean mayFenceOthers(ClusterController controller, SimulatedMachine guest) {
-    return controller.state().status().nodes().stream()
-        .filter(node -> !node.name().equals(guest.name))
-        .anyMatch(
-            node ->
-                node.wasLost()
-                    || (node.belongsToCluster() && !controller.mayRenewLease(node.name())));
+        .flatMap(guest -> Stream.of(guest.name, Setup.VM))
+        .collect(Collectors.toSet());
   }
 
   private Optional<String> findMembershipProblem(List<SimulatedMachine> group, ClusterState state) {
@@ -136,7 +115,8 @@ final class RecoveryCheck {
       }
       // The other member may have a later takeover, of which this one cannot know while it is
       // alone.
-      boolean isAloneAfterTakeover = group.size() == 1 && PairHistories.leadsAfterTakeover(machine);
+      boolean isAloneAfterTakeover =
+          group.size() == 1 && cluster.pairHistories.leadsAfterTakeover(machine);
       if (machine.site.role() != PeerRole.WORKER
           && !cluster.raft.hasLatestLog(machine.name)
           && !isAloneAfterTakeover) {
@@ -146,20 +126,24 @@ final class RecoveryCheck {
     return Optional.empty();
   }
 
-  /** Returns the nodes of a group that can run services. */
+  /** Returns the nodes of a group that can run services, by the state in a stored log. */
   List<SimulatedMachine> hosts(List<SimulatedMachine> group, ClusterState state) {
     List<SimulatedMachine> hosts =
         group.stream()
-            // A node that is being removed does not join again.
-            .filter(
-                machine ->
-                    !cluster.nodes.list().isIn(NodeList.Phase.LEAVING, machine.name)
-                        || !NodeListUpdater.runsNothing(state, machine.name))
+            .filter(machine -> !hasLeftForGood(machine, state))
             .filter(machine -> machine.site.role() != PeerRole.WITNESS)
             .filter(machine -> !Operator.isInStandby(state, machine.name))
             .toList();
     // Remote and guest nodes run services only while another node can host their connections.
     return setup.connections().containsAll(Partitions.namesOf(hosts)) ? List.of() : hosts;
+  }
+
+  /** A node that is being removed does not join again. */
+  private boolean hasLeftForGood(SimulatedMachine machine, ClusterState state) {
+    return cluster.nodes.list().isIn(NodeList.Phase.LEAVING, machine.name)
+        && state.status().findNode(machine.name).filter(NodeState::belongsToCluster).isEmpty()
+        && setup.services().stream()
+            .noneMatch(service -> machine.services.state(service).isActive());
   }
 
   private Optional<String> findServiceProblem(List<SimulatedMachine> group, ClusterState state) {

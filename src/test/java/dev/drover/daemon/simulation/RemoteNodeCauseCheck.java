@@ -1,6 +1,5 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.format.report.FailedOperation;
 import java.util.EnumSet;
@@ -29,6 +28,7 @@ final class RemoteNodeCauseCheck {
   private final SimulatedCluster cluster;
   private final Set<FailedOperation> seenFailures = new HashSet<>();
   private long leaderSeenMillis;
+  private long electedSeenMillis;
   private long leaderlessMillis;
   private long placingEndMillis;
 
@@ -66,12 +66,15 @@ final class RemoteNodeCauseCheck {
                   .forEach(this::checkFailure);
               leaderSeenMillis = cluster.time.millis();
             });
+    if (cluster.partitions.elected().isPresent()) {
+      electedSeenMillis = cluster.time.millis();
+    }
     noteMissingLeader();
   }
 
   /** Without quorum, a host stops the machine under its services. */
   private void noteMissingLeader() {
-    if (cluster.time.millis() - leaderSeenMillis >= 2_000
+    if (cluster.time.millis() - electedSeenMillis >= 2_000
         || !cluster.network.replicationBlocks.isEmpty()) {
       leaderlessMillis = cluster.time.millis();
     }
@@ -121,8 +124,9 @@ final class RemoteNodeCauseCheck {
     // A move ends the services that the cluster may not stop.
     boolean isInMaintenance =
         cluster.machines().stream()
-            .flatMap(machine -> machine.member().map(ClusterMember::activeLeader).stream())
-            .anyMatch(leader -> Operator.isInMaintenance(leader.state(), guest.name));
+            .filter(machine -> cluster.raft.leads(machine.name))
+            .map(leader -> cluster.logs.replay(leader.name).state())
+            .anyMatch(stored -> Operator.isInMaintenance(stored, guest.name));
     if (!hasCause
         && !isInMaintenance
         && cluster.setup.services().stream()

@@ -65,6 +65,7 @@ public final class SimulatedCluster implements AutoCloseable {
   final PairHistories pairHistories = new PairHistories(this);
   final RestartCheck restarts = new RestartCheck(this);
   final MemberHistory history = new MemberHistory(this);
+  final StoredLogs logs = new StoredLogs(this);
   final Partitions partitions = new Partitions(this);
   final RemoteNodeCauseCheck remoteCheck = new RemoteNodeCauseCheck(this);
   final Expectations expectations = new Expectations(this);

@@ -457,7 +457,11 @@ public final class SimulatedMachine implements Closeable {
 
   /** Does {@code systemctl restart}. */
   public void restart() {
-    endGracefully(Daemon::prepareRestart);
+    endGracefully(
+        daemon ->
+            daemon
+                .prepareRestart()
+                .thenRun(() -> cluster.fencingCheck.announcedRestarts.daemonExits(name)));
   }
 
   /** Restarts the daemon on a starved machine, where Java takes some time to open its port. */

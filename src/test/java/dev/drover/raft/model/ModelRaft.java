@@ -200,6 +200,11 @@ public final class ModelRaft {
                 pair.stream().map(RaftMember::name).allMatch(List.of(member, partner)::contains));
   }
 
+  /** Returns which log a member has open. */
+  public Optional<LogIdentity> identityOfOpenLog(String member) {
+    return openLog(member).map(node -> node.log.identity);
+  }
+
   /** Returns the entries for the state machine in a member's open log. */
   public List<GroupView.Entry> entriesOf(String member) {
     return openLog(member).map(node -> node.log.contents()).orElse(List.of());
