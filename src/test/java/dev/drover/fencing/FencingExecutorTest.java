@@ -219,4 +219,31 @@ class FencingExecutorTest {
     setup.runRequest(FenceAgentAction.REBOOT);
     assertEquals(List.of("0 fence_a cycle 7"), setup.fenceAgents.calls());
   }
+
+  @Test
+  void cancelsRequestThatWaitsForABusyDevice() {
+    setup.addPowerSwitch("a", "pcmk_host_list", "n1 n2");
+    setup.fenceAgents.setAnswers("fence_a reboot", FakeFenceAgents.successAfter(10));
+    FencingExecutor fencingExecutor = setup.createExecutor();
+    var unusedFirst =
+        fencingExecutor.fence(
+            new FencingRequest(
+                "n2",
+                FenceAgentAction.REBOOT,
+                "scheduler",
+                Duration.ZERO,
+                Duration.ZERO,
+                FencingTestSetup.TIMEOUT,
+                null,
+                Set.of()));
+    CompletableFuture<FencingResult> waiting =
+        fencingExecutor.fence(FencingTestSetup.createRequest(FenceAgentAction.REBOOT));
+    setup.timer.advance(Duration.ofSeconds(5));
+
+    fencingExecutor.cancelBeforeStart("n1", "the node is reachable again");
+    setup.timer.advanceOneHour();
+
+    assertEquals(List.of("0 fence_a reboot n2"), setup.fenceAgents.calls());
+    assertEquals(Certainty.FAILED, waiting.join().certainty());
+  }
 }

@@ -14,6 +14,7 @@ import dev.drover.raft.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -94,5 +95,17 @@ class LogIdentityTest {
       node.open();
       node.awaitEntries(List.of("one"));
     }
+  }
+
+  @Test
+  void laterAcceptedLossWinsAgainstTwoEarlierOnes() {
+    LogIdentity shared = LogIdentity.initial("ring");
+    Instant start = Instant.parse("2026-05-04T10:00:00Z");
+    LogIdentity earlier =
+        shared.afterLossyFailover("a", start).afterLossyFailover("a", start.plusSeconds(60));
+
+    LogIdentity later = shared.afterLossyFailover("b", start.plusSeconds(120));
+
+    assertThat(later.epoch()).isGreaterThan(earlier.epoch());
   }
 }

@@ -2,6 +2,7 @@ package dev.drover.daemon.simulation.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Setup;
@@ -117,5 +118,28 @@ class LeaderRaceTest {
   private void commit() {
     leader.replicate(leader.clusterController().state(), List.of());
     cluster.runFor(DELIVERY_TIME);
+  }
+
+  @Test
+  void timeToReportDoesNotPassWhileTheLeaderIsPaused() {
+    ClusterMember member = cluster.machine("n1").member().orElseThrow();
+    cluster.simulation.network.messageFilter = message -> false;
+    member.stopDeciding();
+    member.resumeDeciding();
+    cluster.runFor(DELIVERY_TIME);
+
+    cluster.beginFor(Step.Kind.PAUSE_DAEMON, "n1", Duration.ofSeconds(25));
+    cluster.runFor(Duration.ofSeconds(26));
+    cluster.simulation.network.messageFilter = null;
+
+    cluster.assertFenced();
+    assertThat(cluster.log()).doesNotContain("without a report", "w1: lost");
+  }
+
+  @Test
+  void workerThatStandsStillHasMoreTimeThanOneThatHasExited() {
+    cluster.beginFor(Step.Kind.PAUSE_DAEMON, "w1", Duration.ofSeconds(29));
+
+    cluster.assertFenced();
   }
 }

@@ -9,10 +9,12 @@ import dev.drover.daemon.simulation.Setup;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.protocol.ClusterMessage;
+import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.virtual.VirtualProcess;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Holds a member in the states that a takeover passes only for a moment. */
@@ -95,6 +97,43 @@ class TakeoverRaceTest {
 
       cluster.assertFenced();
       assertThat(cluster.countLogLines(leader + ": fencing requested")).as(cluster::log).isOne();
+    }
+  }
+
+  @Test
+  void confirmationIsRecordedAlthoughTheLogIsBeingSwitched() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      VirtualProcess threads = cluster.machine("n2").process().threads;
+      threads.pauseThread("replication");
+      cluster.cutPower("n1");
+      cluster.awaitLog("fencing n1 done");
+      cluster.runFor(Duration.ofSeconds(1));
+      cluster.simulation.time.after(Duration.ofSeconds(4), threads::resume);
+
+      CommandResponse response = cluster.sendTo("n2", "fence-confirm", Map.of("node", "n1"));
+
+      assertThat(response.succeeded()).isTrue();
+      assertThat(cluster.events()).contains("confirms that");
+    }
+  }
+
+  @Test
+  void delayedFencingEndsWithTheTermOfItsLeader() {
+    Setup setup = Setup.of(1, 1, Feature.DEVICE_DELAY);
+    try (ScriptedCluster cluster = new ScriptedCluster(setup).start(setup.configuration())) {
+      ClusterMember member = cluster.machine("n1").member().orElseThrow();
+      cluster.cutPower("w1");
+      cluster.awaitLog("w1: fencing starts here");
+      member.activeLeader().clusterController().pausePlanning();
+      LeaderToken token = member.activeLeader().token();
+
+      member.messageReceived(
+          cluster.machine("n1").identity,
+          null,
+          new ClusterMessage.LeaderAnnouncement(
+              new LeaderToken(token.epoch(), token.term() + 1, 0)));
+
+      cluster.assertFenced();
     }
   }
 }
