@@ -1,4 +1,4 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
+# Guards no fix: the steps missed the situation below with this seed and the next one.
 # The only voter keeps crashing, and adds its partner meanwhile. The partner had given it up before, and never fenced it.
 seed 3905650, members 2, workers 0, two-links, slow-disks
 25s configure-for-good n1 base+on-fail=block+start-on-fail=block

@@ -1,4 +1,4 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
+# Guards no fix: the steps missed the situation below with this seed and the next one.
 # A demotion began without a leader, and its daemon was killed. The address then started on the demoted instance.
 seed 412490, members 4, workers 0, two-links, group, anti-colocation, promotable, watchdogs, slow-disks
 60.1s shut-down leader for 3.4s

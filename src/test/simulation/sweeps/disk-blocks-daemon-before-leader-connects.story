@@ -1,4 +1,4 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
+# Guards no fix: the steps missed the situation below with this seed and the next one.
 # n1 is blocked by its disk before it has heard of n2, so it did not tell n2. web stayed down, and the status said nothing.
 seed 9101166, members 2, workers 0, witness, two-links, group, anti-colocation, slow-agents, priority-delay, fencing-off
 64s power-loss n2 for 215s

@@ -1,4 +1,4 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
+# Guards no fix: the steps missed the situation below with this seed and the next one.
 # A member without a vote followed its lost leader for ever, and kept its service without quorum.
 seed 71706, members 3, workers 0, group, device-delay
 60s device-fails n2 for 10.6s

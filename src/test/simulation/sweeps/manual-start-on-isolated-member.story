@@ -1,4 +1,4 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
+# Guards no fix: the steps missed the situation below with this seed and the next one.
 # An isolated member had missed a maintenance, and stopped an address underneath a service that was started by hand.
 seed 6402203, members 2, workers 0, witness, device-delay, priority-delay, network-check, snapshots, validator
 25s configure-for-good n1 base+on-fail=stop+start-failure-is-fatal=false+migration-threshold=3

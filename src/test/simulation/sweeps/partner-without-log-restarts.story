@@ -1,4 +1,4 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
+# Guards no fix: the steps missed the situation below with this seed and the next one.
 # One of a pair loses its log while fencing fails, and restarts again. Fencing was not tried any more.
 seed 1, members 2, workers 0
 60s device-fails n1 for 35s

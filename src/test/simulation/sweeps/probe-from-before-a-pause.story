@@ -1,4 +1,4 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
+# Guards no fix: the steps missed the situation below with this seed and the next one.
 # After a pause, a member fenced the other one on the result of a probe from before the pause.
 seed 313893, members 2, workers 0, group, anti-colocation, slow-disks
 282.1s set-attribute n1

@@ -1,4 +1,4 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
+# Guards no fix: the steps missed the situation below with this seed and the next one.
 # After a pause of the leader, its start overtook the report that the node was stopping the base without quorum.
 seed 5901580, members 4, workers 1, group, promotable, slow-disks, guest-node, spare-machines
 25s configure-for-good n1 base+failure-timeout=60s+stop-on-fail=block+enable-startup-probes=false+multiple-active=stop_unexpected

@@ -5,6 +5,7 @@
   silent:
     - changed: {ClusterOption: [enable-startup-probes, false]}
     - with: {Unclean: far}
+    - with: [{WorkerSession: [far, ABSENT]}, {RemoteConnection: {resource: far, node: far}}, {NotOperated: {resource: far}}]
 
 "Nothing is probed on a guest node whose resource discovery is disabled":
   fires:

@@ -1,6 +1,5 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
 # A cleanup erased a removed service whose interrupted stop was being repeated, so its address stopped first.
-seed 6402023, members 2, workers 2, group, slow-agents, priority-delay, snapshots, validator
+seed 6402024, members 2, workers 2, group, slow-agents, priority-delay, snapshots, validator
 60s on operation move subject web
 60s on fencing cleanup leader app
 60.1s move n2 stack
@@ -8,7 +7,6 @@ seed 6402023, members 2, workers 2, group, slow-agents, priority-delay, snapshot
 60.5s on operation kill-daemon subject
 65.2s kill-and-start-slowly n1 for 9.6s
 67.6s configure leader base+maintenance-mode=true
-73.6s move-if-unmanaged w2 web
 77.8s jump-clock leader -3600
 86.4s configure-for-good leader base
 264.3s on operation configure leader base+remove
@@ -20,3 +18,6 @@ seed 6402023, members 2, workers 2, group, slow-agents, priority-delay, snapshot
 270s kill-service host web
 270.1s wipe-disk host
 274.4s cleanup n2 web
+reaches "agent: stop web"
+reaches "the daemon ends"
+reaches "cleanup of web" within 15s

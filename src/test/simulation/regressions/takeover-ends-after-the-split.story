@@ -1,9 +1,7 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
 # A takeover was delayed by a disk that hung. It then started a service that the reachable member was running.
-seed 8200175, members 2, workers 0, slow-agents, network-check, snapshots, slow-disks, validator, safe-twice
+seed 8200176, members 2, workers 0, slow-agents, network-check, snapshots, slow-disks, validator, safe-twice
 60s device-fails leader for 9.2s
 60s on election power-loss subject for 2.7s
-60s on fencing wipe-disk subject
 60s on operation kill-and-start-slowly subject for 4.4s
 60s kill-service host web
 60.1s isolate leader for 3.8s
@@ -21,7 +19,9 @@ seed 8200175, members 2, workers 0, slow-agents, network-check, snapshots, slow-
 300.5s kill-service host web
 480s on assignment wipe-disk subject
 480s on election move subject web
-480s on fencing cleanup leader web
 491.2s move leader web
 500.2s move n2 web
 502.2s kill-and-start-slowly n2 for 7.8s
+reaches "its disk hangs"
+reaches "the disk works again"
+reaches "continues alone" within 5s
