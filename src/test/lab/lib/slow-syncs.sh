@@ -7,6 +7,12 @@ count_elections() {
   local node
   for node in $(others "$victim"); do in_node "$node" cat /var/log/drover.log; done | grep -c ' leads, epoch' || true
 }
+print_elections() {
+  local node
+  for node in $(others "$victim"); do
+    in_node "$node" grep -E 'lead|follows|vote' /var/log/drover.log | tail -n 20 | sed "s/^/$node: /"
+  done || true
+}
 has_new_leader() { sleep 0.4 && [ "$(count_elections)" -gt "$1" ]; }
 find_leader() { read -r victim victim_pid < <(stack leader) && [ -n "$victim_pid" ]; }
 
@@ -25,7 +31,8 @@ expect_new_leader() {
   if within "$1" has_new_leader "$elections"; then
     echo "a leader followed after $((SECONDS - lost)) s" >&2
   else
-    complain "no leader follows"
+    complain "no leader follows $victim"
+    print_elections >&2
   fi
 }
 event() {
