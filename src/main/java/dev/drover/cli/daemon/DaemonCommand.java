@@ -12,6 +12,7 @@ import dev.drover.daemon.SystemEnvironment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DaemonLogger.LogOutput;
 import dev.drover.daemon.rules.PlannerLoader;
+import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -54,16 +55,15 @@ public final class DaemonCommand implements Callable<Integer> {
     if (SiteOption.reportRemoval(configuration, daemonLogger)) {
       return ExitCode.NODE_REMOVED.number();
     }
-    DaemonEnvironment environment = new SystemEnvironment(configuration, daemonLogger);
-    TransitionPlannerLoader ruleLoader =
-        new TransitionPlannerLoader(configuration.timeouts().restart());
-    MemberDaemon daemon =
-        new MemberDaemon(
-            configuration,
-            environment,
-            new PlannerLoader(
-                DefaultScheduler.installationFolder().resolve("rules"), ruleLoader, daemonLogger),
+    PlannerLoader rules =
+        new PlannerLoader(
+            DefaultScheduler.installationFolder().resolve("rules"),
+            new TransitionPlannerLoader(configuration.timeouts().restart()),
             daemonLogger);
+    // During a restart, the role checks of this node fail until the daemon has started.
+    rules.preloadShippedRules(task -> DaemonThreads.start("built-in rules", task));
+    DaemonEnvironment environment = new SystemEnvironment(configuration, daemonLogger);
+    MemberDaemon daemon = new MemberDaemon(configuration, environment, rules, daemonLogger);
     // Exit without moving resources, so that a new process reads the log again as after a crash.
     var unused =
         daemon

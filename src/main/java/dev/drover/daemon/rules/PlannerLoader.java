@@ -17,6 +17,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -56,6 +59,9 @@ public final class PlannerLoader {
   private final RuleLoader ruleLoader;
   private final DaemonLogger daemonLogger;
 
+  /** The built-in rules, if their loading has begun in advance. */
+  private volatile @Nullable CompletableFuture<TransitionPlanner> preloaded;
+
   /**
    * Creates a loader.
    *
@@ -67,6 +73,11 @@ public final class PlannerLoader {
     this.daemonLogger = daemonLogger;
   }
 
+  /** Begins to load the built-in rules, so that a starting daemon can do other work meanwhile. */
+  public void preloadShippedRules(Executor thread) {
+    preloaded = CompletableFuture.supplyAsync(() -> loadWithWarnings(Map.of()), thread);
+  }
+
   /**
    * Loads rules that the cluster has accepted before, and logs what is wrong with them.
    *
@@ -74,6 +85,18 @@ public final class PlannerLoader {
    * @throws IllegalArgumentException if the rules are invalid
    */
   public TransitionPlanner loadAccepted(Map<String, String> files) {
+    CompletableFuture<TransitionPlanner> shipped = preloaded;
+    if (shipped == null || !files.isEmpty()) {
+      return loadWithWarnings(files);
+    }
+    try {
+      return shipped.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  private TransitionPlanner loadWithWarnings(Map<String, String> files) {
     return load(
         files,
         folder ->
