@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next one.
+# Guards no fix: the steps missed the situation below with this seed and the next two.
 # A lost configuration has started web on a node that the remaining one never probes.
 seed 5310659, members 2, workers 1, two-links, anti-colocation, remote-node, reconnect-interval, spare-machines
 60s device-fails host for 25.4s

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next one.
+# Guards no fix: the steps missed the situation below with this seed and the next two.
 # The leader dies before it has stored the removal of the other member, which then did not vote for it.
 seed 51748, members 2, workers 0, two-links, group
 60s on voter-change kill-daemon leader

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next one.
+# Guards no fix: the steps missed the situation below with this seed and the next two.
 # A probe replaced the report of an interrupted stop with a failure of its own.
 seed 72278, members 2, workers 0, promotable, slow-agents, slow-disks
 60s on fencing isolate subject for 3s

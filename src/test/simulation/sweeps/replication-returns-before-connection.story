@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next one.
+# Guards no fix: the steps missed the situation below with this seed and the next two.
 # Operations that could not be sent counted as failed, so a healthy member fenced itself later.
 seed 5931026, members 2, workers 1, two-links, group, device-delay, priority-delay, snapshots, power-check, slow-disks, remote-node, reconnect-interval, spare-machines, validator
 25s configure-for-good n1 base+migration-threshold=1+on-fail=standby+shutdown-lock=true+multiple-active=stop_unexpected

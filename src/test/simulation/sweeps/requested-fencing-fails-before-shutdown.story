@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next one.
+# Guards no fix: the steps missed the situation below with this seed and the next two.
 # A request that keeps failing must not hold the shutdown of its node.
 seed 5522421, members 2, workers 1, two-links, group, anti-colocation, priority-delay, snapshots, slow-disks, node-timeout
 25s configure-for-good n1 base+resource-stickiness=100+migration-threshold=1+multiple-active=stop_unexpected

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next one.
+# Guards no fix: the steps missed the situation below with this seed and the next two.
 # The leader confirmed a result of a lost node without recording it, and took a stopped service for running.
 seed 6305198, members 3, workers 0, two-links, promotable, slow-agents, slow-disks
 25s configure-for-good n1 base+shutdown-lock=true+shutdown-lock-limit=30s+multiple-active=stop_unexpected

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next one.
+# Guards no fix: the steps missed the situation below with this seed and the next two.
 # A third member stayed connected during an accepted loss, never learned of the new log, and got no vote.
 seed 4010257, members 3, workers 0, two-links, anti-colocation, priority-delay, snapshots
 25s configure-for-good n1 base+migration-threshold=1+failure-timeout=60s+stop-on-fail=block+no-quorum-policy=freeze+enable-startup-probes=false

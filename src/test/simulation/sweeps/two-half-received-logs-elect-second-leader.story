@@ -1,4 +1,4 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
+# Guards no fix: the steps missed the situation below with this seed and the next two.
 # Both founders receive the log in part, and are a majority of its first voters.
 # A disk must hang just after the entries arrive, and before they are synced.
 seed 1, members 2, workers 0, spare-machines

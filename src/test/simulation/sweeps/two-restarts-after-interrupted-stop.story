@@ -1,4 +1,4 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
+# Guards no fix: the steps missed the situation below with this seed and the next two.
 # A daemon restarted twice after an interrupted stop, on a full disk. A probe then listed the stopped service as failed.
 seed 402383, members 4, workers 0, two-links, promotable, slow-disks
 270s on assignment cut-link subject used for 3.7s

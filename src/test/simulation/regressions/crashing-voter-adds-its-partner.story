@@ -1,6 +1,5 @@
-# Guards no fix: the steps missed the situation below with this seed and the next one.
 # The only voter keeps crashing, and adds its partner meanwhile. The partner had given it up before, and never fenced it.
-seed 3905650, members 2, workers 0, two-links, slow-disks
+seed 3905652, members 2, workers 0, two-links, slow-disks
 25s configure-for-good n1 base+on-fail=block+start-on-fail=block
 58.7s configure leader base+on-fail=block+start-on-fail=block+agent=other+rename
 60s on voter-change isolate subject for 215s
@@ -12,3 +11,6 @@ seed 3905650, members 2, workers 0, two-links, slow-disks
 280s crash-loop host for 215s
 282.9s kill-service host web
 285.9s configure leader base+on-fail=block+start-on-fail=block
+reaches "story: 280s crash-loop"
+reaches "cannot continue alone: it has no vote"
+reaches "fencing * done"

@@ -1,8 +1,6 @@
-# Guards no fix: the steps missed the situation below with this seed and the next one.
 # A member without a vote followed its lost leader for ever, and kept its service without quorum.
-seed 71706, members 3, workers 0, group, device-delay
+seed 71708, members 3, workers 0, group, device-delay
 60s device-fails n2 for 10.6s
-60s on election partition subject n1 for 20.5s
 60.1s kill-daemon n2
 68.7s standby n2 for 3.4s
 73.6s cleanup n3 app
@@ -12,3 +10,5 @@ seed 71706, members 3, workers 0, group, device-delay
 270s on voter-change power-loss leader for 215s
 270.1s wipe-disk n3
 272.6s cleanup n1 web
+reaches "story: 270s on voter-change power-loss"
+reaches "the majority is unreachable"

@@ -1,9 +1,7 @@
-# Guards no fix: the steps missed the situation below with this seed and the next one.
 # A demotion began without a leader, and its daemon was killed. The address then started on the demoted instance.
-seed 412490, members 4, workers 0, two-links, group, anti-colocation, promotable, watchdogs, slow-disks
+seed 412492, members 4, workers 0, two-links, group, anti-colocation, promotable, watchdogs, slow-disks
 60.1s shut-down leader for 3.4s
 60.4s on election partition subject n4 for 215s
-60.6s on election power-loss leader for 3.6s
 61s agent-hangs n2 monitor for 27.1s
 75s kill-daemon leader
 270s on assignment fade-link leader used for 3.8s
@@ -16,3 +14,6 @@ seed 412490, members 4, workers 0, two-links, group, anti-colocation, promotable
 480s on election kill-daemon leader
 480.1s kill-daemon n1
 487.8s partition leader n3 for 4.2s
+reaches "the majority is unreachable"
+reaches "agent: demote db"
+reaches "the daemon ends" within 2s

@@ -1,6 +1,5 @@
-# Guards no fix: with this seed, the steps were not seen to reach the situation below. No other seed was tried.
 # After an accepted loss of changes, a group runs on a node that the older configuration never probes.
-seed 4708358, members 2, workers 2, group, power-check, slow-disks
+seed 4708359, members 2, workers 2, group, power-check, slow-disks
 25s configure-for-good n1 base+on-fail=stop+stop-on-fail=block+start-failure-is-fatal=false+migration-threshold=3
 60.1s shut-down w1 for 1.1s
 60.8s on operation isolate subject for 0.2s
@@ -22,3 +21,4 @@ seed 4708358, members 2, workers 2, group, power-check, slow-disks
 496.2s set-attribute n2
 497.2s configure leader base+on-fail=stop+stop-on-fail=block+start-failure-is-fatal=false+migration-threshold=3+ban-undiscovered=n1
 497.2s power-loss n2
+reaches "accepts the loss"
