@@ -626,6 +626,12 @@ public sealed interface OperatorRequest {
     public static final String VERB = "fence-confirm";
   }
 
+  /** Lets the only member continue from the readable part of its damaged log. */
+  @Verb(SalvageLog.VERB)
+  record SalvageLog() implements OperatorRequest, Change {
+    public static final String VERB = "log-salvage";
+  }
+
   /**
    * Stops the daemons of nodes.
    *

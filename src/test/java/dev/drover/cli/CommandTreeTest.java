@@ -28,6 +28,7 @@ class CommandTreeTest {
           Map.entry(
               "cluster start",
               "starts a service of this machine; ClusterStartCommandTest tests it"),
+          Map.entry("cluster salvage", "needs a damaged log; LogRecoveryTest sends its request"),
           Map.entry("cluster stop", "ends the cluster; RealFailoverTest runs it"),
           Map.entry("console", "runs until it is stopped; ConsoleTest tests it"),
           Map.entry("daemon", "runs until it is stopped"),

@@ -104,6 +104,30 @@ class LogRecoveryTest {
   }
 
   @Test
+  void onlyMemberSalvagesItsDamagedLog() throws Exception {
+    String yaml =
+        """
+        cluster: ring
+        nodes: [a]
+        options: {fencing-enabled: false}
+        resources:
+          - {primitive: web, agent: "ocf:test:service", operations: {monitor: 1s}}
+        """;
+    try (TestCluster cluster = startWithWeb(new TestCluster(folder, "a"), yaml, "a")) {
+      cluster.stopDaemon("a");
+      Files.delete(logFolder("a").resolve("lineage"));
+      cluster.start("a");
+      cluster.waitUntil(
+          "the status names the remedy", () -> cluster.status().contains("drover cluster salvage"));
+
+      assertEquals(0, cluster.sendCommandTo("a", "log-salvage", Map.of()).exitCode());
+
+      cluster.waitUntil("web is found", () -> cluster.status().contains("Started a"));
+      assertEquals(1, cluster.countLogLines("web on a: start succeeded"), cluster::log);
+    }
+  }
+
+  @Test
   void removedMemberIsNotifiedAgain() throws Exception {
     try (TestCluster cluster =
         startWithWeb(

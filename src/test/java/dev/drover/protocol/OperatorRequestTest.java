@@ -97,6 +97,7 @@ class OperatorRequestTest {
           entry("migration-finish {simulate=yes}", new FinishMigration(false, true)),
           entry("fence-node {node=a}", new OperatorRequest.FenceNode("a", false)),
           entry("fence-result {node=a}", new OperatorRequest.ShowFencingResult("a")),
+          entry("log-salvage {}", new OperatorRequest.SalvageLog()),
           entry("skip-wait {resource=web}", new SkipWaits("web", false)),
           entry("fence-confirm {node=a}", new ConfirmPoweredOff("a", false, false)),
           entry("fence-confirm {lose=yes, node=a}", new ConfirmPoweredOff("a", true, false)),

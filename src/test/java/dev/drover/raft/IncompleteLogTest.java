@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.virtual.VirtualTime;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a half-received log that ends at a time when its member was the only voter. */
+/** Tests elections while a member has received only a part of its log. */
 class IncompleteLogTest {
   private static final int RARE_SNAPSHOTS = 10_000;
 
@@ -43,6 +44,28 @@ class IncompleteLogTest {
       cluster.changeSignal.await("it leads or gives up", () -> moved.leads() || folder.isDropped());
 
       assertThat(moved.leadershipListener.epochAndTerms()).isEmpty();
+    }
+  }
+
+  @Test
+  void pairResumesTheInterruptedTransferOfADamagedLog() throws Exception {
+    try (TestCluster cluster = new ModelCluster(root, RARE_SNAPSHOTS, new VirtualTime(1))) {
+      cluster.add(false);
+      cluster.add(false);
+      cluster.createCluster();
+      TestNode leader = cluster.leader();
+      TestNode damaged = cluster.followers().get(0);
+      cluster.changeSignal.result(leader.replica().removeOther(damaged.name()));
+      damaged.stop();
+      new LogFolder(damaged.folder).damagedLogs().setAside();
+      damaged.join(leader.replica().logIdentity());
+      cluster.changeSignal.result(leader.replica().addMember(damaged.member));
+      cluster.forEachInParallel(TestNode::stop);
+
+      cluster.forEachInParallel(TestNode::open);
+
+      cluster.leader().appendAndWait("one");
+      damaged.awaitEntries(List.of("one"));
     }
   }
 }

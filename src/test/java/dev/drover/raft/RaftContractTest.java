@@ -525,6 +525,44 @@ class RaftContractTest {
   }
 
   @Test
+  void memberThatReplacesADamagedLogKeepsItsTermAndVotesOnlyWhenItHasCaughtUp() throws Exception {
+    TestNode first = start(3);
+    TestNode damaged = cluster.followers().get(0);
+    TestNode third = cluster.followers().get(1);
+    LogFolder folder = new LogFolder(damaged.folder);
+    LogIdentity identity = first.replica().logIdentity();
+    first.appendAndWait("one");
+    damaged.awaitEntries(List.of("one"));
+    cluster.forEachInParallel(TestNode::stop);
+    EpochAndTerm known = damaged.store().readLatestTerm().orElseThrow();
+    folder.damagedLogs().setAside();
+    damaged.join(identity);
+    damaged.stop();
+    assertEquals(known, damaged.store().readLatestTerm().orElseThrow());
+
+    // The transfer is interrupted before the last entry.
+    cluster.forEachInParallel(TestNode::open);
+    TestNode leader = cluster.leader();
+    result(leader.replica().addMember(damaged.member));
+    damaged.awaitEntries(List.of("one"));
+    damaged.stop();
+    long index = leader.appendAndWait("two").index();
+    folder.writeCatchUpTarget(new LogPosition(term(leader).term(), index));
+    cluster.forEachInParallel(TestNode::stop);
+    first.open();
+    damaged.open();
+    assertNever("a member leads", () -> first.leads() || damaged.leads());
+
+    third.open();
+    cluster.leader().appendAndWait("three");
+    damaged.awaitEntries(List.of("one", "two", "three"));
+    cluster.leader().stop();
+    cluster.changeSignal.await(
+        "another member leads",
+        () -> cluster.nodes.stream().anyMatch(node -> node.isRunning() && node.leads()));
+  }
+
+  @Test
   void survivorContinuesAloneAndOtherMemberRejoinsEmpty() throws Exception {
     TestNode survivor = start(2);
     TestNode fenced = cluster.followers().get(0);

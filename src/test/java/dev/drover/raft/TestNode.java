@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
+import dev.drover.raft.log.RatisLogFiles;
 import dev.drover.raft.replica.LogStore;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.waiting.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,5 +178,28 @@ public final class TestNode {
     changeSignal.await(
         member.name() + " receives `" + notification + "`",
         () -> leadershipListener.lastNotification().equals(notification));
+  }
+
+  RatisLogFiles files() throws IOException {
+    LogFolder log = new LogFolder(folder);
+    return new RatisLogFiles(log.groupFolder(log.readIdentity().orElseThrow().id()));
+  }
+
+  /** Lists the files of the log whose names match an expression, in the order of the names. */
+  List<Path> find(String name) throws IOException {
+    try (Stream<Path> files = Files.walk(new LogFolder(folder).groupsFolder())) {
+      return files.filter(file -> file.getFileName().toString().matches(name)).sorted().toList();
+    }
+  }
+
+  /** Waits until a snapshot has replaced all closed segments. */
+  void awaitPurge() {
+    Waiting.await().ignoreExceptions().until(() -> find("log_\\d+-\\d+").isEmpty());
+  }
+
+  /** Makes the next processes of this member leave the first election to others, or not. */
+  void setPassive(boolean isPassive) {
+    minElectionTimeout = isPassive ? Duration.ofSeconds(20) : Duration.ofMillis(500);
+    maxElectionTimeout = isPassive ? Duration.ofSeconds(25) : TOLERATED_STALL;
   }
 }

@@ -47,6 +47,7 @@ import picocli.CommandLine.Spec;
       ClusterOperatorCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
+      ClusterSalvageCommand.class,
       ReportCommand.class,
       ClusterStartCommand.class,
       ClusterStopCommand.class,

@@ -76,7 +76,12 @@ final class NodeInstaller {
       "site() { tr -d \"'\" <%1$s/site.yaml; }; if %4$s && ! { site | grep -qxF 'cluster: %2$s' && site | grep -qxF %3$s; }; then echo '%1$s belongs to another node, expected a machine without one'; echo 'hint: check the address; if that node is no longer in use, stop Drover there, and move %1$s away'; exit 1; fi; "
           + CHECK_PACKAGE;
 
-  private static final String START = "systemctl enable --quiet --now drover";
+  /**
+   * Also syncs the keys, the site file and the unit's link, because fencing may soon cut the power.
+   */
+  private static final String START =
+      "sync -f %s && systemctl enable --quiet --now drover && sync -f /etc"
+          .formatted(ClusterCommand.INSTALLATION_FOLDER);
 
   private static final String STOP = "systemctl stop drover";
 

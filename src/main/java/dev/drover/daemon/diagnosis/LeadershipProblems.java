@@ -38,6 +38,14 @@ final class LeadershipProblems extends ProblemSearch {
 
   List<ClusterProblem> find() {
     UnopenedLog unopenedLog = replication.unopenedLog();
+    if (replication.replacesDamagedLog()) {
+      error(
+          ProblemId.STATE_DAMAGED,
+          replication.node(),
+          "The copy of the cluster state on %1$s is damaged, and was set aside: %1$s has no vote until a leader has sent it a new one"
+              .formatted(replication.node()),
+          RemedyKind.READ_LOG.of(replication.node()));
+    }
     if (observation.leader() != null) {
       addLittleQuorum();
       replication.silentMembers().forEach(this::addSilentMember);
@@ -130,6 +138,13 @@ final class LeadershipProblems extends ProblemSearch {
       }
       case INCOMPLETE -> addIncompleteLog(names);
       case LAST_COPY -> addOnlyOutdatedLog(names);
+      case DAMAGED ->
+          error(
+              ProblemId.STATE_DAMAGED,
+              node,
+              "The only copy of the cluster state, in %s on %s, is damaged: %s"
+                  .formatted(unopenedLog.detail(), node, NOTHING_HAPPENS),
+              RemedyKind.SALVAGE_STATE.of());
       case DIFFERENT_ORIGIN ->
           addError(
               ProblemId.STATE_DIVERGED,

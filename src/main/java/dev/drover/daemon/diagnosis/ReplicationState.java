@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lostPartner the other one of a pair that was growing or shrinking, if it is unreachable or
  *     has lost its log; otherwise null
  * @param isLeaving whether the removal of this member has begun, as far as it knows
+ * @param replacesDamagedLog whether it has set its log aside as damaged, and waits for a new copy
  */
 public record ReplicationState(
     String node,
@@ -33,4 +34,5 @@ public record ReplicationState(
     List<String> joiningMembers,
     @Nullable String memberWithoutLog,
     @Nullable String lostPartner,
-    boolean isLeaving) {}
+    boolean isLeaving,
+    boolean replacesDamagedLog) {}

@@ -146,7 +146,11 @@ public final class LeadershipManager implements PausableLeadership {
     replicatedState.dropAssumedEntries();
     LeaderToken first = new LeaderToken(term.epoch(), term.term(), 0);
     long loss = latestLoss(term.epoch());
-    boolean isJustAccepted = lostMember != null && latestLoss(lostMember.epoch()) < loss;
+    // The only member of a cluster accepts a loss when it salvages its log.
+    boolean isJustAccepted =
+        lostMember == null
+            ? context.site().members().size() == 1
+            : latestLoss(lostMember.epoch()) < loss;
     Set<String> rivals = log.takeMembersMetAfterAbsence();
     ClusterState inherited = replicatedState.current().state();
     boolean isNewTakeover =

@@ -55,6 +55,12 @@ public final class StartupLogSelection implements OpenLog {
   /** Whether this member keeps a dropped log, because no other one has replaced it yet. */
   private boolean hasPreviousLog;
 
+  /** Whether this member has set a log aside as damaged, and no other one has replaced it yet. */
+  private boolean hasDamagedLog;
+
+  /** Whether the log is damaged, and stays in place because no other member could replace it. */
+  private boolean isDamagedInPlace;
+
   /** The result of the next {@link #takeMembersMetAfterAbsence}. */
   private Set<String> metAfterAbsence = Set.of();
 
@@ -86,6 +92,9 @@ public final class StartupLogSelection implements OpenLog {
    * Returns why the log is not open or not complete; null if it is, or before the first attempt.
    */
   public @Nullable UnopenedLog unopenedLog() {
+    if (needsSalvage()) {
+      return UnopenedLog.damaged(store.folder().folder());
+    }
     List<String> others = otherNames();
     if (others.size() == 1 && needsPreviousLogWithout(others.get(0))) {
       if (otherMembers.lacksLog(others.get(0))) {
@@ -94,6 +103,26 @@ public final class StartupLogSelection implements OpenLog {
       return joining ? UnopenedLog.incomplete(others.get(0)) : UnopenedLog.maybeOutdated(others);
     }
     return replica == null ? unopenedLog : null;
+  }
+
+  /** Returns whether this member has set its log aside as damaged, and waits for a new copy. */
+  public boolean replacesDamagedLog() {
+    return hasDamagedLog && !needsSalvage();
+  }
+
+  /** Returns whether this is the only member, and its log is damaged. */
+  public boolean needsSalvage() {
+    return replica == null && (isDamagedInPlace || hasDamagedLog) && otherNames().isEmpty();
+  }
+
+  /** Continues from the readable part of a log that {@link #needsSalvage}. */
+  public void salvage(Instant now) throws IOException {
+    if (isDamagedInPlace) {
+      store.folder().damagedLogs().setAside();
+      isDamagedInPlace = false;
+      hasDamagedLog = true;
+    }
+    continueFromPreviousLog(0, now);
   }
 
   /** Returns the status of this member's log for the other members. Writes nothing. */
@@ -115,12 +144,20 @@ public final class StartupLogSelection implements OpenLog {
 
   private void keepDroppedLog() throws IOException {
     store.keepDroppedLog();
+    hasDamagedLog = !store.folder().damagedLogs().unreplaced().isEmpty();
     hasPreviousLog = store.hasPreviousLog();
   }
 
   /** Deletes the previous log once its replacement is complete. */
   void deleteReplacedLog() throws IOException {
-    if (replica != null && replica.recordCompletion() && hasPreviousLog) {
+    if (replica == null || !replica.recordCompletion()) {
+      return;
+    }
+    if (hasDamagedLog) {
+      store.folder().damagedLogs().markReplaced();
+      hasDamagedLog = false;
+    }
+    if (hasPreviousLog) {
       hasPreviousLog = false;
       store.folder().previous().delete();
     }
@@ -132,7 +169,7 @@ public final class StartupLogSelection implements OpenLog {
    */
   public boolean needsPreviousLogWithout(String member) {
     boolean isRemoved = replica != null && !joining && !isMember() && replica.hasVote(member);
-    return (hasPreviousLog || isRemoved)
+    return (hasPreviousLog || hasDamagedLog || isRemoved)
         && otherNames().equals(List.of(member))
         && (replica == null || replica.continueAloneProblem().isPresent());
   }
@@ -153,6 +190,8 @@ public final class StartupLogSelection implements OpenLog {
     }
     joining = false;
     open(store.continueFromPreviousLog(knownEpoch, now));
+    store.folder().damagedLogs().markReplaced();
+    hasDamagedLog = false;
     hasPreviousLog = false;
   }
 
@@ -222,7 +261,7 @@ public final class StartupLogSelection implements OpenLog {
   }
 
   private boolean mayCreateCluster() {
-    return !store.folder().hasDamagedLog()
+    return !store.folder().damagedLogs().exist()
         && !hasPreviousLog
         && names().contains(site.get().node())
         && otherMembers.mayCreateCluster(
@@ -249,20 +288,21 @@ public final class StartupLogSelection implements OpenLog {
    * joins again without a log, if there are other members.
    */
   void openIfDecided() throws IOException {
-    if (replica != null) {
+    if (replica != null || needsSalvage()) {
       return;
     }
     try {
       openChosenLog();
     } catch (DamagedLogException e) {
       if (otherNames().isEmpty()) {
-        throw e;
+        isDamagedInPlace = true;
+        daemonLogger.warn(
+            "the log cannot be opened: %s%nhint: no other member has a copy; run `drover status` for the ways to continue"
+                .formatted(e.getMessage()));
+        return;
       }
       long epoch = latestLeaderToken().epoch();
-      Path damagedLog = store.folder().archiveDamagedLog();
-      daemonLogger.warn(
-          "%s%nThe log is moved to `%s`: this member joins again without a log as soon as another member leads"
-              .formatted(e.getMessage(), damagedLog));
+      setAside(e);
       if (LogIdentity.followsTakeoverWithoutFencing(epoch)) {
         // This process would reject a leader of a lower epoch.
         throw new IOException("the other member may lead a log that would have lost the split", e);
@@ -274,8 +314,17 @@ public final class StartupLogSelection implements OpenLog {
     }
   }
 
+  private void setAside(DamagedLogException damage) throws IOException {
+    Path damagedLog = store.folder().damagedLogs().setAside();
+    hasDamagedLog = true;
+    daemonLogger.warn(
+        "%s%nThe log is moved to `%s`: this member joins again without a log as soon as another member leads"
+            .formatted(damage.getMessage(), damagedLog));
+  }
+
   private void openChosenLog() throws IOException {
     keepDroppedLog();
+    store.requireOriginOfEntries();
     if (store.deleteIfEmpty()) {
       daemonLogger.log(
           "this member had joined the cluster but received no entry: it starts without a log");
@@ -395,11 +444,15 @@ public final class StartupLogSelection implements OpenLog {
   /**
    * Opens this member's log although no other member has sent its status.
    *
-   * @return false if this member has no log
+   * @return false if this member has no log, or has set it aside as damaged
    */
   public boolean openWithoutOthers() throws IOException {
     if (replica == null && ownLog().isPresent()) {
-      open(store.open());
+      try {
+        open(store.open());
+      } catch (DamagedLogException e) {
+        setAside(e);
+      }
     }
     return replica != null;
   }
@@ -422,6 +475,13 @@ public final class StartupLogSelection implements OpenLog {
 
   private void open(RaftReplica openedReplica) {
     replica = openedReplica;
+    openedReplica
+        .shortening()
+        .ifPresent(
+            description ->
+                daemonLogger.warn(
+                    description
+                        + "\nhint: this is normal after a crash; otherwise check the disk, which may have lost changes"));
     try {
       Files.createFile(openedMarker());
     } catch (IOException existsOrIsReportedAsDiskProblem) {

@@ -20,6 +20,8 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
     INCOMPLETE,
     /** The other of two members has lost its log, and that of this one may be outdated. */
     LAST_COPY,
+    /** The log is damaged, and the cluster has no other member. */
+    DAMAGED,
     /** Another member has a log of the same epoch with another origin. */
     DIFFERENT_ORIGIN,
     /** The address for replication cannot be used. */
@@ -48,5 +50,9 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
 
   static UnopenedLog withoutAddress(String problem) {
     return new UnopenedLog(Reason.ADDRESS_UNAVAILABLE, List.of(), problem);
+  }
+
+  static UnopenedLog damaged(Path folder) {
+    return new UnopenedLog(Reason.DAMAGED, List.of(), folder.toString());
   }
 }

@@ -83,6 +83,10 @@ public final class PowerOffConfirmation {
     }
     boolean wasOpen = logSelection.replica() != null;
     RaftReplica replica = isLossAccepted ? openLogWithoutOthers() : logSelection.replica();
+    if (replica == null && logSelection.needsPreviousLogWithout(node)) {
+      // The log has turned out to be damaged.
+      return continueFromPreviousLog(node, by, isLossAccepted);
+    }
     if (replica == null) {
       return CommandResponse.unavailable(
           rejectionMessage(
@@ -124,8 +128,11 @@ public final class PowerOffConfirmation {
 
   private CommandResponse continueFromPreviousLog(String node, String by, boolean isLossAccepted) {
     if (!isLossAccepted) {
-      return CommandResponse.unavailable(
-          rejectionMessage(node, "`%s` has continued without this member".formatted(node)));
+      String problem =
+          logSelection.replacesDamagedLog()
+              ? "the log of this member is damaged"
+              : "`%s` has continued without this member".formatted(node);
+      return CommandResponse.unavailable(rejectionMessage(node, problem));
     }
     try {
       failover.continueFromPreviousLog(node, reason(node, by, true));

@@ -199,6 +199,9 @@ public enum RemedyKind {
       "bring back each member that is away or has a fault; it regains its vote by itself",
       "drover cluster wait --ready"),
   RECOVER_FROM_DISASTER("if they are lost, see docs/disaster-recovery.md", ""),
+  SALVAGE_STATE(
+      "check the disk; you can then continue from the readable part, which may lack the latest changes",
+      "drover cluster salvage --accept-data-loss"),
   DISCARD_STATE(
       "on the node with the wrong one, stop Drover, move the directory aside, and start Drover",
       "mv %1$s %1$s.wrong"),

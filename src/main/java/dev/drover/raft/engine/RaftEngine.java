@@ -26,6 +26,10 @@ public interface RaftEngine {
       RaftNode.Listener listener)
       throws IOException;
 
+  /** Copies the readable part of a damaged group to a directory without a log. */
+  void salvage(ReplicaDependencies dependencies, LogFolder damaged, UUID group, LogFolder target)
+      throws IOException;
+
   /** Checks whether a log has ever had an entry. The log may be open. */
   boolean hasEntry(LogFolder folder, LogIdentity identity) throws IOException;
 

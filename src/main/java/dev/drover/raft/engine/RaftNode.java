@@ -22,6 +22,11 @@ public interface RaftNode extends Closeable {
     /** Reports that the log or the state machine has failed. The group closes. */
     void failed(Throwable cause);
 
+    /**
+     * Reports that the remains of a crash were removed from the end of the log as it was opened.
+     */
+    default void shortened(String description) {}
+
     /** Reports a leader's term and commit index. If this fails, its request must be dropped. */
     void beforeAppend(UUID group, LogPosition committed) throws IOException;
 

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 
 /**
  * Thrown when the log on disk is not what was written. The member moves the log away and joins with
- * an empty one, see {@link LogIdentity#archiveDamagedLog}.
+ * an empty one, see {@link DamagedLogs}.
  */
 public final class DamagedLogException extends IOException {
   private static final long serialVersionUID = 1;

@@ -29,9 +29,6 @@ public final class InitialSnapshot {
   /** Nothing reads this content. */
   private static final String CONTENT = "nothing\n";
 
-  /** The file of Ratis for a member that has not voted yet. */
-  private static final String INITIAL_METADATA = "term=0\nvotedFor=\n";
-
   private InitialSnapshot() {}
 
   /** Checks whether a snapshot file is this one. */
@@ -42,14 +39,10 @@ public final class InitialSnapshot {
   /** Writes the snapshot into an empty directory. */
   public static void write(RatisLogFiles log) throws IOException {
     Files.createDirectories(log.snapshotFolder());
-    Files.createDirectories(log.currentFolder());
     Path snapshot =
         log.snapshotFolder().resolve(SimpleStateMachineStorage.getSnapshotFileName(TERM, INDEX));
     DurableFiles.write(snapshot, CONTENT.getBytes(StandardCharsets.UTF_8));
     MD5FileUtil.computeAndSaveMd5ForFile(snapshot.toFile());
-    DurableFiles.write(
-        log.currentFolder().resolve("raft-meta"),
-        INITIAL_METADATA.getBytes(StandardCharsets.UTF_8));
-    DurableFiles.syncFolder(log.groupFolder());
+    new VoteFile(log).writeTerm(0);
   }
 }

@@ -6,6 +6,7 @@ import dev.drover.raft.RaftMember;
 import dev.drover.raft.log.LogFolder.PeerContactSinceBoot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,8 @@ public final class LogFolder {
   /** Far more than the members of a cluster need. */
   private static final long MAX_BYTES = 64 * 1024;
 
-  private static final int MAX_DAMAGED_LOGS = 3;
+  private static final Pattern GROUP_NAME =
+      Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
   private final Path folder;
 
@@ -55,7 +58,7 @@ public final class LogFolder {
     }
   }
 
-  private Path originFile() {
+  Path originFile() {
     return folder.resolve("lineage");
   }
 
@@ -93,7 +96,7 @@ public final class LogFolder {
   public PeerContactSinceBoot readContact(UUID groupId, String bootId) throws IOException {
     Path file = contactFile(groupId);
     if (!bootId.isEmpty() && Files.exists(file) && Files.size(file) <= MAX_BYTES) {
-      String text = Files.readString(file);
+      String text = Files.readString(file, StandardCharsets.ISO_8859_1);
       for (PeerContactSinceBoot each : PeerContactSinceBoot.values()) {
         if (text.equals(each.storedName() + " " + bootId)) {
           return each;
@@ -104,7 +107,8 @@ public final class LogFolder {
         !bootId.isEmpty()
             && Files.exists(survivorFile())
             && Files.size(survivorFile()) <= MAX_BYTES
-            && Files.readString(survivorFile()).equals(groupId + " " + bootId);
+            && Files.readString(survivorFile(), StandardCharsets.ISO_8859_1)
+                .equals(groupId + " " + bootId);
     return hasContinued ? PeerContactSinceBoot.ESTABLISHED : PeerContactSinceBoot.NONE;
   }
 
@@ -149,7 +153,7 @@ public final class LogFolder {
       return Optional.of(parseOrigin(Files.readString(originFile())));
     } catch (NoSuchFileException e) {
       return Optional.empty();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | CharacterCodingException e) {
       throw new DamagedLogException(originFile(), 0, String.valueOf(e.getMessage()));
     }
   }
@@ -246,44 +250,28 @@ public final class LogFolder {
 
   /** Deletes the log and the previous one, because this machine is no longer the same member. */
   public void deleteWithPrevious() throws IOException {
+    damagedLogs().markReplaced();
     previous().delete();
     delete();
   }
 
-  /**
-   * Moves a damaged log to another directory, where people can examine it. Only the newest {@link
-   * #MAX_DAMAGED_LOGS} are kept.
-   *
-   * @return the new directory
-   */
-  public Path archiveDamagedLog() throws IOException {
-    DurableFiles.delete(damagedLogFolder(MAX_DAMAGED_LOGS));
-    for (int number = MAX_DAMAGED_LOGS - 1; number > 0; number--) {
-      if (Files.exists(damagedLogFolder(number))) {
-        DurableFiles.replace(damagedLogFolder(number), damagedLogFolder(number + 1));
-      }
-    }
-    Path archive = Files.createDirectories(damagedLogFolder(1));
-    if (Files.exists(originFile())) {
-      DurableFiles.replace(originFile(), archive.resolve("lineage"));
-    }
-    if (Files.exists(groupsFolder())) {
-      DurableFiles.replace(groupsFolder(), archive.resolve("log"));
-    }
-    DurableFiles.delete(survivorFile());
-    DurableFiles.syncFolder(folder);
-    return archive;
+  public DamagedLogs damagedLogs() {
+    return new DamagedLogs(this);
   }
 
-  /**
-   * Checks whether a damaged log was moved away. Such a member must not create the cluster again.
-   */
-  public boolean hasDamagedLog() {
-    return Files.exists(damagedLogFolder(1));
+  /** Returns the directory in which the readable part of a damaged log is assembled. */
+  public LogFolder salvaged() {
+    return new LogFolder(folder.resolve("salvaged"));
   }
 
-  private Path damagedLogFolder(int number) {
-    return folder.resolve("damaged-" + number);
+  /** Lists the groups on disk, whatever the origin says. */
+  public List<UUID> listGroups() throws IOException {
+    return RatisLogFiles.listFiles(groupsFolder()).stream()
+        .map(path -> String.valueOf(path.getFileName()))
+        .filter(GROUP_NAME.asMatchPredicate())
+        .sorted()
+        .map(UUID::fromString)
+        .toList();
   }
 
   /** Deletes all groups except one. */

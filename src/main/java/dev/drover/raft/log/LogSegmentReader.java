@@ -6,8 +6,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
  * Counts the entries of a log segment, and finds an entry that was not completely written.
@@ -18,9 +23,13 @@ import java.util.zip.CRC32C;
 public final class LogSegmentReader {
   private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
   private static final int CRC_BYTES = 4;
+  private static final int MAX_LENGTH_BYTES = 5;
 
   /** More than any entry has, so that a larger length means damage. */
   private static final int MAX_ENTRY_BYTES = 16 << 20;
+
+  /** A disk stores this many bytes at once, and the sectors of one write in any order. */
+  private static final int SECTOR_BYTES = 512;
 
   private final Path file;
   private final ByteBuffer bytes;
@@ -69,15 +78,21 @@ public final class LogSegmentReader {
         return new Result(entries, position, false);
       }
       if (bytes.get(position) == 0) {
-        if (lastNonZeroPosition() > position) {
+        boolean hasRemains = lastNonZeroPosition() > position;
+        if (hasRemains && !hasUnwrittenSector(position, position + 1L)) {
           throw new DamagedLogException(file, position, "an entry is missing before later ones");
         }
-        return new Result(entries, position, false);
+        return new Result(entries, position, hasRemains);
+      }
+      long length = lengthAt(position);
+      if (length > MAX_ENTRY_BYTES) {
+        throw new DamagedLogException(file, position, "an entry of `" + length + "` bytes");
       }
       long end = endOfEntry(position);
       if (!isComplete(position, end)) {
         // an interrupted write leaves zeros at the end, a damaged entry does not
-        if (lastNonZeroPosition() >= end - 1) {
+        boolean lacksEnd = lastNonZeroPosition() < end - 1 && !hasEntryAfter(position);
+        if (!lacksEnd && !hasUnwrittenSector(position, end)) {
           throw new DamagedLogException(file, position, "an entry does not match its checksum");
         }
         return new Result(entries, position, true);
@@ -86,21 +101,71 @@ public final class LogSegmentReader {
     }
   }
 
-  private long endOfEntry(int position) throws DamagedLogException {
-    long length = 0;
-    int current = position;
-    for (int shift = 0; shift < 35; shift += 7) {
-      int nextByte = current < bytes.capacity() ? bytes.get(current) : 0;
-      current++;
-      length |= (long) (nextByte & 0x7f) << shift;
-      if (nextByte >= 0) {
+  /** Reads the entries before the first one that is incomplete or damaged. */
+  List<LogEntryProto> readIntactEntries() {
+    if (bytes.capacity() < HEADER.length
+        || !bytes.slice(0, HEADER.length).equals(ByteBuffer.wrap(HEADER))) {
+      return List.of();
+    }
+    List<LogEntryProto> entries = new ArrayList<>();
+    int position = HEADER.length;
+    while (isEntry(position)) {
+      try {
+        entries.add(
+            LogEntryProto.parseFrom(
+                bytes.slice(startOfContent(position), (int) lengthAt(position))));
+      } catch (InvalidProtocolBufferException e) {
         break;
       }
+      position = (int) endOfEntry(position);
     }
-    if (length > MAX_ENTRY_BYTES) {
-      throw new DamagedLogException(file, position, "an entry of `" + length + "` bytes");
+    return List.copyOf(entries);
+  }
+
+  /** Checks whether a sector of an entry still has the preallocated zeros. */
+  private boolean hasUnwrittenSector(int position, long end) {
+    int start = position;
+    while (start < Math.min(end, bytes.capacity())) {
+      int sectorEnd = Math.min((start / SECTOR_BYTES + 1) * SECTOR_BYTES, bytes.capacity());
+      if (IntStream.range(start, sectorEnd).allMatch(each -> bytes.get(each) == 0)) {
+        return true;
+      }
+      start = sectorEnd;
     }
-    return current + length + CRC_BYTES;
+    return false;
+  }
+
+  /** Checks whether a complete entry begins anywhere behind a position. */
+  boolean hasEntryAfter(int position) {
+    return IntStream.range(position + 1, lastNonZeroPosition()).anyMatch(this::isEntry);
+  }
+
+  private boolean isEntry(int position) {
+    return lengthAt(position) > 0 && isComplete(position, endOfEntry(position));
+  }
+
+  private long endOfEntry(int position) {
+    return startOfContent(position) + lengthAt(position) + CRC_BYTES;
+  }
+
+  private int startOfContent(int position) {
+    int lengthBytes = 1;
+    while (lengthBytes < MAX_LENGTH_BYTES && byteAt(position + lengthBytes - 1) < 0) {
+      lengthBytes++;
+    }
+    return position + lengthBytes;
+  }
+
+  private long lengthAt(int position) {
+    long length = 0;
+    for (int current = startOfContent(position) - 1; current >= position; current--) {
+      length = (length << 7) | (byteAt(current) & 0x7f);
+    }
+    return length;
+  }
+
+  private byte byteAt(int position) {
+    return position < bytes.capacity() ? bytes.get(position) : 0;
   }
 
   private boolean isComplete(int position, long end) {

@@ -4,6 +4,8 @@ import dev.drover.format.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.MD5FileUtil;
 
@@ -42,18 +45,8 @@ public final class RatisLogFiles {
     return currentFolder().resolve("raft-meta.conf");
   }
 
-  /** Reads the latest term that Ratis has stored, if there is one. */
-  public Optional<Long> readTerm() throws IOException {
-    Path file = currentFolder().resolve("raft-meta");
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    for (String line : Files.readAllLines(file)) {
-      if (line.matches("term=\\d{1,18}")) {
-        return Optional.of(Long.parseLong(line.substring("term=".length())));
-      }
-    }
-    return Optional.empty();
+  Path closedSegment(long firstIndex, long lastIndex) {
+    return currentFolder().resolve("log_" + firstIndex + "-" + lastIndex);
   }
 
   Path snapshotFolder() {
@@ -61,29 +54,80 @@ public final class RatisLogFiles {
   }
 
   /**
-   * Checks the whole log, and removes an entry that a power failure has cut off. This member has
-   * never acknowledged such an entry.
+   * Checks the checksums of all entries, and ends the last segment where a crash has interrupted a
+   * write or a truncation.
    *
-   * @throws DamagedLogException if the log is damaged
+   * @return what was shortened, for the operator
+   * @throws DamagedLogException if a crash does not explain a segment
    */
-  public void truncateTornEntry() throws IOException {
-    for (LogSegmentFile segment : listSegments()) {
-      long expectedEntries =
-          segment.lastIndex().isPresent()
-              ? segment.lastIndex().getAsLong() - segment.firstIndex() + 1
-              : Long.MAX_VALUE;
-      LogSegmentReader.Result result = read(segment, expectedEntries);
-      boolean isClosed = segment.lastIndex().isPresent();
-      if (isClosed && result.entryCount() < expectedEntries) {
-        throw new DamagedLogException(
-            segment.file(),
-            result.endPosition(),
-            "`" + result.entryCount() + "` entries, expected " + expectedEntries);
+  public Optional<String> recoverLastSegment() throws IOException {
+    List<LogSegmentFile> segments = listSegments();
+    for (LogSegmentFile segment : segments) {
+      boolean isLast = segment.equals(segments.get(segments.size() - 1));
+      LogSegmentReader.Result result = read(segment, Long.MAX_VALUE);
+      long lastIndex = segment.firstIndex() + result.entryCount() - 1;
+      long expectedIndex = segment.lastIndex().orElse(lastIndex);
+      if (lastIndex < expectedIndex) {
+        if (!isLast || !isInterruptedTruncation(segment, result)) {
+          throw new DamagedLogException(
+              segment.file(),
+              result.endPosition(),
+              "the last entry is `%d`, expected %d".formatted(lastIndex, expectedIndex));
+        }
+        requireCommittedEntries(lastIndex);
+        DurableFiles.replace(segment.file(), closedSegment(segment.firstIndex(), lastIndex));
+        return Optional.of(
+            "%s: completed an interrupted truncation after entry %d"
+                .formatted(segment.file(), lastIndex));
       }
-      if (!isClosed && result.hasTornEntry()) {
+      if (result.hasTornEntry()) {
+        if (!isLast || segment.lastIndex().isPresent()) {
+          throw new DamagedLogException(
+              segment.file(), result.endPosition(), "expected the end of the segment");
+        }
+        if (new CommitMark(this).read().isEmpty()
+            && new LogSegmentReader(segment.file()).hasEntryAfter(result.endPosition())) {
+          throw new DamagedLogException(
+              segment.file(), result.endPosition(), "an entry is missing before later ones");
+        }
+        requireCommittedEntries(lastIndex);
         DurableFiles.truncate(segment.file(), result.endPosition());
+        return Optional.of(
+            "%s: removed an incomplete write after entry %d".formatted(segment.file(), lastIndex));
       }
     }
+    return Optional.empty();
+  }
+
+  /**
+   * Checks that the log lacks no entry that is known as committed, if its segments end at an index.
+   *
+   * @throws DamagedLogException if it lacks one
+   */
+  void requireCommittedEntries(long lastSegmentIndex) throws IOException {
+    long last = Math.max(lastSegmentIndex, lastSnapshotIndex());
+    long appliedVoters =
+        new VotersFile(this)
+            .read()
+            .filter(voters -> voters.getTerm() > 0)
+            .map(LogEntryProto::getIndex)
+            .orElse(-1L);
+    long committed = Math.max(appliedVoters, new CommitMark(this).read().orElse(-1));
+    if (last < committed) {
+      throw new DamagedLogException(
+          currentFolder(),
+          "the log ends at entry `%d`, but entry %d was committed".formatted(last, committed));
+    }
+  }
+
+  /**
+   * For a leader of a later term, Ratis cuts a file exactly behind an entry, and then renames it.
+   */
+  private boolean isInterruptedTruncation(LogSegmentFile segment, LogSegmentReader.Result result)
+      throws IOException {
+    return result.entryCount() > 0
+        && Files.size(segment.file()) == result.endPosition()
+        && lastEntryTerm() < new VoteFile(this).readTerm().orElse(0L);
   }
 
   /**
@@ -113,10 +157,13 @@ public final class RatisLogFiles {
   }
 
   /**
-   * Deletes the empty checksum files that Ratis leaves on a full disk. If there is one, even of an
-   * older snapshot, Ratis loads no snapshot.
+   * Deletes the empty files that Ratis leaves on a full disk in place of a checksum or the voters.
+   * It cannot read them.
    */
-  public void deleteEmptyChecksums() throws IOException {
+  public void deleteEmptyFiles() throws IOException {
+    if (Files.exists(votersFile()) && Files.size(votersFile()) == 0) {
+      DurableFiles.delete(votersFile());
+    }
     for (Path file : listFiles(snapshotFolder())) {
       if (file.toString().endsWith(MD5FileUtil.MD5_SUFFIX) && Files.size(file) == 0) {
         DurableFiles.delete(file);
@@ -141,6 +188,17 @@ public final class RatisLogFiles {
     return Math.max(lastSnapshotIndex(), lastSegmentIndex());
   }
 
+  /** Returns the highest term of an intact entry, or 0. */
+  long lastEntryTerm() throws IOException {
+    long term = 0;
+    for (LogSegmentFile segment : listSegments()) {
+      for (LogEntryProto entry : new LogSegmentReader(segment.file()).readIntactEntries()) {
+        term = Math.max(term, entry.getTerm());
+      }
+    }
+    return term;
+  }
+
   private long lastSegmentIndex() throws IOException {
     long last = -1;
     for (LogSegmentFile segment : listSegments()) {
@@ -156,7 +214,8 @@ public final class RatisLogFiles {
 
   /** Checks whether this log has ever had an entry. Ratis may have it open. */
   public boolean hasEntry() throws IOException {
-    if (lastSnapshotIndex() > InitialSnapshot.INDEX) {
+    if (Math.max(lastSnapshotIndex(), new CommitMark(this).read().orElse(-1))
+        > InitialSnapshot.INDEX) {
       return true;
     }
     for (LogSegmentFile segment : listSegments()) {
@@ -168,8 +227,8 @@ public final class RatisLogFiles {
   }
 
   /**
-   * Copies the group to another directory. Files that never change again become hard links. The
-   * others may still grow, so they are copied.
+   * Copies the group to another directory. Files that never change again become hard links, as does
+   * the commit mark, which is true of both. The others may still grow, so they are copied.
    */
   public void copyTo(RatisLogFiles other) throws IOException {
     for (String folderName : List.of("current", SNAPSHOT_FOLDER_NAME)) {
@@ -179,6 +238,8 @@ public final class RatisLogFiles {
       for (Path file : listFiles(sourceFolder)) {
         Path copy = targetFolder.resolve(String.valueOf(file.getFileName()));
         if (hasSnapshots
+            || file.endsWith(VoteFile.KEPT_NAME)
+            || file.endsWith(CommitMark.NAME)
             || LogSegmentFile.parse(file)
                 .filter(segment -> segment.lastIndex().isPresent())
                 .isPresent()) {
@@ -197,7 +258,7 @@ public final class RatisLogFiles {
     return new LogSegmentReader(segment.file()).read(maxEntries);
   }
 
-  private List<LogSegmentFile> listSegments() throws IOException {
+  List<LogSegmentFile> listSegments() throws IOException {
     return listFiles(currentFolder()).stream()
         .map(LogSegmentFile::parse)
         .flatMap(Optional::stream)
@@ -214,6 +275,26 @@ public final class RatisLogFiles {
   /** Returns the snapshot that Ratis loads when it opens the group. */
   public Optional<Path> lastSnapshot() throws IOException {
     return lastSnapshotOf(listFiles(snapshotFolder()));
+  }
+
+  /** Lists the snapshots, the latest first. */
+  List<Path> listSnapshots() throws IOException {
+    return listFiles(findSnapshotFolder()).stream()
+        .filter(file -> snapshotIndex(file) >= 0)
+        .sorted(Comparator.comparingLong(RatisLogFiles::snapshotIndex).reversed())
+        .toList();
+  }
+
+  static Path checksumFile(Path snapshot) {
+    return MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath();
+  }
+
+  static boolean hasWellFormedChecksum(Path snapshot) throws IOException {
+    String line = "[0-9a-f]{32} [ *](.*/)?" + Pattern.quote(String.valueOf(snapshot.getFileName()));
+    return Files.exists(checksumFile(snapshot))
+        && Files.readString(checksumFile(snapshot), StandardCharsets.ISO_8859_1)
+            .trim()
+            .matches(line);
   }
 
   private static Optional<Path> lastSnapshotOf(List<Path> files) {
@@ -235,7 +316,7 @@ public final class RatisLogFiles {
    * @throws DamagedLogException if the two differ
    */
   public static boolean verifySnapshot(Path file) throws IOException {
-    Path checksumFile = MD5FileUtil.getDigestFileForFile(file.toFile()).toPath();
+    Path checksumFile = checksumFile(file);
     if (!Files.exists(checksumFile)) {
       return false;
     }
@@ -251,18 +332,15 @@ public final class RatisLogFiles {
     MD5Hash checksum = MD5FileUtil.computeMd5ForFile(snapshot.toFile());
     // The format is that of md5sum. On a full disk, the method of Ratis leaves an empty file.
     String line = checksum + " *" + snapshot.getFileName() + "\n";
-    DurableFiles.write(
-        MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath(),
-        line.getBytes(StandardCharsets.UTF_8));
+    DurableFiles.write(checksumFile(snapshot), line.getBytes(StandardCharsets.UTF_8));
     return checksum;
   }
 
-  private static List<Path> listFiles(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
+  static List<Path> listFiles(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files.toList();
+    } catch (NoSuchFileException | NotDirectoryException e) {
+      return List.of();
     }
   }
 
@@ -273,7 +351,7 @@ public final class RatisLogFiles {
    * @param firstIndex index of its first entry
    * @param lastIndex index of its last entry, or empty while entries are still added
    */
-  private record LogSegmentFile(Path file, long firstIndex, OptionalLong lastIndex) {
+  record LogSegmentFile(Path file, long firstIndex, OptionalLong lastIndex) {
     private static final Pattern CLOSED_NAME = Pattern.compile("log_(\\d+)-(\\d+)");
     private static final Pattern OPEN_NAME = Pattern.compile("log_inprogress_(\\d+)");
 

@@ -55,9 +55,7 @@ public final class ReceivedSnapshotFile {
   /** Stores the voters, unless Ratis has stored them or those of an entry after the snapshot. */
   private void storeVoters(LogEntryProto voters, long snapshotIndex) throws IOException {
     long storedIndex =
-        Files.exists(log.votersFile())
-            ? LogEntryProto.parseFrom(Files.readAllBytes(log.votersFile())).getIndex()
-            : InitialSnapshot.INDEX;
+        new VotersFile(log).read().map(LogEntryProto::getIndex).orElse(InitialSnapshot.INDEX);
     if (storedIndex < voters.getIndex() && storedIndex <= snapshotIndex) {
       DurableFiles.write(log.votersFile(), voters.toByteArray());
     }

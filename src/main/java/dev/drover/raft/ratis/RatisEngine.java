@@ -6,11 +6,14 @@ import dev.drover.raft.engine.RaftEngine;
 import dev.drover.raft.engine.RaftNode;
 import dev.drover.raft.log.DamagedLogException;
 import dev.drover.raft.log.InitialSnapshot;
+import dev.drover.raft.log.LogCheck;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogIdentity;
+import dev.drover.raft.log.LogSalvage;
 import dev.drover.raft.log.RatisLogFiles;
 import dev.drover.raft.log.ReceivedSnapshotFile;
+import dev.drover.raft.log.VoteFile;
 import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,6 +40,11 @@ public final class RatisEngine implements RaftEngine {
     if (!origin.initialMembers().isEmpty()) {
       InitialSnapshot.write(files(folder, origin.logIdentity()));
     }
+    // Otherwise the member could vote twice in a term, or follow a former leader.
+    VoteFile vote = new VoteFile(files(folder, origin.logIdentity()));
+    for (LogFolder damaged : folder.damagedLogs().unreplaced()) {
+      vote.adoptIfLater(new VoteFile(files(damaged, origin.logIdentity())));
+    }
   }
 
   @Override
@@ -46,12 +54,13 @@ public final class RatisEngine implements RaftEngine {
       LogOrigin origin,
       RaftNode.Listener listener)
       throws IOException {
+    RatisLogFiles stored = new RatisLogFiles(folder.groupFolder(origin.storedGroup()));
+    new VoteFile(stored).undoFailedWrite();
+    stored.recoverLastSegment().ifPresent(listener::shortened);
     LogOrigin complete = SurvivorLog.copyLog(folder, origin);
-    folder.deleteOtherGroups(complete.logIdentity().id());
     RatisLogFiles files = files(folder, complete.logIdentity());
-    files.truncateTornEntry();
     files.restoreSnapshotFolder();
-    files.deleteEmptyChecksums();
+    files.deleteEmptyFiles();
     Optional<Path> snapshot = files.lastSnapshot();
     if (snapshot.isPresent() && !RatisLogFiles.verifySnapshot(snapshot.get())) {
       requireReadable(snapshot.get(), dependencies);
@@ -59,6 +68,8 @@ public final class RatisEngine implements RaftEngine {
       RatisLogFiles.writeChecksum(snapshot.get());
     }
     new ReceivedSnapshotFile(files).completeInstallation();
+    new LogCheck(files, complete).run();
+    folder.deleteOtherGroups(complete.logIdentity().id());
     try {
       return new RatisNode(dependencies, credentials, folder, complete, listener);
     } catch (CompletionException e) {
@@ -70,13 +81,32 @@ public final class RatisEngine implements RaftEngine {
   /** A snapshot with the right checksum is never called damaged: a later release may read it. */
   private static void requireReadable(Path snapshot, ReplicaDependencies dependencies)
       throws IOException {
-    try {
-      if (!InitialSnapshot.is(snapshot)) {
-        dependencies.stateMachine().restore(Files.readAllBytes(snapshot));
-      }
-    } catch (UncheckedIOException e) {
+    if (!InitialSnapshot.is(snapshot) && !isReadable(Files.readAllBytes(snapshot), dependencies)) {
       throw new DamagedLogException(snapshot, "the snapshot has no checksum, and cannot be read");
     }
+  }
+
+  /** Tries a snapshot, and leaves the state as it was, because another log may be opened next. */
+  private static boolean isReadable(byte[] snapshot, ReplicaDependencies dependencies) {
+    byte[] before = dependencies.stateMachine().snapshot();
+    try {
+      dependencies.stateMachine().restore(snapshot);
+    } catch (UncheckedIOException e) {
+      return false;
+    }
+    dependencies.stateMachine().restore(before);
+    return true;
+  }
+
+  @Override
+  public void salvage(
+      ReplicaDependencies dependencies, LogFolder damaged, UUID group, LogFolder target)
+      throws IOException {
+    new LogSalvage(
+            new RatisLogFiles(damaged.groupFolder(group)),
+            new RatisLogFiles(target.groupFolder(group)),
+            snapshot -> isReadable(snapshot, dependencies))
+        .run();
   }
 
   @Override
@@ -91,7 +121,7 @@ public final class RatisEngine implements RaftEngine {
 
   @Override
   public Optional<Long> readTerm(LogFolder folder, LogIdentity identity) throws IOException {
-    return files(folder, identity).readTerm();
+    return new VoteFile(files(folder, identity)).readTerm();
   }
 
   @Override

@@ -36,6 +36,7 @@ final class RatisNode implements RaftNode {
   private final PendingAppends pendingAppends;
   private final RatisServer server;
   private final ReplicationLinkFailover linkFailover;
+  private final CommitMarkWriter commitMark;
   private final ExecutorService requestThreads;
   private volatile @Nullable RatisGroupView group;
 
@@ -67,6 +68,7 @@ final class RatisNode implements RaftNode {
     this.group = server.group(origin.logIdentity());
     this.linkFailover =
         new ReplicationLinkFailover(dependencies, server, this::group, listener.elections());
+    this.commitMark = new CommitMarkWriter(dependencies.self().name(), folder, this::group);
     this.requestThreads =
         Executors.newCachedThreadPool(
             DaemonThreads.named("raft-changes-" + dependencies.self().name()));
@@ -145,6 +147,7 @@ final class RatisNode implements RaftNode {
 
   @Override
   public void close() throws IOException {
+    commitMark.close();
     group = null;
     linkFailover.close();
     requestThreads.shutdown();

@@ -5,6 +5,8 @@ import dev.drover.raft.ReplicatedStateMachine;
 import dev.drover.raft.engine.RaftNode;
 import dev.drover.raft.log.InitialSnapshot;
 import dev.drover.raft.log.RatisLogFiles;
+import dev.drover.raft.log.VoteFile;
+import dev.drover.raft.log.VotersFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -18,6 +20,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -43,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 /** Connects the state machine to one Ratis group. */
 public final class RatisStateMachine extends BaseStateMachine {
   /** A disk that takes longer has stalled, and the member must not be blocked with it. */
-  private static final Duration MAX_WAIT_FOR_WRITES = Duration.ofSeconds(30);
+  static final Duration MAX_WAIT_FOR_WRITES = Duration.ofSeconds(30);
 
   /** Without this, Ratis ignores a request for a snapshot that closely follows another one. */
   private static final long MIN_ENTRIES_PER_SNAPSHOT = 1;
@@ -60,6 +63,9 @@ public final class RatisStateMachine extends BaseStateMachine {
       new SnapshotRequester(this::requestSnapshot, this::latestSnapshotIndex);
   private volatile boolean hasMajorityContact;
   private volatile @Nullable RaftStorage raftStorage;
+
+  /** The last entry with voters that was applied since the group was opened. */
+  private volatile @Nullable LogEntryProto appliedVoters;
 
   public RatisStateMachine(
       IndexedStateMachine stateMachine, RaftNode.Listener groupListener, LongPredicate admission) {
@@ -95,6 +101,7 @@ public final class RatisStateMachine extends BaseStateMachine {
       throws IOException {
     super.initialize(server, group, storage);
     this.raftStorage = storage;
+    new VoteFile(files()).keep();
     getLifeCycle()
         .startAndTransition(
             () -> {
@@ -123,9 +130,8 @@ public final class RatisStateMachine extends BaseStateMachine {
 
   /** Throws if the log cannot be prepared, so that Ratis does not install the snapshot. */
   private void prepareInstallation(RaftLog log) {
-    RatisLogFiles files = new RatisLogFiles(storageDirectory().getRoot().toPath());
     try {
-      SnapshotInstallation.prepare(log, files, MAX_WAIT_FOR_WRITES);
+      SnapshotInstallation.prepare(log, files(), MAX_WAIT_FOR_WRITES);
     } catch (IOException e) {
       groupListener.failed(e);
       throw new UncheckedIOException(e);
@@ -143,6 +149,10 @@ public final class RatisStateMachine extends BaseStateMachine {
     } catch (IOException | UncheckedIOException e) {
       groupListener.failed(e);
     }
+  }
+
+  private RatisLogFiles files() {
+    return new RatisLogFiles(storageDirectory().getRoot().toPath());
   }
 
   private RaftStorageDirectory storageDirectory() {
@@ -185,6 +195,11 @@ public final class RatisStateMachine extends BaseStateMachine {
         || lastApplied.getIndex() < 0
         || !stateMachine.hasAppliedAtMost(lastApplied.getIndex())) {
       return RaftLog.INVALID_LOG_INDEX;
+    }
+    LogEntryProto voters = appliedVoters;
+    if (voters != null) {
+      // The snapshot lets Ratis purge that entry.
+      new VotersFile(files()).store(voters);
     }
     writeSnapshot(snapshotStorage, lastApplied, stateMachine.snapshot());
     return lastApplied.getIndex();
@@ -238,6 +253,19 @@ public final class RatisStateMachine extends BaseStateMachine {
   }
 
   @Override
+  public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto voters) {
+    // Voters without a term came with a snapshot, and are in the ReceivedSnapshotFile.
+    if (term > 0) {
+      appliedVoters =
+          LogEntryProto.newBuilder()
+              .setTerm(term)
+              .setIndex(index)
+              .setConfigurationEntry(voters)
+              .build();
+    }
+  }
+
+  @Override
   public void notifyTermIndexUpdated(long term, long index) {
     hasMajorityContact = true;
     super.notifyTermIndexUpdated(term, index);
@@ -245,6 +273,11 @@ public final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
+    try {
+      new VoteFile(files()).keep();
+    } catch (IOException e) {
+      groupListener.failed(e);
+    }
     if (!self.getPeerId().equals(leader)) {
       hasMajorityContact = true;
     } else {

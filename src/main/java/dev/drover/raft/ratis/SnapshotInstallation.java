@@ -30,11 +30,25 @@ final class SnapshotInstallation {
       return server.installSnapshot(
           request.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
     }
+    commitIfContained(server.getDivision(group).getRaftLog(), request);
     REQUEST.set(request);
     try {
       return server.installSnapshot(request);
     } finally {
       REQUEST.remove();
+    }
+  }
+
+  /**
+   * Commits a log up to a snapshot that it reaches beyond, so that Ratis answers that it has the
+   * snapshot already. An installation would move the writer's position back, and the next write
+   * would close the log. The later entries must stay, because they may be acknowledged.
+   */
+  private static void commitIfContained(RaftLog log, InstallSnapshotRequestProto request) {
+    TermIndex snapshot = TermIndex.valueOf(request.getSnapshotChunk().getTermIndex());
+    if (log.getNextIndex() > snapshot.getIndex() + 1 && log.contains(snapshot)) {
+      PendingWrites.await(log, RatisStateMachine.MAX_WAIT_FOR_WRITES);
+      log.updateCommitIndex(snapshot.getIndex(), request.getLeaderTerm(), false);
     }
   }
 

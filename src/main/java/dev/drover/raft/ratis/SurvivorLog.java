@@ -6,6 +6,7 @@ import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.log.RatisLogFiles;
 import dev.drover.raft.log.ReceivedSnapshotFile;
+import dev.drover.raft.log.VoteFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +42,8 @@ final class SurvivorLog {
     DurableFiles.delete(groupFolder);
     RatisLogFiles copy = new RatisLogFiles(temporaryFolder);
     new RatisLogFiles(logFolder.groupFolder(oldIdentity)).copyTo(copy);
-    copy.truncateTornEntry();
+    new VoteFile(copy).undoFailedWrite();
+    copy.recoverLastSegment();
     new ReceivedSnapshotFile(copy).completeInstallation();
     DurableFiles.write(
         copy.votersFile(),

@@ -1,6 +1,7 @@
 package dev.drover.raft.ratis;
 
 import dev.drover.raft.log.RatisLogFiles;
+import dev.drover.raft.log.VoteFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -90,6 +91,7 @@ final class VoteSyncInterceptor implements ServerInterceptor {
       for (Path group : groups) {
         Path currentFolder = new RatisLogFiles(group).currentFolder();
         if (Files.isDirectory(currentFolder)) {
+          new VoteFile(new RatisLogFiles(group)).keep();
           folderSync.sync(currentFolder);
         }
       }

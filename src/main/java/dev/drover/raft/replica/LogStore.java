@@ -1,5 +1,6 @@
 package dev.drover.raft.replica;
 
+import dev.drover.format.DurableFiles;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.ReplicaDependencies;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 
 /** Examines, creates and opens the log of one member. */
@@ -124,7 +126,18 @@ public final class LogStore {
     if (!folder.isDropped()) {
       return;
     }
-    if (lastIndex(folder) >= Math.max(1, lastIndex(folder.previous()))) {
+    long lastIndex;
+    try {
+      if (!folder.previous().hasLog()) {
+        // Otherwise such entries are the rest of an interrupted deletion.
+        requireOriginOfEntries();
+      }
+      lastIndex = readLastIndex(folder);
+    } catch (DamagedLogException e) {
+      folder.damagedLogs().setAside();
+      return;
+    }
+    if (lastIndex >= Math.max(1, lastIndex(folder.previous()))) {
       folder.previous().delete();
       folder.moveTo(folder.previous(), folder.readStoredOrigin().orElseThrow());
     } else {
@@ -140,25 +153,90 @@ public final class LogStore {
   /** Returns the index of the last entry in a directory; at most 0 if it has no usable one. */
   private long lastIndex(LogFolder folder) throws IOException {
     try {
-      Optional<LogOrigin> origin = folder.readStoredOrigin();
-      return origin.isEmpty() ? 0 : engine.readLastIndex(folder, origin.get().storedGroup());
+      return readLastIndex(folder);
     } catch (DamagedLogException e) {
       return 0;
     }
   }
 
+  private long readLastIndex(LogFolder folder) throws IOException {
+    Optional<LogOrigin> origin = folder.readStoredOrigin();
+    return origin.isEmpty() ? 0 : engine.readLastIndex(folder, origin.get().storedGroup());
+  }
+
   /**
-   * Opens the previous log, or the present one if that reaches further, under a later epoch in
-   * which this member is the only voter. No log may be open. The other member must be off, and
-   * entries that only it has are lost.
+   * Checks that no entries lie in a directory without an origin, where a new log would replace
+   * them.
+   *
+   * @throws DamagedLogException if some do
+   */
+  public void requireOriginOfEntries() throws IOException {
+    LogFolder folder = folder();
+    if (folder.readStoredOrigin().isEmpty()) {
+      for (UUID group : folder.listGroups()) {
+        if (engine.readLastIndex(folder, group) > 0) {
+          throw new DamagedLogException(folder.folder(), "the file `lineage` is missing");
+        }
+      }
+    }
+  }
+
+  /** Makes the readable part of a damaged log the previous log, if it reaches further than that. */
+  private void salvage(LogFolder damaged) throws IOException {
+    LogFolder salvaged = folder().salvaged();
+    LogFolder previous = folder().previous();
+    for (UUID group : damaged.listGroups()) {
+      salvaged.delete();
+      engine.salvage(dependencies, damaged, group, salvaged);
+      if (engine.readLastIndex(salvaged, group) > Math.max(0, lastIndex(previous))) {
+        LogIdentity identity =
+            new LogIdentity(Math.max(readableEpoch(damaged), readableEpoch(previous)), group);
+        previous.delete();
+        salvaged.moveTo(previous, new LogOrigin(identity, List.of(), null));
+      }
+    }
+    DurableFiles.delete(salvaged.folder());
+  }
+
+  private static long readableEpoch(LogFolder folder) throws IOException {
+    try {
+      return folder.readIdentity().map(LogIdentity::epoch).orElse(1L);
+    } catch (DamagedLogException e) {
+      return 1;
+    }
+  }
+
+  /**
+   * Opens the previous log, the present one or the readable part of a damaged one, whichever
+   * reaches furthest, under a later epoch in which this member is the only voter. No log may be
+   * open. The other member must be off, and entries that only it has are lost.
    *
    * @param knownEpoch the latest epoch that this member has heard of otherwise
    */
   public RaftReplica continueFromPreviousLog(long knownEpoch, Instant now) throws IOException {
+    try {
+      return continueFromLongestLog(knownEpoch, now);
+    } catch (DamagedLogException e) {
+      if (!folder().hasLog()) {
+        throw e;
+      }
+      // Most damage shows only when a log is opened.
+      folder().damagedLogs().setAside();
+      return continueFromLongestLog(knownEpoch, now);
+    }
+  }
+
+  private RaftReplica continueFromLongestLog(long knownEpoch, Instant now) throws IOException {
     LogFolder folder = folder();
     long presentEpoch = folder.readIdentity().map(LogIdentity::epoch).orElse(0L);
     folder.markDropped();
     keepDroppedLog();
+    if (lastIndex(folder.previous()) <= 0) {
+      salvage(folder.previous());
+    }
+    for (LogFolder damaged : folder.damagedLogs().unreplaced()) {
+      salvage(damaged);
+    }
     if (lastIndex(folder.previous()) <= 0) {
       throw new DamagedLogException(folder.previous().folder(), "no entry can be read");
     }

@@ -70,6 +70,11 @@ public final class RaftReplica implements AutoCloseable {
   /** A log that reaches this has every entry that was committed before this member joined. */
   private volatile LogPosition catchUpTarget;
 
+  /** Whether this member may have acknowledged entries in a log that it has set aside. */
+  private final boolean replacesDamagedLog;
+
+  private volatile @Nullable String shortening;
+
   private record RecordedContact(LogIdentity log, PeerContactSinceBoot contact) {}
 
   private @Nullable RecordedContact recordedContact;
@@ -84,6 +89,7 @@ public final class RaftReplica implements AutoCloseable {
     this.logIdentity = origin.logIdentity();
     this.isCatchingUp = origin.initialMembers().isEmpty() && logFolder.isCatchingUp();
     this.catchUpTarget = isCatchingUp ? logFolder.readCatchUpTarget() : LogPosition.UNKNOWN;
+    this.replacesDamagedLog = isCatchingUp && !logFolder.damagedLogs().unreplaced().isEmpty();
     this.elections =
         new ElectionPacer(
             replicaDependencies.settings().maxElectionTimeout(), store.engine()::nanoTime);
@@ -250,6 +256,11 @@ public final class RaftReplica implements AutoCloseable {
   /** Adapts elections to the time of a sync on the slowest voter; zero if all are fast. */
   public void expectSyncsOf(Duration time) {
     elections.expectSyncsOf(time);
+  }
+
+  /** Describes what was removed from the end of the log as it was opened. */
+  public Optional<String> shortening() {
+    return Optional.ofNullable(shortening);
   }
 
   /** Returns the epoch of this member's log. */
@@ -644,7 +655,8 @@ public final class RaftReplica implements AutoCloseable {
       }
       if (isCatchingUp
           && catchUpTarget.equals(LogPosition.UNKNOWN)
-          && group.equals(logIdentity.id())) {
+          && group.equals(logIdentity.id())
+          && !mayBeFormerLeader(committed.term())) {
         logFolder.writeCatchUpTarget(committed);
         catchUpTarget = committed;
       }
@@ -652,7 +664,25 @@ public final class RaftReplica implements AutoCloseable {
 
     @Override
     public boolean mayElect(LogPosition last) {
-      return !isCatchingUp || last.reaches(catchUpTarget);
+      return !isCatchingUp || (last.reaches(catchUpTarget) && !abstains());
+    }
+
+    /** A leader from before the term that this member has kept does not know what is committed. */
+    private boolean mayBeFormerLeader(long term) {
+      GroupView openGroup = group();
+      return replacesDamagedLog && (openGroup == null || term < openGroup.term());
+    }
+
+    /**
+     * Checks whether this member still lacks entries of its damaged log. In a pair, the other
+     * member has them all, and needs this vote to send the rest.
+     */
+    private boolean abstains() {
+      GroupView openGroup = group();
+      return replacesDamagedLog
+          && (openGroup == null
+              || (openGroup.currentAndPreviousVoters().size() > 2
+                  && !openGroup.applied().reaches(catchUpTarget)));
     }
 
     @Override
@@ -667,6 +697,11 @@ public final class RaftReplica implements AutoCloseable {
     @Override
     public void leaderChanged() {
       leadershipNotifier.checkNow();
+    }
+
+    @Override
+    public void shortened(String description) {
+      shortening = description;
     }
 
     @Override

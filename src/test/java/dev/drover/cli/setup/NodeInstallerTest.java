@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 class NodeInstallerTest {
   private static final String COPY_HERE = "cp -rp shop/alice /etc/drover.new";
   private static final String COPY_THERE = "scp -rpq shop/bob root@[fd00::2]:/etc/drover.new";
-  private static final String START = "systemctl enable --quiet --now drover";
+  private static final String START =
+      "sync -f /etc/drover && systemctl enable --quiet --now drover && sync -f /etc";
   private static final String MOVE_AND_START =
       "if [ ! -e /etc/drover ]; then mv /etc/drover.new /etc/drover; elif [ -e /etc/drover.new ]; then cp -a /etc/drover.new/. /etc/drover && rm -rf /etc/drover.new; fi && "
           + START;

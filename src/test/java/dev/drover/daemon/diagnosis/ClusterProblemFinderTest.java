@@ -119,6 +119,7 @@ class ClusterProblemFinderTest {
         List.of(),
         null,
         null,
+        false,
         false);
   }
 
@@ -315,6 +316,7 @@ class ClusterProblemFinderTest {
             List.of(),
             null,
             null,
+            false,
             false);
     assertProblems(
         "WARNING b: b is reachable, but does not receive the cluster state, so its vote is missing. If this persists, check whether a firewall blocks the replication port 7801 of 10.0.0.2. $ nc -zv 10.0.0.2 7801");
@@ -393,6 +395,7 @@ class ClusterProblemFinderTest {
             List.of(),
             null,
             null,
+            false,
             false);
     assertEquals(
         "ERROR cluster: There is no quorum (1 of 2 votes): services are at most restarted in place until b is back, or this node has a network: it does not fence b, because none of 10.0.0.254:53 answers. Repair the network; or, if you have checked that b is powered off, run `drover stonith confirm --it-is-off b`. $ ping 10.0.0.254",
@@ -667,7 +670,7 @@ class ClusterProblemFinderTest {
     leader = null;
     replication =
         new ReplicationState(
-            "a", null, null, List.of(), Map.of(), List.of(), List.of(), "b", null, false);
+            "a", null, null, List.of(), Map.of(), List.of(), List.of(), "b", null, false, false);
 
     assertTrue(
         problems().get(0).contains("b has lost its copy of the cluster state"),

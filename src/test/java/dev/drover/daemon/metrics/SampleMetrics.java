@@ -232,7 +232,7 @@ final class SampleMetrics implements AutoCloseable {
                         new Votes(2, 3, List.of(), List.of()),
                         new ReplicationState(
                             "a", null, null, List.of(), Map.of(), List.of(), List.of(), null, null,
-                            false),
+                            false, false),
                         state,
                         decision,
                         List.of(),

@@ -497,7 +497,7 @@ public final class SimulatedMachine implements Closeable {
   }
 
   /** Kills the daemon, and damages the latest snapshot of its log. */
-  void damageSnapshot() {
+  public void damageSnapshot() {
     killDaemon();
     cluster.history.logDestroyed(name);
     cluster.raft.damageSnapshot(name);

@@ -72,6 +72,33 @@ class LogSegmentReaderTest {
     assertDamaged("an entry of `268435455` bytes", HEADER, huge);
   }
 
+  @Test
+  void findsWriteOfSeveralEntriesWhicheverSectorsItHasLost() throws Exception {
+    int sectors = 5;
+    int synced = HEADER.length + ONE.length;
+    ByteBuffer written = ByteBuffer.allocate(sectors * 512).put(HEADER).put(ONE);
+    while (written.remaining() >= TWO.length) {
+      written.put(TWO);
+    }
+    for (int lost = 1; lost < 1 << sectors; lost++) {
+      byte[] stored = written.array().clone();
+      for (int sector = 0; sector < sectors; sector++) {
+        if ((lost & (1 << sector)) != 0) {
+          Arrays.fill(stored, Math.max(synced, sector * 512), (sector + 1) * 512, (byte) 0);
+        }
+      }
+      int intactBytes = Math.max(0, Integer.numberOfTrailingZeros(lost) * 512 - synced);
+      assertEquals(1 + intactBytes / TWO.length, read(stored).entryCount(), "sectors " + lost);
+    }
+  }
+
+  @Test
+  void reportsLengthThatHidesLaterEntriesAsDamage() {
+    byte[] longer = ONE.clone();
+    longer[0] |= 0x40;
+    assertDamaged("an entry does not match its checksum", HEADER, longer, ONE, PREALLOCATED);
+  }
+
   private void assertDamaged(String problem, byte[]... parts) {
     DamagedLogException damaged = assertThrows(DamagedLogException.class, () -> read(parts));
     assertTrue(damaged.getMessage().contains(problem), damaged.getMessage());

@@ -81,6 +81,13 @@ final class ModelLog {
     return copy;
   }
 
+  void adoptVoteIfLater(ModelLog other) {
+    if (other.term > term) {
+      term = other.term;
+      votedFor = other.votedFor;
+    }
+  }
+
   int lastIndex() {
     return entries.size() - 1;
   }

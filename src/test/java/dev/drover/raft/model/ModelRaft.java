@@ -271,6 +271,9 @@ public final class ModelRaft {
     @Override
     public void initialize(LogFolder folder, LogOrigin origin) throws IOException {
       ModelLog log = new ModelLog(origin.logIdentity(), origin.initialMembers());
+      for (LogFolder damaged : folder.damagedLogs().unreplaced()) {
+        find(damaged, log.identity.id()).ifPresent(log::adoptVoteIfLater);
+      }
       store(folder, log);
       wipe(member);
       disk(member).put(origin.logIdentity().id(), log);
@@ -289,6 +292,14 @@ public final class ModelRaft {
           .filter(number -> Files.exists(directory.resolve(Integer.toString(number))))
           .mapToObj(storedLogs::get)
           .findFirst();
+    }
+
+    @Override
+    public void salvage(
+        ReplicaDependencies dependencies, LogFolder damaged, UUID group, LogFolder target)
+        throws IOException {
+      // The model damages only snapshots, and purges no entry.
+      store(target, find(damaged, group).orElseThrow());
     }
 
     @Override

@@ -7,16 +7,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +33,7 @@ class SnapshotInstallationTest {
 
   @Test
   void snapshotOfAFormerLeaderChangesNoVoters() throws IOException {
-    try (RaftServer server = createServer()) {
+    try (RaftServer server = createServer(SELF)) {
       server.start();
       RaftServer.Division member = server.getDivision(GROUP);
       Waiting.await().until(() -> member.getInfo().isLeaderReady());
@@ -42,13 +45,43 @@ class SnapshotInstallationTest {
     }
   }
 
-  private RaftServer createServer() throws IOException {
+  @Test
+  void logThatReachesBeyondASnapshotKeepsItsEntriesAndItsWriter() throws Exception {
+    try (RaftServer server = createServer(SELF, REMOVED)) {
+      server.start();
+      var log = server.getDivision(GROUP).getRaftLog();
+      for (long index = 0; index < 4; index++) {
+        log.appendEntry(entry(index)).get(1, TimeUnit.MINUTES);
+      }
+      var request = snapshotOfTerm(1).toBuilder();
+      request.getSnapshotChunkBuilder().setDone(true).getTermIndexBuilder().setIndex(2);
+
+      var reply = SnapshotInstallation.receive(server, request.build());
+
+      assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
+      assertThat(log.getLastCommittedIndex()).isEqualTo(2);
+      assertThat(log.appendEntry(entry(4)).get(1, TimeUnit.MINUTES)).isEqualTo(4);
+    }
+  }
+
+  private static LogEntryProto entry(long index) {
+    var entry = LogEntryProto.newBuilder().setTerm(1).setIndex(index);
+    entry.getMetadataEntryBuilder().setCommitIndex(0);
+    return entry.build();
+  }
+
+  private RaftServer createServer(RaftPeer... voters) throws IOException {
     RaftProperties properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(folder.toFile()));
+    if (voters.length > 1) {
+      // The other voter does not exist, so this one must not ask for its vote.
+      RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.ONE_MINUTE);
+      RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_MINUTE.multiply(2));
+    }
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
     return RaftServer.newBuilder()
         .setServerId(SELF.getId())
-        .setGroup(RaftGroup.valueOf(GROUP, SELF))
+        .setGroup(RaftGroup.valueOf(GROUP, voters))
         .setProperties(properties)
         .setStateMachine(new BaseStateMachine())
         .build();

@@ -28,6 +28,7 @@ import dev.drover.daemon.command.check.SafeToRunTwiceCheck;
 import dev.drover.daemon.command.check.WatchdogLevelCheck;
 import dev.drover.daemon.command.nodes.FencingConfirmationHandler;
 import dev.drover.daemon.command.nodes.FencingRequestHandler;
+import dev.drover.daemon.command.nodes.LogSalvageHandler;
 import dev.drover.daemon.command.nodes.NodeChangeHandler;
 import dev.drover.daemon.command.nodes.NodeStopHandler;
 import dev.drover.daemon.command.nodes.PowerOffCheck;
@@ -101,6 +102,7 @@ final class CommandHandlers {
   final PowerOffCheck powerOffCheck;
   final FencingConfirmationHandler fencingConfirmation;
   final PowerOffConfirmation leaderlessConfirmation;
+  final LogSalvageHandler logSalvage;
   final FencingDeviceTester deviceTester;
   final ExaminationHandler examinations;
   final AgentToolHandler agentTools;
@@ -184,6 +186,7 @@ final class CommandHandlers {
     leaderlessConfirmation =
         new PowerOffConfirmation(
             context, membership, localNode.fencingService(), dependencies.failover(), leadership);
+    logSalvage = new LogSalvageHandler(context, membership.log());
     deviceTester = new FencingDeviceTester(dependencies);
     examinations = new ExaminationHandler(dependencies, queryThread);
     agentTools =

@@ -34,6 +34,7 @@ import dev.drover.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.protocol.OperatorRequest.PreviewRules;
 import dev.drover.protocol.OperatorRequest.PreviewTicket;
 import dev.drover.protocol.OperatorRequest.RunChecks;
+import dev.drover.protocol.OperatorRequest.SalvageLog;
 import dev.drover.protocol.OperatorRequest.SetAttribute;
 import dev.drover.protocol.OperatorRequest.SetTicket;
 import dev.drover.protocol.OperatorRequest.ShowAgentMetadata;
@@ -195,6 +196,7 @@ final class CommandTable {
     onReceiver(ShowRecording.VERB, OPERATE, all -> all.recordings::show);
     onReceiver(ShowRecording.MASKED_VERB, READ, all -> all.recordings::showMasked);
     onReceiver(ShowRecordedRules.VERB, READ, all -> all.recordings::showRules);
+    onReceiver(SalvageLog.VERB, ADMINISTER, all -> all.logSalvage::salvage);
     onReceiver(TestDevice.VERB, OPERATE, all -> all::testDevice);
     for (String verb : MemberRequests.verbs()) {
       onReceiver(verb, ADMINISTER, all -> all::answerMember);

@@ -241,7 +241,8 @@ public final class ClusterObserver {
             .toList(),
         dependencies.failover().memberWithoutLog(),
         replica == null ? null : lostPartner(replica),
-        context.site().nodeList().isIn(NodeList.Phase.LEAVING, context.node()));
+        context.site().nodeList().isIn(NodeList.Phase.LEAVING, context.node()),
+        dependencies.membership().log().replacesDamagedLog());
   }
 
   private @Nullable String lostPartner(RaftReplica replica) {

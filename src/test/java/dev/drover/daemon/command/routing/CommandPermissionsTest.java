@@ -42,7 +42,7 @@ class CommandPermissionsTest {
       read: nodes-show readiness
       operate: outage-plan switchover switchover-show
       administer: nodes-change nodes-cancel skip-wait fence-node fence-result
-      administer: migration-state migration-finish
+      administer: migration-state migration-finish log-salvage
       """;
 
   @Test

@@ -8,10 +8,14 @@ import dev.drover.daemon.simulation.ScriptedCluster;
 import dev.drover.daemon.simulation.Step;
 import dev.drover.levels.TestLevel;
 import dev.drover.raft.log.LogFolder;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lets one of two members continue from the log that it had before it left or was fenced. */
 @Tag(TestLevel.SWEEPS)
@@ -118,6 +122,61 @@ class PreviousLogTest {
       cluster.awaitAllOnline();
       cluster.assertFenced();
       assertFalse(hasPreviousLog(cluster));
+    }
+  }
+
+  @Test
+  void survivorContinuesFromItsDamagedLog() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n1");
+      cluster.awaitRunning("web", "n2");
+      cluster.machine("n2").damageSnapshot();
+      cluster.awaitStatus("The copy of the cluster state on n2 is damaged");
+      assertTrue(cluster.send("log-salvage", Map.of()).text().contains("not the only member"));
+
+      continueWithoutFirst(cluster);
+
+      cluster.awaitLeader();
+      assertEquals(2, cluster.countLogLines("creating a new cluster"), cluster::log);
+    }
+  }
+
+  @Test
+  void confirmationThatFindsDamageContinuesFromTheReadablePart() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.machine("n1").powerOff();
+      cluster.machine("n2").damageSnapshot();
+      cluster.machine("n2").powerOff();
+      cluster.boot("n2");
+
+      continueWithoutFirst(cluster);
+
+      assertEquals(1, cluster.countLogLines("The log is moved to"), cluster::log);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void onlyMemberLeavesItsServiceAloneAndSalvagesItsLog(boolean isOriginDamaged)
+      throws IOException {
+    try (ScriptedCluster cluster = ScriptedCluster.started(1)) {
+      assertTrue(cluster.send("log-salvage", Map.of()).text().contains("no damaged log"));
+      cluster.machine("n1").damageSnapshot();
+      if (isOriginDamaged) {
+        Files.writeString(cluster.machine("n1").site.dataFolder().resolve("log/lineage"), "");
+      }
+      cluster.awaitStatus("drover cluster salvage --accept-data-loss");
+      cluster.runFor(Duration.ofMinutes(2));
+      assertTrue(cluster.isRunning("web", "n1"), cluster::log);
+
+      cluster.succeed("log-salvage", Map.of());
+
+      cluster.awaitAllOnline();
+      cluster.awaitIdle();
+      assertFalse(cluster.status().contains("damaged"), cluster::status);
+      assertEquals(1, cluster.countLogLines("web on n1: start succeeded"), cluster::log);
+      assertEquals(1, cluster.countLogLines("creating a new cluster"), cluster::log);
+      assertTrue(cluster.isRunning("web", "n1"), cluster::log);
     }
   }
 }

@@ -1,0 +1,43 @@
+package dev.drover.raft.log;
+
+import dev.drover.format.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+
+/**
+ * The file in which Ratis keeps the entry with the latest voters. Ratis ignores a failure to write
+ * it, although it is the only record of the voters once that entry is purged.
+ */
+public final class VotersFile {
+  private final RatisLogFiles log;
+
+  public VotersFile(RatisLogFiles log) {
+    this.log = log;
+  }
+
+  /**
+   * Reads the entry; empty if the file is missing or invalid. Its term is 0 unless this member has
+   * applied it from its own log.
+   */
+  Optional<LogEntryProto> read() throws IOException {
+    try {
+      return Optional.of(LogEntryProto.parseFrom(Files.readAllBytes(log.votersFile())))
+          .filter(entry -> entry.getSerializedSize() > 0);
+    } catch (NoSuchFileException | InvalidProtocolBufferException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Ensures that these voters, or later ones, are on disk. Ratis may have the log open. */
+  public void store(LogEntryProto voters) throws IOException {
+    if (read().filter(stored -> stored.getIndex() >= voters.getIndex()).isPresent()) {
+      DurableFiles.syncFolder(log.currentFolder());
+    } else {
+      DurableFiles.write(log.votersFile(), voters.toByteArray());
+    }
+  }
+}
