@@ -125,6 +125,7 @@ final class MemberParts {
                 environment.raftEngine(),
                 StartupLogSelection.replicaDependencies(
                     context::site, replicatedState, member, context.machine().bootId()),
+                context.logger()::warn,
                 identity ->
                     promise.isGivenFor(identity)
                         ? Optional.of(

@@ -127,6 +127,8 @@ public sealed interface ClusterMessage {
    *     from a member of the first release
    * @param changesAlone the changes by operators since the member has taken over without fencing;
    *     null unless it leads such a log
+   * @param hasDamagedLog whether the member has set a log aside that no other has replaced yet;
+   *     null before version 6
    */
   record LogStatus(
       String node,
@@ -137,7 +139,8 @@ public sealed interface ClusterMessage {
       @StoredName("founded") boolean hasFoundedCluster,
       @StoredName("protocol") @Nullable Integer protocolVersion,
       @Nullable Boolean hasEntry,
-      @Nullable List<String> changesAlone)
+      @Nullable List<String> changesAlone,
+      @Nullable Boolean hasDamagedLog)
       implements ClusterMessage {
     /** Creates the status of a member that has not taken over without fencing. */
     public LogStatus(
@@ -158,6 +161,7 @@ public sealed interface ClusterMessage {
           hasFoundedCluster,
           protocolVersion,
           hasEntry,
+          null,
           null);
     }
 
@@ -171,7 +175,8 @@ public sealed interface ClusterMessage {
           hasFoundedCluster,
           protocolVersion,
           hasEntry,
-          changes);
+          changes,
+          hasDamagedLog);
     }
   }
 

@@ -1,13 +1,17 @@
 package dev.drover.daemon;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.levels.TestLevel;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.LeadershipListener;
+import dev.drover.raft.RaftMember;
 import dev.drover.raft.RaftSettings;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.ratis.RatisEngine;
@@ -17,6 +21,10 @@ import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,6 +64,7 @@ class ClusterCreationTest {
         new RatisEngine(TlsCredentials.read(site.tls())),
         StartupLogSelection.replicaDependencies(
             () -> site, new ReplicatedState(reader, (entry, before) -> {}), NO_LISTENER, ""),
+        warning -> {},
         log -> Optional.empty());
   }
 
@@ -135,6 +144,28 @@ class ClusterCreationTest {
       cluster.waitUntil(
           "the log has two voters", () -> cluster.status().contains("(2 of 2 votes)"));
       assertEquals(List.of(), cluster.unexpectedErrors());
+    }
+  }
+
+  @Test
+  void busyPortAfterAnInterruptedSalvageAsksForNoOtherSalvage() throws Exception {
+    try (TestCluster cluster = new TestCluster(folder, "a")) {
+      SiteConfiguration site = cluster.site("a", PeerRole.MEMBER);
+      LogStore store = store(cluster, "a");
+      RaftMember self = store.dependencies().self();
+      store.folder().damagedLogs().setAside();
+      store.createCluster(LogIdentity.initial(site.cluster()), List.of(self)).close();
+      StartupLogSelection selection =
+          new StartupLogSelection(
+              () -> site, store, new DaemonLogger(new PrintWriter(Writer.nullWriter())));
+
+      try (ServerSocket busy =
+          new ServerSocket(self.port(), 1, InetAddress.getByName(self.host()))) {
+        assertThatThrownBy(selection::openIfDecided)
+            .hasMessageContaining(":" + busy.getLocalPort());
+      }
+
+      assertFalse(selection.needsSalvage());
     }
   }
 }

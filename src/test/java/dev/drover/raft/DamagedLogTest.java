@@ -9,6 +9,7 @@ import dev.drover.levels.TestLevel;
 import dev.drover.raft.log.CommitMark;
 import dev.drover.raft.log.DamagedLogException;
 import dev.drover.raft.log.LogFolder;
+import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.log.LogSegmentReader;
 import dev.drover.waiting.Waiting;
@@ -20,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +78,7 @@ class DamagedLogTest {
   void restoreLog() throws IOException {
     member.stop();
     intact.restore(member.folder);
+    member.warnings.clear();
   }
 
   @AfterAll
@@ -156,7 +160,7 @@ class DamagedLogTest {
     apply(change, member.files().votersFile());
     member.open();
     requireLeaderWith(5);
-    assertThat(member.replica().shortening()).isEmpty();
+    assertThat(member.warnings).isEmpty();
   }
 
   @Test
@@ -218,7 +222,7 @@ class DamagedLogTest {
     setCommitMark(lastIntact);
     member.open();
     requireLeaderWith(5);
-    assertThat(member.replica().shortening().orElseThrow()).contains("incomplete write");
+    assertThat(member.warnings).singleElement().asString().contains("incomplete write");
   }
 
   @ParameterizedTest
@@ -270,7 +274,7 @@ class DamagedLogTest {
     member.open();
 
     requireLeaderWith(4);
-    assertThat(member.replica().shortening().orElseThrow()).contains("interrupted truncation");
+    assertThat(member.warnings).singleElement().asString().contains("interrupted truncation");
   }
 
   @Test
@@ -301,6 +305,159 @@ class DamagedLogTest {
     member.open();
 
     assertThat(member.replica().members()).hasSize(2);
+  }
+
+  @Test
+  void damagedPreviousLogOutlastsItsSalvage() throws Exception {
+    apply(Change.GARBAGE, member.find(OPEN_SEGMENT).get(0));
+    FolderImage damaged = FolderImage.of(folder.groupsFolder());
+    folder.moveTo(folder.previous(), folder.readOrigin().orElseThrow());
+
+    member.continueFromPreviousLog(1);
+
+    requireLeaderWith(4);
+    assertThat(FolderImage.of(member.folder.resolve("damaged-1/log"))).isEqualTo(damaged);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"log_inprogress_.*, true", "snapshot.[0-9_]*, true", "snapshot.[0-9_]*, false"})
+  void neitherOfTwoLogsIsDeletedIfTheLongerIsDamaged(String name, boolean isPreviousDamaged)
+      throws Exception {
+    LogOrigin origin = folder.readOrigin().orElseThrow();
+    Files.delete(member.find(OPEN_SEGMENT).get(0));
+    Files.delete(member.files().votersFile());
+    Files.delete(commitMark());
+    FolderImage shorter = FolderImage.of(folder.groupsFolder());
+    intact.restore(member.folder);
+    for (Path file : member.find(name)) {
+      apply(Change.GARBAGE, file);
+    }
+    FolderImage damaged = FolderImage.of(folder.groupsFolder());
+    folder.previous().writeOrigin(origin);
+    (isPreviousDamaged ? damaged : shorter).restore(folder.previous().groupsFolder());
+    (isPreviousDamaged ? shorter : damaged).restore(folder.groupsFolder());
+    folder.markDropped();
+
+    member.store().keepDroppedLog();
+
+    assertThat(FolderImage.of(folder.previous().groupsFolder())).isEqualTo(shorter);
+    assertThat(FolderImage.of(member.folder.resolve("damaged-1/log"))).isEqualTo(damaged);
+    assertThat(member.warnings).singleElement().asString().contains("damaged-1");
+  }
+
+  @Test
+  void holeBeforeIntactEntriesIsDamageAmongThreeVoters() throws Exception {
+    member.open();
+    long lost = cluster.leader().appendAndWait("y".repeat(3 * PAGE_BYTES)).index();
+    member.appendAndWait("later");
+    member.stop();
+    Path segment = member.find(OPEN_SEGMENT).get(0);
+    byte[] bytes = Files.readAllBytes(segment);
+    Arrays.fill(bytes, PAGE_BYTES, 2 * PAGE_BYTES, (byte) 0);
+    Files.write(segment, bytes);
+    setCommitMark(lost - 1);
+    var voters =
+        LogEntryProto.parseFrom(Files.readAllBytes(member.files().votersFile())).toBuilder();
+    for (String name : List.of("b", "c")) {
+      voters.getConfigurationEntryBuilder().addPeersBuilder().setId(ByteString.copyFromUtf8(name));
+    }
+    Files.write(member.files().votersFile(), voters.build().toByteArray());
+
+    assertThatThrownBy(member.files()::recoverLastSegment)
+        .hasMessageContaining("missing before later ones");
+    assertThat(segment).hasBinaryContent(bytes);
+  }
+
+  @Test
+  void shorteningIsReportedEvenIfTheLogDoesNotOpen() throws Exception {
+    Path segment = member.find(OPEN_SEGMENT).get(0);
+    setCommitMark(member.files().lastIndex() - 1);
+    DurableFiles.truncate(segment, PAGE_BYTES);
+
+    try (ServerSocket busy =
+        new ServerSocket(member.member.port(), 1, InetAddress.getLoopbackAddress())) {
+      assertThatThrownBy(member::open).hasMessageContaining(":" + busy.getLocalPort());
+    }
+
+    assertThat(member.warnings).singleElement().asString().contains("incomplete write");
+  }
+
+  @Test
+  void entriesOfATermThatAFullDiskDidNotStoreAreNoDamage() throws Exception {
+    EpochAndTerm known = member.store().readLatestTerm().orElseThrow();
+    Files.writeString(member.find("kept-vote").get(0), "term=1\nvotedFor=\n");
+    DurableFiles.write(member.find("raft-meta").get(0), new byte[0]);
+
+    member.open();
+
+    requireLeaderWith(5);
+    assertThat(member.leadershipListener.epochAndTerm().orElseThrow().term())
+        .isGreaterThan(known.term());
+  }
+
+  @Test
+  void termIsKnownAfterAFailedWriteAndAfterTheLogIsSetAside() throws Exception {
+    EpochAndTerm known = member.store().readLatestTerm().orElseThrow();
+
+    DurableFiles.write(member.find("raft-meta").get(0), new byte[0]);
+    assertThat(member.store().readLatestTerm()).contains(known);
+
+    folder.damagedLogs().setAside();
+    assertThat(member.store().readLatestTerm()).contains(known);
+  }
+
+  @Test
+  void joinedLogNeedsVotersOnceItIsComplete() throws Exception {
+    folder.writeOrigin(new LogOrigin(folder.readIdentity().orElseThrow(), List.of(), null));
+    for (Path file : member.find("log_.*|raft-meta.conf|commit-mark")) {
+      Files.delete(file);
+    }
+    assertThatThrownBy(member::open).hasMessageContaining("the voters are missing");
+
+    folder.setCatchingUp(true);
+    member.open();
+    assertThat(member.replica().members()).isEmpty();
+  }
+
+  @Test
+  void damageThatTheSnapshotCoversCostsNoEntry() throws Exception {
+    Path segment = member.find("log_.*").get(0);
+    byte[] bytes = Files.readAllBytes(segment);
+    bytes[new LogSegmentReader(segment).read(1).endPosition() - 6] ^= 1;
+    Files.write(segment, bytes);
+    assertThatThrownBy(member::open).isInstanceOf(DamagedLogException.class);
+    folder.damagedLogs().setAside();
+
+    member.continueFromPreviousLog(1);
+
+    requireLeaderWith(5);
+  }
+
+  @Test
+  void interruptedSettingAsideIsFinished() throws Exception {
+    LogOrigin origin = folder.readOrigin().orElseThrow();
+    FolderImage entries = FolderImage.of(folder.groupsFolder());
+    Path moved = folder.damagedLogs().setAside().resolve("log");
+    Files.move(moved, folder.groupsFolder());
+    folder.previous().writeOrigin(origin);
+    folder.markDropped();
+
+    member.store().keepDroppedLog();
+
+    assertThat(FolderImage.of(moved)).isEqualTo(entries);
+  }
+
+  @Test
+  void copyThatAnEarlierReleaseSetAsideIsUsedOnceItIsMarked() throws Exception {
+    Path marker = folder.damagedLogs().setAside().resolve("unreplaced");
+    Files.delete(marker);
+    assertThatThrownBy(() -> member.continueFromPreviousLog(1))
+        .isInstanceOf(DamagedLogException.class);
+
+    Files.createFile(marker);
+    member.continueFromPreviousLog(1);
+
+    requireLeaderWith(5);
   }
 
   private static Path commitMark() throws IOException {

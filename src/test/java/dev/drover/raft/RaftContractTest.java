@@ -556,10 +556,12 @@ class RaftContractTest {
     third.open();
     cluster.leader().appendAndWait("three");
     damaged.awaitEntries(List.of("one", "two", "three"));
-    cluster.leader().stop();
-    cluster.changeSignal.await(
-        "another member leads",
-        () -> cluster.nodes.stream().anyMatch(node -> node.isRunning() && node.leads()));
+
+    // The entries count although a new process has not applied them yet.
+    cluster.forEachInParallel(TestNode::stop);
+    first.open();
+    damaged.open();
+    cluster.changeSignal.await("a member leads", () -> first.leads() || damaged.leads());
   }
 
   @Test

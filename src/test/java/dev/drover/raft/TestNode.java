@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class TestNode {
   Duration maxElectionTimeout = TOLERATED_STALL;
   Duration electionPauseAfterStepDown = TOLERATED_STALL;
 
+  final List<String> warnings = new ArrayList<>();
   private @Nullable RaftReplica replica;
   private final Map<RaftMember, List<String>> additionalHosts = new LinkedHashMap<>();
 
@@ -85,6 +87,7 @@ public final class TestNode {
             (peer, certificateTime) -> cluster.admits(this, peer),
             () -> Map.copyOf(additionalHosts),
             "boot 1"),
+        warnings::add,
         log -> Optional.empty());
   }
 

@@ -81,7 +81,8 @@ final class MemberLogStates {
    *
    * <p>The member may have lost its log, and then it must not vote again on what it voted for
    * before. But each committed entry is on the disks of a majority, so at least one other member
-   * has it. If all other members reported that they have no entry, nothing was ever committed.
+   * has it. If all other members reported that they have no entry and no damaged log, nothing was
+   * ever committed.
    *
    * @param others all other members
    * @param initialGroup the Raft group of a new cluster
@@ -91,7 +92,11 @@ final class MemberLogStates {
         latest.values().stream()
             .filter(other -> other.epoch() > 0)
             .allMatch(other -> other.groupId().equals(initialGroup));
-    return isInitialGroup && (withoutEntry.containsAll(others) || isClusterBeingCreated());
+    boolean hasDamagedCopy =
+        latest.values().stream().anyMatch(other -> Boolean.TRUE.equals(other.hasDamagedLog()));
+    return isInitialGroup
+        && !hasDamagedCopy
+        && (withoutEntry.containsAll(others) || isClusterBeingCreated());
   }
 
   /**

@@ -112,7 +112,8 @@ public final class StartupLogSelection implements OpenLog {
 
   /** Returns whether this is the only member, and its log is damaged. */
   public boolean needsSalvage() {
-    return replica == null && (isDamagedInPlace || hasDamagedLog) && otherNames().isEmpty();
+    boolean isSetAside = hasDamagedLog && (!store.folder().hasLog() || store.folder().isDropped());
+    return replica == null && (isDamagedInPlace || isSetAside) && otherNames().isEmpty();
   }
 
   /** Continues from the readable part of a log that {@link #needsSalvage}. */
@@ -128,7 +129,7 @@ public final class StartupLogSelection implements OpenLog {
   /** Returns the status of this member's log for the other members. Writes nothing. */
   ClusterMessage.LogStatus logStatus() throws IOException {
     if (replica == null) {
-      hasPreviousLog = store.hasPreviousLog();
+      findKeptLogs();
     }
     Optional<LogIdentity> ownLog = ownLog();
     return new ClusterMessage.LogStatus(
@@ -139,11 +140,17 @@ public final class StartupLogSelection implements OpenLog {
         isJoining(),
         createdCluster,
         MessageCodec.VERSION,
-        hasPreviousLog || hasEntry());
+        hasPreviousLog || hasEntry(),
+        null,
+        hasDamagedLog);
   }
 
   private void keepDroppedLog() throws IOException {
     store.keepDroppedLog();
+    findKeptLogs();
+  }
+
+  private void findKeptLogs() throws IOException {
     hasDamagedLog = !store.folder().damagedLogs().unreplaced().isEmpty();
     hasPreviousLog = store.hasPreviousLog();
   }
@@ -287,7 +294,7 @@ public final class StartupLogSelection implements OpenLog {
    * Opens the log if it is certain which one counts. A damaged log is moved away, and this member
    * joins again without a log, if there are other members.
    */
-  void openIfDecided() throws IOException {
+  public void openIfDecided() throws IOException {
     if (replica != null || needsSalvage()) {
       return;
     }
@@ -475,13 +482,6 @@ public final class StartupLogSelection implements OpenLog {
 
   private void open(RaftReplica openedReplica) {
     replica = openedReplica;
-    openedReplica
-        .shortening()
-        .ifPresent(
-            description ->
-                daemonLogger.warn(
-                    description
-                        + "\nhint: this is normal after a crash; otherwise check the disk, which may have lost changes"));
     try {
       Files.createFile(openedMarker());
     } catch (IOException existsOrIsReportedAsDiskProblem) {

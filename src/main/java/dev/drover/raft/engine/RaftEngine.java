@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 
 /** Port: an implementation of Raft, with its files and its connections. */
 public interface RaftEngine {
@@ -24,6 +25,19 @@ public interface RaftEngine {
       LogFolder folder,
       LogOrigin origin,
       RaftNode.Listener listener)
+      throws IOException;
+
+  /**
+   * Removes the remains of a crash from a closed log, and checks that a survivor could continue it.
+   *
+   * @param shortened is told what was removed from the end of the log
+   * @throws DamagedLogException if the log is damaged
+   */
+  void check(
+      ReplicaDependencies dependencies,
+      LogFolder folder,
+      LogOrigin origin,
+      Consumer<String> shortened)
       throws IOException;
 
   /** Copies the readable part of a damaged group to a directory without a log. */

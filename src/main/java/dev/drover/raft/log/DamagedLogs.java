@@ -42,6 +42,29 @@ public final class DamagedLogs {
     return newest.folder();
   }
 
+  /** Completes {@link #setAside} if the process ended when it had moved only the origin. */
+  public void finishSettingAside() throws IOException {
+    LogFolder newest = copy(1);
+    boolean awaitsEntries =
+        Files.exists(unreplacedMarker(newest))
+            && newest.hasLog()
+            && !Files.exists(newest.groupsFolder());
+    if (awaitsEntries && !log.hasLog() && Files.exists(log.groupsFolder())) {
+      setAside();
+    }
+  }
+
+  /** Sets the member's previous log aside, and returns the new directory. */
+  public Path setPreviousAside() throws IOException {
+    Path newest = copy(1).folder();
+    if (Files.exists(newest)) {
+      makeRoom();
+    }
+    DurableFiles.write(unreplacedMarker(log.previous()), new byte[0]);
+    DurableFiles.replace(log.previous().folder(), newest);
+    return newest;
+  }
+
   /** Deletes the oldest copy that was replaced, or else the newest, an incomplete transfer. */
   private void makeRoom() throws IOException {
     int free = MAX_COPIES;

@@ -25,13 +25,14 @@ public final class LogCheck {
   /**
    * Checks the log, and changes nothing.
    *
+   * @param isComplete whether the member has received the whole log, and so must know the voters
    * @throws DamagedLogException if its files do not fit together
    */
-  public void run() throws IOException {
+  public void run(boolean isComplete) throws IOException {
     checkVote();
     checkChecksumFiles();
     boolean hasVotersEntry = checkSegments();
-    checkVoters(hasVotersEntry);
+    checkVoters((isFounder || isComplete) && !hasVotersEntry);
     log.requireCommittedEntries(log.lastIndex());
   }
 
@@ -87,11 +88,10 @@ public final class LogCheck {
     }
   }
 
-  private void checkVoters(boolean hasVotersEntry) throws IOException {
+  private void checkVoters(boolean dependsOnFile) throws IOException {
     boolean isValid =
         new VotersFile(log).read().filter(LogEntryProto::hasConfigurationEntry).isPresent();
-    boolean isNeeded =
-        isFounder && !hasVotersEntry && log.lastSnapshotIndex() > InitialSnapshot.INDEX;
+    boolean isNeeded = dependsOnFile && log.lastSnapshotIndex() > InitialSnapshot.INDEX;
     if (!isValid && (isNeeded || Files.exists(log.votersFile()))) {
       throw new DamagedLogException(log.votersFile(), "the voters are missing or invalid");
     }

@@ -5,8 +5,7 @@ import dev.drover.raft.log.RatisLogFiles.LogSegmentFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
@@ -64,21 +63,10 @@ public final class LogSalvage {
     long next = copy.lastSnapshotIndex() + 1;
     long term = 0;
     for (LogSegmentFile segment : damaged.listSegments()) {
-      LogSegmentReader reader = new LogSegmentReader(segment.file());
-      List<LogEntryProto> entries = reader.readIntactEntries();
-      if (entries.isEmpty()) {
-        continue;
-      }
-      long first = entries.get(0).getIndex();
-      LogEntryProto last = entries.get(entries.size() - 1);
-      boolean overlapsSnapshot = term == 0 && first < next && last.getIndex() >= next;
-      if (first == next || overlapsSnapshot) {
-        int length = reader.read(entries.size()).endPosition();
-        DurableFiles.write(
-            copy.closedSegment(first, last.getIndex()),
-            Arrays.copyOf(Files.readAllBytes(segment.file()), length));
-        next = last.getIndex() + 1;
-        term = last.getTerm();
+      Optional<LogEntryProto> last = new LogSegmentReader(segment.file()).copyFrom(next, copy);
+      if (last.isPresent()) {
+        next = last.get().getIndex() + 1;
+        term = last.get().getTerm();
       }
     }
     return term;

@@ -1,5 +1,7 @@
 package dev.drover.raft.log;
 
+import dev.drover.format.DurableFiles;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -9,10 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the entries of a log segment, and finds an entry that was not completely written.
@@ -109,17 +113,48 @@ public final class LogSegmentReader {
     }
     List<LogEntryProto> entries = new ArrayList<>();
     int position = HEADER.length;
-    while (isEntry(position)) {
-      try {
-        entries.add(
-            LogEntryProto.parseFrom(
-                bytes.slice(startOfContent(position), (int) lengthAt(position))));
-      } catch (InvalidProtocolBufferException e) {
-        break;
-      }
+    for (LogEntryProto entry = entryAt(position); entry != null; entry = entryAt(position)) {
+      entries.add(entry);
       position = (int) endOfEntry(position);
     }
     return List.copyOf(entries);
+  }
+
+  /**
+   * Writes the entries that follow from an index without a gap as a segment of another log. Damage
+   * before that index does not matter.
+   *
+   * @return the last copied entry
+   */
+  Optional<LogEntryProto> copyFrom(long firstIndex, RatisLogFiles target) throws IOException {
+    ByteArrayOutputStream copy = new ByteArrayOutputStream();
+    copy.writeBytes(HEADER);
+    LogEntryProto last = null;
+    int limit = lastNonZeroPosition();
+    int position = HEADER.length;
+    while (position < limit) {
+      LogEntryProto entry = entryAt(position);
+      int end = entry == null ? position + 1 : (int) endOfEntry(position);
+      if (entry != null && entry.getIndex() == (last == null ? firstIndex : last.getIndex() + 1)) {
+        copy.write(bytes.array(), position, end - position);
+        last = entry;
+      }
+      position = end;
+    }
+    if (last != null) {
+      DurableFiles.write(target.closedSegment(firstIndex, last.getIndex()), copy.toByteArray());
+    }
+    return Optional.ofNullable(last);
+  }
+
+  private @Nullable LogEntryProto entryAt(int position) {
+    try {
+      return isEntry(position)
+          ? LogEntryProto.parseFrom(bytes.slice(startOfContent(position), (int) lengthAt(position)))
+          : null;
+    } catch (InvalidProtocolBufferException e) {
+      return null;
+    }
   }
 
   /** Checks whether a sector of an entry still has the preallocated zeros. */

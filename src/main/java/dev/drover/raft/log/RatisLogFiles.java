@@ -85,7 +85,7 @@ public final class RatisLogFiles {
           throw new DamagedLogException(
               segment.file(), result.endPosition(), "expected the end of the segment");
         }
-        if (new CommitMark(this).read().isEmpty()
+        if (!mayDiscardIntactEntries()
             && new LogSegmentReader(segment.file()).hasEntryAfter(result.endPosition())) {
           throw new DamagedLogException(
               segment.file(), result.endPosition(), "an entry is missing before later ones");
@@ -97,6 +97,25 @@ public final class RatisLogFiles {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Checks whether intact entries behind a hole may count as part of a torn write. The commit mark
+   * lags, so they may have been acknowledged. With more than two voters, this member could then
+   * elect another one that lacks them too.
+   */
+  private boolean mayDiscardIntactEntries() throws IOException {
+    LogEntryProto latest = new VotersFile(this).read().orElse(LogEntryProto.getDefaultInstance());
+    for (LogSegmentFile segment : listSegments()) {
+      for (LogEntryProto entry : new LogSegmentReader(segment.file()).readIntactEntries()) {
+        if (entry.hasConfigurationEntry() && entry.getIndex() > latest.getIndex()) {
+          latest = entry;
+        }
+      }
+    }
+    var voters = latest.getConfigurationEntry();
+    return new CommitMark(this).read().isPresent()
+        && Math.max(voters.getPeersCount(), voters.getOldPeersCount()) <= 2;
   }
 
   /**

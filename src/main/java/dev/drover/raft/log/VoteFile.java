@@ -24,6 +24,9 @@ public final class VoteFile {
 
   static final String KEPT_NAME = "kept-vote";
 
+  /** No member can have this name. */
+  private static final String UNKNOWN_CANDIDATE = "(unknown)";
+
   private final RatisLogFiles log;
 
   public VoteFile(RatisLogFiles log) {
@@ -68,13 +71,27 @@ public final class VoteFile {
     }
   }
 
-  /** Undoes a write that has failed, unless the member has worked in a later term since. */
+  /** Reads the term, or that of the last complete version. */
+  public Optional<Long> readLastStoredTerm() throws IOException {
+    Optional<Long> term = readTerm();
+    return term.isPresent() ? term : readTerm(path().resolveSibling(KEPT_NAME));
+  }
+
+  /**
+   * Undoes a write that has failed. A member that has entries of a later term gets that term, and
+   * cannot vote in it.
+   */
   public void undoFailedWrite() throws IOException {
     Path kept = path().resolveSibling(KEPT_NAME);
-    if (Files.exists(path())
-        && Files.size(path()) == 0
-        && readTerm(kept).orElse(-1L) >= log.lastEntryTerm()) {
+    Optional<Long> keptTerm = readTerm(kept);
+    if (keptTerm.isEmpty() || !Files.exists(path()) || Files.size(path()) > 0) {
+      return;
+    }
+    long entryTerm = log.lastEntryTerm();
+    if (keptTerm.get() >= entryTerm) {
       DurableFiles.replace(kept, path());
+    } else {
+      write(entryTerm, UNKNOWN_CANDIDATE);
     }
   }
 
@@ -89,7 +106,11 @@ public final class VoteFile {
 
   /** Stores a term in which the member has not voted. */
   void writeTerm(long term) throws IOException {
-    write(("term=" + term + "\nvotedFor=\n").getBytes(StandardCharsets.UTF_8));
+    write(term, "");
+  }
+
+  private void write(long term, String candidate) throws IOException {
+    write(("term=" + term + "\nvotedFor=" + candidate + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
   private void write(byte[] content) throws IOException {

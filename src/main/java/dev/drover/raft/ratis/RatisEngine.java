@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 
 /** Keeps logs with Apache Ratis. */
 public final class RatisEngine implements RaftEngine {
@@ -54,11 +55,42 @@ public final class RatisEngine implements RaftEngine {
       LogOrigin origin,
       RaftNode.Listener listener)
       throws IOException {
-    RatisLogFiles stored = new RatisLogFiles(folder.groupFolder(origin.storedGroup()));
-    new VoteFile(stored).undoFailedWrite();
-    stored.recoverLastSegment().ifPresent(listener::shortened);
+    recoverLastWrites(
+        new RatisLogFiles(folder.groupFolder(origin.storedGroup())), listener::shortened);
     LogOrigin complete = SurvivorLog.copyLog(folder, origin);
     RatisLogFiles files = files(folder, complete.logIdentity());
+    recoverSnapshots(files, dependencies);
+    new LogCheck(files, complete).run(!folder.isCatchingUp());
+    folder.deleteOtherGroups(complete.logIdentity().id());
+    try {
+      return new RatisNode(dependencies, credentials, folder, complete, listener);
+    } catch (CompletionException e) {
+      // Ratis reads its files on another thread.
+      throw new IOException(folder.folder() + ": " + e.getCause(), e);
+    }
+  }
+
+  @Override
+  public void check(
+      ReplicaDependencies dependencies,
+      LogFolder folder,
+      LogOrigin origin,
+      Consumer<String> shortened)
+      throws IOException {
+    RatisLogFiles files = new RatisLogFiles(folder.groupFolder(origin.storedGroup()));
+    recoverLastWrites(files, shortened);
+    recoverSnapshots(files, dependencies);
+    new LogCheck(files, origin).run(/* isComplete= */ false);
+  }
+
+  private static void recoverLastWrites(RatisLogFiles files, Consumer<String> shortened)
+      throws IOException {
+    new VoteFile(files).undoFailedWrite();
+    files.recoverLastSegment().ifPresent(shortened);
+  }
+
+  private static void recoverSnapshots(RatisLogFiles files, ReplicaDependencies dependencies)
+      throws IOException {
     files.restoreSnapshotFolder();
     files.deleteEmptyFiles();
     Optional<Path> snapshot = files.lastSnapshot();
@@ -68,14 +100,6 @@ public final class RatisEngine implements RaftEngine {
       RatisLogFiles.writeChecksum(snapshot.get());
     }
     new ReceivedSnapshotFile(files).completeInstallation();
-    new LogCheck(files, complete).run();
-    folder.deleteOtherGroups(complete.logIdentity().id());
-    try {
-      return new RatisNode(dependencies, credentials, folder, complete, listener);
-    } catch (CompletionException e) {
-      // Ratis reads its files on another thread.
-      throw new IOException(folder.folder() + ": " + e.getCause(), e);
-    }
   }
 
   /** A snapshot with the right checksum is never called damaged: a later release may read it. */
@@ -121,7 +145,7 @@ public final class RatisEngine implements RaftEngine {
 
   @Override
   public Optional<Long> readTerm(LogFolder folder, LogIdentity identity) throws IOException {
-    return new VoteFile(files(folder, identity)).readTerm();
+    return new VoteFile(files(folder, identity)).readLastStoredTerm();
   }
 
   @Override

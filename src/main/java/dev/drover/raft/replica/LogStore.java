@@ -10,10 +10,12 @@ import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogIdentity;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Examines, creates and opens the log of one member. */
@@ -28,10 +30,15 @@ public final class LogStore {
    */
   private final Function<LogIdentity, Optional<String>> obstacle;
 
+  /** Receives what the operator must know about a log that was shortened or set aside. */
+  private final Consumer<String> warnings;
+
   public LogStore(
       RaftEngine engine,
       ReplicaDependencies dependencies,
+      Consumer<String> warnings,
       Function<LogIdentity, Optional<String>> obstacle) {
+    this.warnings = warnings;
     this.engine = engine;
     this.dependencies = dependencies;
     this.obstacle = obstacle;
@@ -123,18 +130,27 @@ public final class LogStore {
    */
   public void keepDroppedLog() throws IOException {
     LogFolder folder = folder();
+    folder.damagedLogs().finishSettingAside();
     if (!folder.isDropped()) {
       return;
+    }
+    try {
+      checkIfNotEmpty(folder.previous());
+    } catch (DamagedLogException e) {
+      reportSetAside(e, folder.damagedLogs().setPreviousAside());
     }
     long lastIndex;
     try {
       if (!folder.previous().hasLog()) {
         // Otherwise such entries are the rest of an interrupted deletion.
         requireOriginOfEntries();
+      } else {
+        // A damaged log must not replace an intact one.
+        checkIfNotEmpty(folder);
       }
       lastIndex = readLastIndex(folder);
     } catch (DamagedLogException e) {
-      folder.damagedLogs().setAside();
+      reportSetAside(e, folder.damagedLogs().setAside());
       return;
     }
     if (lastIndex >= Math.max(1, lastIndex(folder.previous()))) {
@@ -143,6 +159,22 @@ public final class LogStore {
     } else {
       folder.delete();
     }
+  }
+
+  private void checkIfNotEmpty(LogFolder log) throws IOException {
+    if (readLastIndex(log) > 0) {
+      engine.check(dependencies, log, log.readStoredOrigin().orElseThrow(), this::reportShortening);
+    }
+  }
+
+  private void reportSetAside(DamagedLogException damage, Path copy) {
+    warnings.accept("%s%nThe log is moved to `%s`".formatted(damage.getMessage(), copy));
+  }
+
+  void reportShortening(String description) {
+    warnings.accept(
+        description
+            + "\nhint: this is normal after a crash; otherwise check the disk, which may have lost changes");
   }
 
   /** Checks whether there is a previous log, or will be after {@link #keepDroppedLog}. */
@@ -221,7 +253,7 @@ public final class LogStore {
         throw e;
       }
       // Most damage shows only when a log is opened.
-      folder().damagedLogs().setAside();
+      reportSetAside(e, folder().damagedLogs().setAside());
       return continueFromLongestLog(knownEpoch, now);
     }
   }
@@ -231,8 +263,9 @@ public final class LogStore {
     long presentEpoch = folder.readIdentity().map(LogIdentity::epoch).orElse(0L);
     folder.markDropped();
     keepDroppedLog();
-    if (lastIndex(folder.previous()) <= 0) {
-      salvage(folder.previous());
+    if (lastIndex(folder.previous()) <= 0 && !folder.previous().listGroups().isEmpty()) {
+      // It may only have lost its origin.
+      folder.damagedLogs().setPreviousAside();
     }
     for (LogFolder damaged : folder.damagedLogs().unreplaced()) {
       salvage(damaged);
@@ -279,16 +312,27 @@ public final class LogStore {
   }
 
   /**
-   * Reads the latest term that the log knows. A node must not obey leaders of earlier terms.
+   * Reads the latest term that the log knows, even if it was set aside. A node must not obey
+   * leaders of earlier terms.
    *
    * @return empty if there is no log, or if the member has never voted
    */
   public Optional<EpochAndTerm> readLatestTerm() throws IOException {
-    Optional<LogIdentity> identity = folder().readIdentity();
+    List<LogFolder> damaged = folder().damagedLogs().unreplaced();
+    if (folder().hasLog() || damaged.isEmpty()) {
+      return readTerm(folder());
+    }
+    // After a split, the remaining log may have the lower epoch.
+    return readTerm(damaged.get(0))
+        .filter(term -> !LogIdentity.followsTakeoverWithoutFencing(term.epoch()));
+  }
+
+  private Optional<EpochAndTerm> readTerm(LogFolder log) throws IOException {
+    Optional<LogIdentity> identity = log.readIdentity();
     return identity.isEmpty()
         ? Optional.empty()
         : engine
-            .readTerm(folder(), identity.get())
+            .readTerm(log, identity.get())
             .map(term -> new EpochAndTerm(identity.get().epoch(), term));
   }
 }

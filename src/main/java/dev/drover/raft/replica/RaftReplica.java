@@ -30,6 +30,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -73,7 +74,7 @@ public final class RaftReplica implements AutoCloseable {
   /** Whether this member may have acknowledged entries in a log that it has set aside. */
   private final boolean replacesDamagedLog;
 
-  private volatile @Nullable String shortening;
+  private final Consumer<String> shorteningListener;
 
   private record RecordedContact(LogIdentity log, PeerContactSinceBoot contact) {}
 
@@ -85,6 +86,7 @@ public final class RaftReplica implements AutoCloseable {
   RaftReplica(LogStore store, LogOrigin origin) throws IOException {
     this.replicaDependencies = store.dependencies();
     this.logFolder = store.folder();
+    this.shorteningListener = store::reportShortening;
     this.obstacle = store.obstacle();
     this.logIdentity = origin.logIdentity();
     this.isCatchingUp = origin.initialMembers().isEmpty() && logFolder.isCatchingUp();
@@ -256,11 +258,6 @@ public final class RaftReplica implements AutoCloseable {
   /** Adapts elections to the time of a sync on the slowest voter; zero if all are fast. */
   public void expectSyncsOf(Duration time) {
     elections.expectSyncsOf(time);
-  }
-
-  /** Describes what was removed from the end of the log as it was opened. */
-  public Optional<String> shortening() {
-    return Optional.ofNullable(shortening);
   }
 
   /** Returns the epoch of this member's log. */
@@ -679,10 +676,13 @@ public final class RaftReplica implements AutoCloseable {
      */
     private boolean abstains() {
       GroupView openGroup = group();
-      return replacesDamagedLog
-          && (openGroup == null
-              || (openGroup.currentAndPreviousVoters().size() > 2
-                  && !openGroup.applied().reaches(catchUpTarget)));
+      if (!replacesDamagedLog
+          || (openGroup != null && openGroup.currentAndPreviousVoters().size() <= 2)) {
+        return false;
+      }
+      // After a restart, nothing is applied until there is a leader.
+      LogProgress progress = progress();
+      return progress == null || progress.synced() < catchUpTarget.index();
     }
 
     @Override
@@ -701,7 +701,7 @@ public final class RaftReplica implements AutoCloseable {
 
     @Override
     public void shortened(String description) {
-      shortening = description;
+      shorteningListener.accept(description);
     }
 
     @Override

@@ -295,6 +295,18 @@ public final class ModelRaft {
     }
 
     @Override
+    public void check(
+        ReplicaDependencies dependencies,
+        LogFolder folder,
+        LogOrigin origin,
+        Consumer<String> shortened)
+        throws IOException {
+      if (find(folder, origin.storedGroup()).orElseThrow().isDamaged) {
+        throw new DamagedLogException(folder.groupFolder(origin.storedGroup()), "wrong checksum");
+      }
+    }
+
+    @Override
     public void salvage(
         ReplicaDependencies dependencies, LogFolder damaged, UUID group, LogFolder target)
         throws IOException {

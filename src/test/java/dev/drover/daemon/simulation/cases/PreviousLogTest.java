@@ -179,4 +179,21 @@ class PreviousLogTest {
       assertTrue(cluster.isRunning("web", "n1"), cluster::log);
     }
   }
+
+  @Test
+  void emptiedMemberCreatesNoClusterBesideADamagedLog() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n1");
+      cluster.awaitRunning("web", "n2");
+      cluster.machine("n2").damageSnapshot();
+      cluster.awaitStatus("The copy of the cluster state on n2 is damaged");
+      cluster.machine("n1").wipeDisk();
+
+      cluster.boot("n1");
+      cluster.runFor(Duration.ofSeconds(30));
+
+      assertEquals(2, cluster.countLogLines("creating a new cluster"), cluster::log);
+      continueWithoutFirst(cluster);
+    }
+  }
 }
