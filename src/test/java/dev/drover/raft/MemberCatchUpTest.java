@@ -262,6 +262,7 @@ class MemberCatchUpTest {
   private static void loseEntriesAfter(TestNode node, long index) throws Exception {
     Path folder = ratisLogFiles(node).currentFolder();
     Files.deleteIfExists(folder.resolve("raft-meta.conf"));
+    Files.deleteIfExists(folder.resolve("commit-mark"));
     for (String name : folder.toFile().list((parent, file) -> file.startsWith("log_"))) {
       Path segment = folder.resolve(name);
       long first = Long.parseLong(name.split("\\D+", -1)[1]);
