@@ -815,8 +815,22 @@ public final class TwoMemberFailover implements PairFailover {
     return last instanceof PairState.Waiting waiting && waiting.isWithoutNetwork();
   }
 
-  /** Returns the other member if it was given up because it has no log; otherwise null. */
+  /**
+   * Returns the other member if it was given up because it has no log, or reports that while this
+   * one cannot continue alone either; otherwise null.
+   */
   public @Nullable String memberWithoutLog() {
+    RaftReplica replica = logSelection.replica();
+    if (state instanceof PairState.Together
+        && noLogReports > 0
+        && !isAddingPartner
+        && replica != null
+        && replica.continueAloneProblem().isPresent()) {
+      return context.site().memberNames().stream()
+          .filter(name -> isPartner(name) && logSelection.lacksLog(name))
+          .findFirst()
+          .orElse(null);
+    }
     PairState.Loss loss = state.currentLoss();
     return loss != null && loss.cause() == PairState.Cause.NO_LOG ? loss.member() : null;
   }

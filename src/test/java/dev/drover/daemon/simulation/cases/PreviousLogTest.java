@@ -196,4 +196,21 @@ class PreviousLogTest {
       continueWithoutFirst(cluster);
     }
   }
+
+  @Test
+  void statusNamesTheLostLogOfThePartnerBeforeThatIsGivenUp() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.machine("n2").powerOff();
+      cluster.machine("n1").damageSnapshot();
+      cluster.machine("n1").powerOff();
+      cluster.boot("n1", "n2");
+      cluster.awaitLog("The log is moved to");
+      cluster.runFor(Duration.ofSeconds(2));
+
+      String status = cluster.sendTo("n2", "status", Map.of()).text();
+
+      assertTrue(status.contains(REMEDY), status);
+      assertFalse(cluster.isLogged("has lost its log and cannot vote"), cluster::log);
+    }
+  }
 }
