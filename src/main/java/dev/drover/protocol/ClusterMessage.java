@@ -127,8 +127,8 @@ public sealed interface ClusterMessage {
    *     from a member of the first release
    * @param changesAlone the changes by operators since the member has taken over without fencing;
    *     null unless it leads such a log
-   * @param hasDamagedLog whether the member has set a log aside that no other has replaced yet;
-   *     null before version 6
+   * @param damagedEpoch the latest epoch of the logs that the member has set aside and not replaced
+   *     yet, or 0 if that is unreadable; null without such a log, and before version 6
    */
   record LogStatus(
       String node,
@@ -140,7 +140,7 @@ public sealed interface ClusterMessage {
       @StoredName("protocol") @Nullable Integer protocolVersion,
       @Nullable Boolean hasEntry,
       @Nullable List<String> changesAlone,
-      @Nullable Boolean hasDamagedLog)
+      @Nullable Long damagedEpoch)
       implements ClusterMessage {
     /** Creates the status of a member that has not taken over without fencing. */
     public LogStatus(
@@ -176,7 +176,7 @@ public sealed interface ClusterMessage {
           protocolVersion,
           hasEntry,
           changes,
-          hasDamagedLog);
+          damagedEpoch);
     }
   }
 

@@ -93,7 +93,7 @@ final class MemberLogStates {
             .filter(other -> other.epoch() > 0)
             .allMatch(other -> other.groupId().equals(initialGroup));
     boolean hasDamagedCopy =
-        latest.values().stream().anyMatch(other -> Boolean.TRUE.equals(other.hasDamagedLog()));
+        latest.values().stream().anyMatch(other -> other.damagedEpoch() != null);
     return isInitialGroup
         && !hasDamagedCopy
         && (withoutEntry.containsAll(others) || isClusterBeingCreated());

@@ -142,7 +142,7 @@ public final class StartupLogSelection implements OpenLog {
         MessageCodec.VERSION,
         hasPreviousLog || hasEntry(),
         null,
-        hasDamagedLog);
+        hasDamagedLog ? store.folder().damagedLogs().latestUnreplacedEpoch() : null);
   }
 
   private void keepDroppedLog() throws IOException {
@@ -256,7 +256,36 @@ public final class StartupLogSelection implements OpenLog {
   /** Handles the status of another member's log, and opens this member's log if that decides it. */
   void logStatusReceived(ClusterMessage.LogStatus other) throws IOException {
     otherMembers.update(other);
+    forgetContactIfOvertaken(other);
     openIfDecided();
+  }
+
+  /**
+   * Keeps this member from continuing alone if the other one has set a later log aside. After a
+   * forced confirmation, this machine has not rebooted, and still has the record of its contact.
+   */
+  private void forgetContactIfOvertaken(ClusterMessage.LogStatus other) throws IOException {
+    Long damagedEpoch = other.damagedEpoch();
+    boolean isOvertaken =
+        damagedEpoch != null
+            && !LogIdentity.followsTakeoverWithoutFencing(damagedEpoch)
+            && (replica == null || replica.leader() == null)
+            && hasLogBefore(damagedEpoch);
+    if (isOvertaken && storedPeerContact() != PeerContactSinceBoot.NONE) {
+      daemonLogger.warn(
+          "`%s` has continued without this member, and its log is damaged: this member does not continue alone%nhint: run `drover status` on `%1$s`"
+              .formatted(other.node()));
+      forgetContactIf(own -> true);
+    }
+  }
+
+  private boolean hasLogBefore(long epoch) throws IOException {
+    try {
+      return ownLog().filter(own -> own.epoch() < epoch).isPresent();
+    } catch (DamagedLogException e) {
+      // The attempt to open this log sets it aside.
+      return false;
+    }
   }
 
   /**

@@ -114,6 +114,8 @@ public final class VoteFile {
   }
 
   private void write(byte[] content) throws IOException {
+    // Ratis takes a group with a vote for complete, and reports a missing directory as an error.
+    Files.createDirectories(log.snapshotFolder());
     Files.createDirectories(log.currentFolder());
     DurableFiles.write(path(), content);
     DurableFiles.syncFolder(log.groupFolder());

@@ -22,7 +22,7 @@ public final class LogSalvageHandler {
     if (!log.needsSalvage()) {
       respond.accept(
           CommandResponse.rejected(
-              "`%s` has no damaged log, or is not the only member%nhint: `drover status` shows what the cluster waits for"
+              "`%s` has no damaged log, or is not the only member%nhint: a pair uses `drover stonith confirm --accept-data-loss`; `drover status` shows what the cluster waits for"
                   .formatted(context.node())));
       return;
     }

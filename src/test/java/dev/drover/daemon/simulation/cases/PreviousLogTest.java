@@ -197,6 +197,33 @@ class PreviousLogTest {
     }
   }
 
+  /** The machine of n1 is not rebooted, so n1 has no sign of its own that n2 has continued. */
+  @Test
+  void outdatedMemberDoesNotContinueBesideALaterDamagedLog() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.begin(Step.Kind.STANDBY, "n1");
+      cluster.awaitRunning("web", "n2");
+      cluster.awaitIdle();
+      Runnable repairFencing = cluster.breakFencing();
+      cluster.machine("n1").killDaemonAndStartWithin(Duration.ofMinutes(2));
+      cluster.runFor(Duration.ofSeconds(60));
+      cluster.succeed("fence-confirm", Map.of("node", "n1", "force", "true"));
+      cluster.awaitLog("n2 leads, epoch 2");
+      cluster.runFor(Duration.ofSeconds(10));
+      cluster.machine("n2").damageSnapshot();
+      cluster.awaitStatus("The copy of the cluster state on n2 is damaged");
+      repairFencing.run();
+
+      cluster.runFor(Duration.ofMinutes(3));
+
+      assertFalse(cluster.isLogged("n1 leads, epoch 2"), cluster::log);
+      assertTrue(cluster.isLogged("`n2` has continued without this member"), cluster::log);
+      assertTrue(cluster.isRunning("web", "n2"), cluster::log);
+      cluster.assertFenced();
+      continueWithoutFirst(cluster);
+    }
+  }
+
   @Test
   void statusNamesTheLostLogOfThePartnerBeforeThatIsGivenUp() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
