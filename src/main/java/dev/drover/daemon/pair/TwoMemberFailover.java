@@ -808,6 +808,11 @@ public final class TwoMemberFailover implements PairFailover {
     return state instanceof PairState.Fencing fencing ? fencing.fencing().errors() : Map.of();
   }
 
+  /** Returns how often the fencing that is under way has failed. */
+  public int failedFencingAttempts() {
+    return state instanceof PairState.Fencing fencing ? fencing.fencing().failedAttempts() : 0;
+  }
+
   /** Returns whether this node fences no other one because none of its network answers. */
   public boolean isWithoutNetwork() {
     PairState last =

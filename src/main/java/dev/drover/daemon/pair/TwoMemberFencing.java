@@ -65,6 +65,7 @@ final class TwoMemberFencing {
   private String fencingReason = "";
 
   private @Nullable String lastError;
+  private int failedAttempts;
   private boolean isAttemptRunning;
   private @Nullable Runnable onCancelled;
   private boolean isEnded;
@@ -256,6 +257,7 @@ final class TwoMemberFencing {
           action, "fencing %s done: %s; because %s".formatted(peer, reason, fencingReason));
     } else {
       lastError = reason;
+      failedAttempts++;
       onFailure.accept(
           new FencingRecord(
               peer, action, false, context.node(), reason, context.currentTimeMillis()));
@@ -282,6 +284,10 @@ final class TwoMemberFencing {
   /** Returns why the latest attempt has failed, by the member's name; empty before a failure. */
   Map<String, String> errors() {
     return lastError == null ? Map.of() : Map.of(peer, lastError);
+  }
+
+  int failedAttempts() {
+    return failedAttempts;
   }
 
   boolean isCancelled() {

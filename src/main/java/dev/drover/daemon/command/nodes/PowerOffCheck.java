@@ -54,7 +54,8 @@ public final class PowerOffCheck {
     return CommandResponse.rejected(
         ("`%s` is not off: its machine answers `%s` at %s, so its services may still run%n"
                 + "hint: start Drover there, or power the machine off and run the command again%n"
-                + "hint: use `--force` only if you have checked that no service of the cluster runs there, or that another device answers at that address")
+                + "hint: use `--force` only if you have checked that no service of the cluster runs there, or that another device answers at that address%n"
+                + "hint: after `--force`, reboot a member of a pair before its daemon starts again")
             .formatted(node, context.node(), answer.address().host()));
   }
 }

@@ -58,8 +58,8 @@ public final class ExplanationHandler {
   public void explainWithoutLeader(ExplainSubject command, Consumer<CommandResponse> respond) {
     StatusDraft known = new StatusDraft(failover.survivorState().orElseThrow());
     Map<String, String> errors = failover.fencingErrors();
-    // A pair never gives up fencing, so the number of failures does not matter.
-    errors.keySet().forEach(node -> known.node(node).set(NodeFlag.FENCING_FAILURES, 1));
+    int failures = failover.failedFencingAttempts();
+    errors.keySet().forEach(node -> known.node(node).set(NodeFlag.FENCING_FAILURES, failures));
     answer(command, known.toState(), errors, respond);
   }
 

@@ -42,6 +42,18 @@ class LeaderlessPairReportsTest {
   }
 
   @Test
+  void whyCountsTheAttemptsAndNeverGivesUp() {
+    try (ScriptedCluster cluster = withUnfenced("n1", "")) {
+      for (int attempts = 2; attempts <= 12; attempts++) {
+        cluster.awaitLog("fencing n1 failed", attempts);
+      }
+
+      assertThat(cluster.succeed("why", Map.of("subject", "n1", "as", "brief")))
+          .contains("12 attempts", "keeps trying");
+    }
+  }
+
+  @Test
   void statusShowsFailureSinceTheLoss() {
     try (ScriptedCluster cluster = withUnfenced("n2", "")) {
       cluster.machine("n1").services.kill("web");
