@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next three.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # n1 stops the backup for a failover that it abandons. n2 leads all the time, and must start the backup again.
 seed 6509121, members 2, workers 0, two-links, group, device-delay, priority-delay, power-check, validator
 25s configure-for-good n1 base+no-quorum-policy=ignore+start-failure-is-fatal=false+migration-threshold=3+multiple-active=stop_unexpected

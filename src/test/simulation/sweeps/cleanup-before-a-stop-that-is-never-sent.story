@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next three.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # The cleanup erases the failure, so only its probe shows that the service is dead.
 seed 5310668, members 3, workers 1, two-links, promotable, guest-node, live-migration, spare-machines
 48.6s configure leader base+maintenance=true

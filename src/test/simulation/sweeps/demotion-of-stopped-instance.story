@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next three.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A node had stopped its instance without a leader. The demotion that the leader repeated was listed as failed.
 seed 102023, members 4, workers 0, promotable, slow-agents, device-delay, priority-delay, network-check, snapshots
 60s on fencing kill-daemon subject

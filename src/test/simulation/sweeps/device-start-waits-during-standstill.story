@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next three.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # The start of a device waits for a fencing while the daemon stands still. It was listed as failed.
 seed 52907, members 2, workers 0, witness, two-links, anti-colocation, slow-disks
 60.1s shut-down leader for 215s

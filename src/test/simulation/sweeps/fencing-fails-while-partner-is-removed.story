@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next three.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # The status did not count the vote of a member that was being removed, and named no remedy.
 seed 4011109, members 2, workers 0, promotable, snapshots, power-check
 60s device-fails n1 for 215s

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next three.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # The fencing of a guest waited for a probe on a remote node, whose connection waited for that fencing.
 seed 11493, members 2, workers 2, witness, remote-node, guest-node, spare-machines
 270s on daemon-start fade-link subject 0 for 215s

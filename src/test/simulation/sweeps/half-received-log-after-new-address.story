@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next three.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A member with a new address must not elect itself from a log that ends when it was the only voter.
 seed 5721190, members 2, workers 1, two-links, promotable, device-delay, fencing-off, slow-disks, guest-node, live-migration, spare-machines
 60s on voter-change move n2 web

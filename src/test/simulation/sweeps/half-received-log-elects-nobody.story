@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next three.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # The log that n1 has received ends at a time when n1 was the only voter.
 seed 5203428, members 2, workers 0, snapshots
 25s configure-for-good n1 base+migration-threshold=1+no-quorum-policy=ignore+batch-limit=1

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next three.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # n3 missed two additions. The half-received log of n2 ends before them.
 # A disk must hang just after the entries arrive, and before they are synced.
 seed 1, members 3, workers 0, spare-machines

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next three.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # Only n1 keeps the last changes. The half-received log of n2 and the stale one of n3 elect a leader.
 # A disk must hang just after the entries arrive, and before they are synced.
 seed 1, members 3, workers 1, slow-disks

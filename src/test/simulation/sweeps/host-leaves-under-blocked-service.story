@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A guest's machine was stopped underneath a blocked service and its running provider.
 seed 5941990, members 2, workers 2, two-links, slow-agents, device-delay, priority-delay, fencing-off, network-check, slow-disks, remote-node, reconnect-interval, guest-node, spare-machines, validator
 25s configure-for-good n1 base+resource-stickiness=INFINITY+migration-threshold=3+on-fail=block

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A member with a disk that hung could not give up its vote, and the status did not offer a confirmation.
 seed 8300191, members 2, workers 0, network-check, slow-disks, safe-twice
 60s device-fails host for 24.2s

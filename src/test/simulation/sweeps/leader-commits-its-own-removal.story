@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A member that has lost its log takes over while its old vote is being removed. It must restart, and get a new one.
 seed 535030, members 6, workers 0, witness, slow-disks
 286.6s standby host for 215s

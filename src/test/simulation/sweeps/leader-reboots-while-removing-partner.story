@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # The leader of a pair lost power while it removed its partner. Both returned, and neither led.
 seed 4100136, members 2, workers 1, two-links, anti-colocation, promotable, device-delay, priority-delay, slow-disks, remote-node, spare-machines
 25s configure-for-good n1 base+resource-stickiness=INFINITY+start-failure-is-fatal=false+migration-threshold=3

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # The host of its connection is fenced while a remote node shuts down.
 seed 5320983, members 3, workers 1, two-links, remote-node, spare-machines, ordered-clones
 51.999s on voter-change power-loss leader for 6.5s

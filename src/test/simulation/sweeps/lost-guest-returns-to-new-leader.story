@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A lost guest came back, which erased its history, while its machine was being stopped. The next leader took it for connected,
 # let it shut down unprobed, and started its service elsewhere.
 seed 37033, members 2, workers 1, witness, anti-colocation, promotable, slow-agents, snapshots, slow-disks, guest-node, live-migration, spare-machines

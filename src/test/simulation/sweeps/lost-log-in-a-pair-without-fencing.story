@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # The request for the vote of a member without a log was lost. The other one could not fence it, and never asked again.
 seed 8400650, members 2, workers 0, group, slow-agents, network-check, safe-twice
 60s on fencing isolate subject for 215s

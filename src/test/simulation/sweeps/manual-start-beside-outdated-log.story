@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A member without quorum had missed a maintenance, and stopped an address underneath a service that was started by hand.
 seed 6308273, members 3, workers 0, two-links, device-delay, priority-delay, network-check, power-check, validator
 25s configure-for-good n1 base+resource-stickiness=100+on-fail=fence+start-failure-is-fatal=false+migration-threshold=3

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A recorded migration was not taken back, because its source was stopping the resource without a leader. The guest then never
 # counted as down.
 seed 36308, members 2, workers 2, two-links, promotable, slow-agents, remote-node, guest-node, live-migration, spare-machines

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # The leader's daemon is killed while it removes a voter, and the third member has lost its log. A member must lead afterwards.
 # No particular fix is known to make these steps pass, so the manual still lists the fault.
 seed 5721190, members 2, workers 1, two-links, promotable, device-delay, fencing-off, slow-disks, guest-node, live-migration, spare-machines

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A leader continued its plan after a pause, and started a service whose base the node had stopped without quorum.
 seed 5901580, members 4, workers 1, group, promotable, slow-disks, guest-node, spare-machines
 25s configure-for-good n1 base+failure-timeout=60s+stop-on-fail=block+enable-startup-probes=false+multiple-active=stop_unexpected

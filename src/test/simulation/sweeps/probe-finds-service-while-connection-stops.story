@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # The stop of a connection waits for a probe, which finds a service. The healthy remote node was fenced.
 seed 4300399, members 2, workers 2, two-links, anti-colocation, slow-agents, priority-delay, snapshots, power-check, remote-node, reconnect-interval, guest-node, spare-machines
 60.1s wipe-disk n2

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A provider started while a cleanup hid its running dependent, which then never restarted.
 seed 4202436, members 2, workers 0, witness, device-delay, priority-delay, validator, ordered-clones
 60s on election pause-daemon leader for 15.9s

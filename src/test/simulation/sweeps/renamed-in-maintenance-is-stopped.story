@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # The stop of the former name ends the service, so the first monitor of the new name really fails.
 seed 3703435, members 2, workers 0
 25s configure-for-good n1 base+resource-stickiness=100

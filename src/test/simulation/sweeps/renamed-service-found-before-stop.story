@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A probe finds a service under its new name, just before the former name is stopped.
 seed 3701079, members 2, workers 0, device-delay, priority-delay, snapshots, validator
 25s configure-for-good n1 base+on-fail=fence+no-quorum-policy=fence+enable-startup-probes=false+multiple-active=stop_unexpected

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A member that drops its log restarts on purpose, and is not counted as crashing.
 seed 5511669, members 2, workers 0, witness, watchdogs, priority-delay, validator, watchdog-level, node-timeout
 60s device-fails leader for 25s

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A member stops a group without a leader, and restarts. `app` started before the monitor had found `disk` stopped.
 seed 31028, members 2, workers 2, two-links, group, promotable
 60s on operation kill-and-start-slowly n2 for 15s

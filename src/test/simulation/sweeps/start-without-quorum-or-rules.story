@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A policy lets a member start services without quorum. Its log lacked the start on another node.
 seed 3880360, members 3, workers 0, two-links, group, no-ordering-rules
 54.5s configure leader base+parameters=9

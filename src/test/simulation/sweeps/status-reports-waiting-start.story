@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # After a cleanup, a service that is down waits for the stop of another one.
 seed 4509982, members 2, workers 0, witness, two-links, anti-colocation, device-delay, priority-delay, fencing-off, snapshots
 25s configure-for-good n1 base+migration-threshold=1+on-fail=stop+stop-on-fail=block+enable-startup-probes=false

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A member learned of a new address from that node itself, and took it for unreachable from then on.
 seed 11745, members 5, workers 1, two-links, anti-colocation, promotable, fencing-off, guest-node, spare-machines
 54.3s change-nodes p1 add

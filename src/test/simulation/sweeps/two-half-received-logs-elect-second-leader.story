@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # Both founders receive the log in part, and are a majority of its first voters.
 # A disk must hang just after the entries arrive, and before they are synced.
 seed 1, members 2, workers 0, spare-machines

@@ -1,4 +1,4 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
+# Guards no fix: the steps missed the situation below with this seed and the next four.
 # A daemon restarted twice after an interrupted stop, on a full disk. A probe then listed the stopped service as failed.
 seed 402383, members 4, workers 0, two-links, promotable, slow-disks
 270s on assignment cut-link subject used for 3.7s

@@ -1,6 +1,5 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
 # A lost configuration has started web on a node that the remaining one never probes.
-seed 5310659, members 2, workers 1, two-links, anti-colocation, remote-node, reconnect-interval, spare-machines
+seed 5310662, members 2, workers 1, two-links, anti-colocation, remote-node, reconnect-interval, spare-machines
 60s device-fails host for 25.4s
 60s on assignment set-attribute n1
 60.1s move host web
@@ -16,7 +15,6 @@ seed 5310659, members 2, workers 1, two-links, anti-colocation, remote-node, rec
 270s on election power-loss subject for 215s
 270s on fencing cleanup leader spare
 270.1s isolate n2 for 0.3s
-270.7s on election pause-daemon subject for 3s
 273.8s on fault power-loss w1 for 8.1s
 278.9s set-attribute leader
 280.1s on fencing cleanup n1 w1
@@ -25,14 +23,14 @@ seed 5310659, members 2, workers 1, two-links, anti-colocation, remote-node, rec
 284.6s change-nodes v1 cancel
 284.7s pause-event-loop leader for 23.8s
 287s standby n2 for 1.1s
-294.699s on voter-change isolate leader for 9.4s
 294.7s change-nodes n2 readdress
 294.8s isolate leader for 4.1s
 476s configure leader base+parameters=1+prefer=n1
 477.7s configure leader base+ban-undiscovered=n1
 480s power-loss n1 for 20.3s
-485.999s on voter-change power-loss leader for 16.5s
 486s change-nodes w1 replace
 489.5s kill-service n1 vm
 495.6s set-attribute n2
 496.6s damage-snapshot n2
+reaches "accepts the loss"
+reaches "counts as active again"

@@ -1,8 +1,6 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
 # A third member stayed connected during an accepted loss, never learned of the new log, and got no vote.
-seed 4010257, members 3, workers 0, two-links, anti-colocation, priority-delay, snapshots
+seed 4010261, members 3, workers 0, two-links, anti-colocation, priority-delay, snapshots
 25s configure-for-good n1 base+migration-threshold=1+failure-timeout=60s+stop-on-fail=block+no-quorum-policy=freeze+enable-startup-probes=false
-60s on fencing restart n3
 60s kill-service host web
 62.5s kill-daemon n3
 62.7s drop-sent leader 0 for 1s
@@ -15,7 +13,6 @@ seed 4010257, members 3, workers 0, two-links, anti-colocation, priority-delay, 
 109.5s follow-status leader
 270s device-fails n3 for 18.3s
 270s on operation kill-service n1 web
-270s on fencing cleanup leader web
 270.1s shut-down n3 for 215s
 270.2s on operation kill-daemon subject
 270.9s on operation isolate leader for 3.2s
@@ -23,4 +20,4 @@ seed 4010257, members 3, workers 0, two-links, anti-colocation, priority-delay, 
 289.7s standby n1 for 0.1s
 290s cleanup n3 web
 480s on operation wipe-disk n2
-480s on fencing wipe-disk n2
+reaches "accepts the loss"

@@ -1,6 +1,5 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
 # A probe replaced the report of an interrupted stop with a failure of its own.
-seed 72278, members 2, workers 0, promotable, slow-agents, slow-disks
+seed 72281, members 2, workers 0, promotable, slow-agents, slow-disks
 60s on fencing isolate subject for 3s
 69.6s isolate n1 for 29.6s
 73.9s kill-and-start-slowly leader for 4.9s
@@ -12,3 +11,6 @@ seed 72278, members 2, workers 0, promotable, slow-agents, slow-disks
 480s on election kill-and-start-slowly subject for 13.9s
 480.1s shut-down n1 for 3s
 493s kill-daemon n1
+reaches "agent: stop"
+reaches "the daemon ends" within 3s
+reaches "probe requested"

@@ -1,14 +1,10 @@
-# Guards no fix: the steps missed the situation below with this seed and the next two.
 # Operations that could not be sent counted as failed, so a healthy member fenced itself later.
-seed 5931026, members 2, workers 1, two-links, group, device-delay, priority-delay, snapshots, power-check, slow-disks, remote-node, reconnect-interval, spare-machines, validator
+seed 5931029, members 2, workers 1, two-links, group, device-delay, priority-delay, snapshots, power-check, slow-disks, remote-node, reconnect-interval, spare-machines, validator
 25s configure-for-good n1 base+migration-threshold=1+on-fail=standby+shutdown-lock=true+multiple-active=stop_unexpected
 57.199s on fault isolate leader for 15.8s
 57.2s change-nodes n2 readdress
 58.4s on fault configure leader base+migration-threshold=1+on-fail=standby+shutdown-lock=true+multiple-active=stop_unexpected+prefer=n2
-60s on election kill-daemon leader
-60s on election power-loss subject for 21.2s
 60.1s pause-daemon leader for 18.8s
-61.1s on election partition subject n1 for 215s
 68.8s pause-daemon n2 for 0.8s
 70.4s fade-link n2 0 for 215s
 70.5s power-loss w1 for 11.7s
@@ -23,3 +19,5 @@ seed 5931026, members 2, workers 1, two-links, group, device-delay, priority-del
 288.4s on operation configure leader base+migration-threshold=1+on-fail=standby+shutdown-lock=true+multiple-active=stop_unexpected+ban=n1
 293.199s on voter-change isolate leader for 16.1s
 293.2s change-nodes leader remove
+reaches "may only be cut off"
+reaches "assigned again"
