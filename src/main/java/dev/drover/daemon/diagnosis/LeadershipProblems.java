@@ -138,6 +138,13 @@ final class LeadershipProblems extends ProblemSearch {
       }
       case INCOMPLETE -> addIncompleteLog(names);
       case LAST_COPY -> addOnlyOutdatedLog(names);
+      case OVERTAKEN ->
+          error(
+              ProblemId.STATE_DAMAGED,
+              names,
+              "%s has continued without %s, and its later copy of the cluster state is damaged: %s"
+                  .formatted(names, node, NOTHING_HAPPENS),
+              RemedyKind.CONFIRM_LOST_STATE.of(node, names));
       case DAMAGED ->
           error(
               ProblemId.STATE_DAMAGED,

@@ -59,6 +59,12 @@ final class MemberLogStates {
     return status != null && lacksLog(member) && Boolean.FALSE.equals(status.hasEntry());
   }
 
+  /** Returns whether a member has reported a damaged log that it has not replaced. */
+  boolean hasDamagedLog(String member) {
+    ClusterMessage.LogStatus status = latest.get(member);
+    return status != null && status.damagedEpoch() != null;
+  }
+
   /** Returns whether no member has sent its status yet. */
   boolean isEmpty() {
     return latest.isEmpty();
@@ -92,8 +98,7 @@ final class MemberLogStates {
         latest.values().stream()
             .filter(other -> other.epoch() > 0)
             .allMatch(other -> other.groupId().equals(initialGroup));
-    boolean hasDamagedCopy =
-        latest.values().stream().anyMatch(other -> other.damagedEpoch() != null);
+    boolean hasDamagedCopy = latest.keySet().stream().anyMatch(this::hasDamagedLog);
     return isInitialGroup
         && !hasDamagedCopy
         && (withoutEntry.containsAll(others) || isClusterBeingCreated());

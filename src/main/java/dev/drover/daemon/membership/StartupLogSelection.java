@@ -96,6 +96,11 @@ public final class StartupLogSelection implements OpenLog {
       return UnopenedLog.damaged(store.folder().folder());
     }
     List<String> others = otherNames();
+    if (others.size() == 1
+        && store.hasOvertakenLog()
+        && otherMembers.hasDamagedLog(others.get(0))) {
+      return UnopenedLog.overtakenBy(others.get(0));
+    }
     if (others.size() == 1 && needsPreviousLogWithout(others.get(0))) {
       if (otherMembers.lacksLog(others.get(0))) {
         return UnopenedLog.lastCopy(others.get(0));
@@ -155,8 +160,11 @@ public final class StartupLogSelection implements OpenLog {
     hasPreviousLog = store.hasPreviousLog();
   }
 
-  /** Deletes the previous log once its replacement is complete. */
+  /** Deletes the previous log once its replacement is complete. A log with a leader is current. */
   void deleteReplacedLog() throws IOException {
+    if (hasLeader()) {
+      store.setOvertakenLog(null);
+    }
     if (replica == null || !replica.recordCompletion()) {
       return;
     }
@@ -261,30 +269,41 @@ public final class StartupLogSelection implements OpenLog {
   }
 
   /**
-   * Keeps this member from continuing alone if the other one has set a later log aside. After a
-   * forced confirmation, this machine has not rebooted, and still has the record of its contact.
+   * Keeps this member from continuing alone if the other one has set a later log aside. If an
+   * operator has confirmed it as off, its machine may not have rebooted, and still remembers its
+   * contact.
    */
   private void forgetContactIfOvertaken(ClusterMessage.LogStatus other) throws IOException {
     Long damagedEpoch = other.damagedEpoch();
-    boolean isOvertaken =
-        damagedEpoch != null
-            && !LogIdentity.followsTakeoverWithoutFencing(damagedEpoch)
-            && (replica == null || replica.leader() == null)
-            && hasLogBefore(damagedEpoch);
-    if (isOvertaken && storedPeerContact() != PeerContactSinceBoot.NONE) {
+    if (damagedEpoch == null
+        || hasLeader()
+        || store.hasOvertakenLog()
+        || !otherNames().equals(List.of(other.node()))) {
+      return;
+    }
+    LogIdentity outdated = findLogOvertakenBy(damagedEpoch).orElse(null);
+    if (outdated != null) {
+      store.setOvertakenLog(outdated);
       daemonLogger.warn(
-          "`%s` has continued without this member, and its log is damaged: this member does not continue alone%nhint: run `drover status` on `%1$s`"
+          "`%s` has continued without this member, and its log is damaged: this member does not continue alone%nhint: run `drover status`"
               .formatted(other.node()));
-      forgetContactIf(own -> true);
+      forgetContactIf(outdated::equals);
     }
   }
 
-  private boolean hasLogBefore(long epoch) throws IOException {
+  private boolean hasLeader() {
+    return replica != null && replica.leader() != null;
+  }
+
+  /** A takeover without fencing does not count, because its changes may be discarded. */
+  private Optional<LogIdentity> findLogOvertakenBy(long epoch) throws IOException {
     try {
-      return ownLog().filter(own -> own.epoch() < epoch).isPresent();
+      return ownLog()
+          .filter(
+              own -> own.epoch() < epoch && !LogIdentity.followsOtherTakeover(epoch, own.epoch()));
     } catch (DamagedLogException e) {
       // The attempt to open this log sets it aside.
-      return false;
+      return Optional.empty();
     }
   }
 

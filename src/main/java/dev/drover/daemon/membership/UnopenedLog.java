@@ -20,6 +20,8 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
     INCOMPLETE,
     /** The other of two members has lost its log, and that of this one may be outdated. */
     LAST_COPY,
+    /** The other of two members has continued alone, and its log is damaged. */
+    OVERTAKEN,
     /** The log is damaged, and the cluster has no other member. */
     DAMAGED,
     /** Another member has a log of the same epoch with another origin. */
@@ -42,6 +44,10 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
 
   static UnopenedLog lastCopy(String otherMember) {
     return new UnopenedLog(Reason.LAST_COPY, List.of(otherMember), "");
+  }
+
+  static UnopenedLog overtakenBy(String otherMember) {
+    return new UnopenedLog(Reason.OVERTAKEN, List.of(otherMember), "");
   }
 
   static UnopenedLog differingFrom(String member, Path folder) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Examines, creates and opens the log of one member. */
 public final class LogStore {
@@ -29,6 +30,9 @@ public final class LogStore {
    * thread.
    */
   private final Function<LogIdentity, Optional<String>> obstacle;
+
+  /** A log of this member that the other member is known to have continued alone. */
+  private volatile @Nullable LogIdentity overtakenLog;
 
   /** Receives what the operator must know about a log that was shortened or set aside. */
   private final Consumer<String> warnings;
@@ -53,7 +57,19 @@ public final class LogStore {
   }
 
   public Function<LogIdentity, Optional<String>> obstacle() {
-    return obstacle;
+    return log ->
+        log.equals(overtakenLog)
+            ? Optional.of("the other member has continued without it")
+            : obstacle.apply(log);
+  }
+
+  /** Sets the log that the other member has continued alone; null if there is none. */
+  public void setOvertakenLog(@Nullable LogIdentity log) {
+    overtakenLog = log;
+  }
+
+  public boolean hasOvertakenLog() {
+    return overtakenLog != null;
   }
 
   /** Returns the directory of the log. */

@@ -152,7 +152,8 @@ public final class Forecaster {
       return List.of();
     }
     Forecast scored = toForecast(simulator, settle(simulator, scores));
-    if (new AwaitedScores(scored).countPromoted() <= awaited.countPromoted()) {
+    if (!scored.hasSettled()
+        || new AwaitedScores(scored).countPromoted() <= awaited.countPromoted()) {
       return List.of();
     }
     List<PlannedChange> further = new ArrayList<>(scored.changes());

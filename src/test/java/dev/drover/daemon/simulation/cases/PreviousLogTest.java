@@ -198,26 +198,35 @@ class PreviousLogTest {
   }
 
   /** The machine of n1 is not rebooted, so n1 has no sign of its own that n2 has continued. */
-  @Test
-  void outdatedMemberDoesNotContinueBesideALaterDamagedLog() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void outdatedMemberDoesNotContinueBesideALaterDamagedLog(boolean keepsItsDaemon) {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       cluster.begin(Step.Kind.STANDBY, "n1");
       cluster.awaitRunning("web", "n2");
       cluster.awaitIdle();
       Runnable repairFencing = cluster.breakFencing();
-      cluster.machine("n1").killDaemonAndStartWithin(Duration.ofMinutes(2));
+      Runnable reconnect = () -> {};
+      if (keepsItsDaemon) {
+        reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
+      } else {
+        cluster.machine("n1").killDaemonAndStartWithin(Duration.ofMinutes(2));
+      }
       cluster.runFor(Duration.ofSeconds(60));
-      cluster.succeed("fence-confirm", Map.of("node", "n1", "force", "true"));
+      cluster.sendTo("n2", "fence-confirm", Map.of("node", "n1", "force", "true"));
       cluster.awaitLog("n2 leads, epoch 2");
       cluster.runFor(Duration.ofSeconds(10));
       cluster.machine("n2").damageSnapshot();
-      cluster.awaitStatus("The copy of the cluster state on n2 is damaged");
+      cluster.awaitLog("The log is moved to");
+      reconnect.run();
+      cluster.runFor(Duration.ofSeconds(5));
       repairFencing.run();
 
       cluster.runFor(Duration.ofMinutes(3));
 
       assertFalse(cluster.isLogged("n1 leads, epoch 2"), cluster::log);
-      assertTrue(cluster.isLogged("`n2` has continued without this member"), cluster::log);
+      String status = cluster.sendTo("n1", "status", Map.of()).text();
+      assertTrue(status.contains("n2 has continued without n1") && status.contains(REMEDY), status);
       assertTrue(cluster.isRunning("web", "n2"), cluster::log);
       cluster.assertFenced();
       continueWithoutFirst(cluster);
