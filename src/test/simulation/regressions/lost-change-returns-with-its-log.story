@@ -5,7 +5,7 @@ seed 3709021, members 2, workers 0, power-check, validator
 81.3s configure leader base+parameters=6+rename
 86.5s power-loss n2 for 215s
 108.8s follow-status leader
-140s damage-snapshot n1
+140s wipe-disk n1
 reaches "accepts the loss"
-reaches "wrong checksum"
+reaches "has lost its copy of the cluster state"
 reaches "accepts the loss"

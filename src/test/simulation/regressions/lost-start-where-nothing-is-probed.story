@@ -31,6 +31,6 @@ seed 5310662, members 2, workers 1, two-links, anti-colocation, remote-node, rec
 486s change-nodes w1 replace
 489.5s kill-service n1 vm
 495.6s set-attribute n2
-496.6s damage-snapshot n2
+496.6s wipe-disk n2
 reaches "accepts the loss"
 reaches "counts as active again"

@@ -144,7 +144,7 @@ final class LeadershipProblems extends ProblemSearch {
               names,
               "%s has continued without %s, and its later copy of the cluster state is damaged: %s"
                   .formatted(names, node, NOTHING_HAPPENS),
-              RemedyKind.CONFIRM_LOST_STATE.of(node, names));
+              RemedyKind.CONFIRM_OUTDATED_MEMBER.of(node, names));
       case DAMAGED ->
           error(
               ProblemId.STATE_DAMAGED,

@@ -158,6 +158,9 @@ public enum RemedyKind {
   CONFIRM_LOST_STATE(
       "if the copy of %1$s is lost for good, you can continue without the changes that %2$s lacks: power %1$s off, and confirm that on %2$s",
       "drover stonith confirm --it-is-off --accept-data-loss %1$s"),
+  CONFIRM_OUTDATED_MEMBER(
+      "to continue from the readable part of that copy, power %1$s off, and confirm that on %2$s",
+      "drover stonith confirm --it-is-off --accept-data-loss %1$s"),
   START_OR_POWER_OFF(
       "start Drover there, or power it off and check the status again",
       "ssh %1$s systemctl start drover"),
@@ -264,7 +267,8 @@ public enum RemedyKind {
           RECONNECT_OR_CONFIRM,
           LIST_OR_REMOVE_VOTER,
           CONFIRM_DATA_LOSS,
-          CONFIRM_LOST_STATE ->
+          CONFIRM_LOST_STATE,
+          CONFIRM_OUTDATED_MEMBER ->
           true;
       default -> false;
     };

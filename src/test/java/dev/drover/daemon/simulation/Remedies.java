@@ -165,11 +165,20 @@ final class Remedies {
         () -> {
           if (!cluster.machine(node).isOn()) {
             cluster.operator.sendAndTrace(
-                member,
+                member.equals(node) ? otherMemberThan(node) : member,
                 "fence-confirm",
                 acceptsLoss ? Map.of("node", node, "lose", "") : Map.of("node", node));
           }
         });
+  }
+
+  /** An outdated member advises to turn it off, and to confirm that on the other one. */
+  private String otherMemberThan(String node) {
+    return cluster.machines().stream()
+        .filter(machine -> machine.member().isPresent())
+        .map(machine -> machine.name)
+        .findFirst()
+        .orElse(node);
   }
 
   /** Ends all faults, and starts every machine and daemon. */
