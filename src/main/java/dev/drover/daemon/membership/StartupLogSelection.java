@@ -147,7 +147,7 @@ public final class StartupLogSelection implements OpenLog {
         MessageCodec.VERSION,
         hasPreviousLog || hasEntry(),
         null,
-        hasDamagedLog ? store.folder().damagedLogs().latestUnreplacedEpoch() : null);
+        hasDamagedLog ? store.latestDamagedEpoch() : null);
   }
 
   private void keepDroppedLog() throws IOException {

@@ -89,22 +89,6 @@ public final class DamagedLogs {
     return copies().filter(copy -> Files.exists(unreplacedMarker(copy))).toList();
   }
 
-  /** Returns the latest epoch of those copies; 0 if none has a readable origin. */
-  public long latestUnreplacedEpoch() throws IOException {
-    long latest = 0;
-    for (LogFolder copy : unreplaced()) {
-      try {
-        latest =
-            Math.max(
-                latest,
-                copy.readStoredOrigin().map(origin -> origin.logIdentity().epoch()).orElse(0L));
-      } catch (DamagedLogException e) {
-        // The origin is the damaged part of this copy.
-      }
-    }
-    return latest;
-  }
-
   /** Stores that the copies are outdated, and only remain for people to examine. */
   public void markReplaced() throws IOException {
     for (LogFolder copy : unreplaced()) {

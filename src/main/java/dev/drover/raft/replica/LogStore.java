@@ -246,9 +246,22 @@ public final class LogStore {
     DurableFiles.delete(salvaged.folder());
   }
 
+  /** Returns the latest epoch of the damaged logs that are not replaced; 1 if none is readable. */
+  public long latestDamagedEpoch() throws IOException {
+    long latest = 1;
+    for (LogFolder damaged : folder().damagedLogs().unreplaced()) {
+      latest = Math.max(latest, readableEpoch(damaged));
+    }
+    return latest;
+  }
+
   private static long readableEpoch(LogFolder folder) throws IOException {
     try {
-      return folder.readIdentity().map(LogIdentity::epoch).orElse(1L);
+      return folder
+          .readStoredOrigin()
+          .map(LogOrigin::logIdentity)
+          .map(LogIdentity::epoch)
+          .orElse(1L);
     } catch (DamagedLogException e) {
       return 1;
     }
