@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -251,11 +250,6 @@ public final class RuleSession implements AutoCloseable {
   /** Returns whether the session can no longer be used. */
   public boolean isClosed() {
     return isClosed;
-  }
-
-  /** Returns the names of the rules that have fired. */
-  Set<String> firedRules() {
-    return new TreeSet<>(firingCounts.keySet());
   }
 
   /** Returns the rule and facts behind each derived fact, in the order of derivation. */

@@ -27,7 +27,6 @@ import dev.drover.model.plan.JudgedExaminations;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.Conclusion;
 import dev.drover.rules.RuleSession;
-import dev.drover.scheduler.Scheduler.Detail;
 import dev.drover.scheduler.actions.ActionPlanner;
 import dev.drover.scheduler.actions.PlannedAgentCallBuilder;
 import dev.drover.scheduler.actions.PlanningInput;
@@ -97,7 +96,7 @@ final class DecisionStages {
   private final ClusterState state;
   private final Instant now;
   private final RuleSession session;
-  private final Detail detail;
+  private final DecisionDetail detail;
   private final ScoreHistory scoreHistory;
   private final WaitFacts waitFacts;
   private final HandoverFacts handoverFacts;
@@ -108,13 +107,13 @@ final class DecisionStages {
       ClusterState state,
       Instant now,
       RuleSession session,
-      Detail detail) {
+      DecisionDetail detail) {
     this.decisionInput = decisionInput;
     this.state = state;
     this.now = now;
     this.session = session;
     this.detail = detail;
-    this.scoreHistory = new ScoreHistory(detail == Detail.DERIVATIONS);
+    this.scoreHistory = new ScoreHistory(detail == DecisionDetail.DERIVATIONS);
     this.waitFacts = new WaitFacts(session, decisionInput.nodes(), state.status().memory(), now);
     this.handoverFacts = new HandoverFacts(state, decisionInput.nodes(), now);
     this.examinationFacts = new ExaminationFacts(decisionInput.nodes());
@@ -152,7 +151,7 @@ final class DecisionStages {
   /** Closes the session, and builds the decision. */
   FinishedDecision finish(Conclusions results) {
     List<Conclusion> conclusions =
-        detail == Detail.DERIVATIONS ? waitFacts.addTo(session.conclusions()) : List.of();
+        detail == DecisionDetail.DERIVATIONS ? waitFacts.addTo(session.conclusions()) : List.of();
     JudgedExaminations examinations = examinationFacts.readConclusions(session);
     // The facts use most of the memory, and the actions do not need them.
     session.close();
@@ -310,7 +309,7 @@ final class DecisionStages {
             deferred.retainApplicable(situation.constraints().impliedColocations(session)),
             situation.histories().evaluated(),
             state.status().memory().plannedDestinations());
-    PlacementResult result = placer.place(prerequisites, detail != Detail.ACTIONS);
+    PlacementResult result = placer.place(prerequisites, detail != DecisionDetail.ACTIONS);
     decisionInput.resources().sortByPlacement(List.copyOf(result.placements().keySet()));
     session.insertAll(placedFacts(result));
     return new Places(placer, result, looseGroups, inputBuilder.capacities());

@@ -52,32 +52,23 @@ public final class Scheduler {
 
   /** Decides what to do. */
   public Decision decide(ClusterState state, Instant now) {
-    return decide(state, now, Detail.SCORES).decision();
+    return decide(state, now, DecisionDetail.SCORES).decision();
   }
 
   /** Decides what to do, and lists for each conclusion the rule and the facts that led to it. */
   public Decision explain(ClusterState state, Instant now) {
-    return decide(state, now, Detail.DERIVATIONS).decision();
+    return decide(state, now, DecisionDetail.DERIVATIONS).decision();
   }
 
   /** Decides what to do, and builds the agent call for each action. The scores are left out. */
   public ExecutableDecision decideWithAgentCalls(ClusterState state, Instant now) {
-    return decideWithAgentCalls(state, now, Detail.ACTIONS);
+    return decideWithAgentCalls(state, now, DecisionDetail.ACTIONS);
   }
 
   /** Decides what to do, and builds the agent call for each action. */
-  public ExecutableDecision decideWithAgentCalls(ClusterState state, Instant now, Detail detail) {
+  public ExecutableDecision decideWithAgentCalls(
+      ClusterState state, Instant now, DecisionDetail detail) {
     return decide(state, now, detail).makeExecutable();
-  }
-
-  /** Lists how much a decision records; each level includes those before it. */
-  public enum Detail {
-    /** What is needed to carry it out. */
-    ACTIONS,
-    /** The scores of all resources on all nodes. */
-    SCORES,
-    /** The rule and the facts behind each conclusion. */
-    DERIVATIONS
   }
 
   /** Returns the state with the digests that Pacemaker needs: see {@link MissingDigests}. */
@@ -85,10 +76,10 @@ public final class Scheduler {
     return MissingDigests.add(state, now, defaults);
   }
 
-  private FinishedDecision decide(ClusterState state, Instant now, Detail detail) {
+  private FinishedDecision decide(ClusterState state, Instant now, DecisionDetail detail) {
     FinishedDecision finished = runStages(state, now, detail, session -> {});
     Decision decision = finished.decision();
-    if (detail == Detail.DERIVATIONS) {
+    if (detail == DecisionDetail.DERIVATIONS) {
       decision =
           decision.withDerivations(
               finished.conclusions().stream().map(Conclusion::toDerivation).toList());
@@ -104,7 +95,11 @@ public final class Scheduler {
   private List<Object> factsForChecks(ClusterState state, Instant now, List<Object> reported) {
     List<Object> facts = new ArrayList<>(reported);
     FinishedDecision finished =
-        runStages(state, now, Detail.ACTIONS, session -> facts.addAll(session.facts(Object.class)));
+        runStages(
+            state,
+            now,
+            DecisionDetail.ACTIONS,
+            session -> facts.addAll(session.facts(Object.class)));
     return CheckFacts.addTo(facts, state, finished.input(), now);
   }
 
@@ -116,7 +111,7 @@ public final class Scheduler {
    * @param reader gets the session after its last stage
    */
   private FinishedDecision runStages(
-      ClusterState state, Instant now, Detail detail, Consumer<RuleSession> reader) {
+      ClusterState state, Instant now, DecisionDetail detail, Consumer<RuleSession> reader) {
     Prerequisites known = Prerequisites.UNKNOWN;
     DeferredDisplacements deferred = DeferredDisplacements.NONE;
     boolean mayDefer = true;
@@ -169,7 +164,7 @@ public final class Scheduler {
     @Override
     public DecisionTrace trace(ClusterState state) {
       FinishedDecision finished =
-          scheduler.runStages(state, now, Detail.DERIVATIONS, session -> {});
+          scheduler.runStages(state, now, DecisionDetail.DERIVATIONS, session -> {});
       return new DecisionTrace(
           state,
           now,

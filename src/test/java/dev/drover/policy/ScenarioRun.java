@@ -8,6 +8,7 @@ import dev.drover.model.plan.Decision.Derivation;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.status.ClusterState;
+import dev.drover.scheduler.DecisionDetail;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -93,7 +94,7 @@ public record ScenarioRun(
     TransitionPlanner planner =
         (state, now) -> {
           ExecutableDecision decision =
-              scheduler.decideWithAgentCalls(state, now, Scheduler.Detail.DERIVATIONS);
+              scheduler.decideWithAgentCalls(state, now, DecisionDetail.DERIVATIONS);
           asked.add(new RecordedDecision(state, now, decision.decision()));
           return decision;
         };

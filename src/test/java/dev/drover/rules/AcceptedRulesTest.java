@@ -22,11 +22,12 @@ class AcceptedRulesTest {
   void comparisonOfTextWithBooleanDoesNotAffectOtherRules() {
     StringBuilder rules = new StringBuilder("import dev.drover.model.fact.*;\n");
     for (String value : List.of("\"true\"", "\"false\"", "\"x\"", "true", "'true'")) {
+      String name = value.replace('"', ' ').strip() + (value.startsWith("\"") ? " as text" : "");
       rules.append(
           RuleFolderWriter.ruleText(
-              value.replace('"', ' ').strip() + (value.startsWith("\"") ? " as text" : ""),
+              name,
               "  Option(name == \"fencing-enabled\", value == " + value + ")",
-              "  insertLogical(new Online(\"n1\"));"));
+              "  insertLogical(new Online(\"" + name + "\"));"));
     }
     Path folder = RuleFolderWriter.writeFolder(temp, "1-a/a.drl", rules.toString());
     List<RuleProblem> warnings = new ArrayList<>();
@@ -37,8 +38,9 @@ class AcceptedRulesTest {
     try (RuleSession session = accepted.openSession()) {
       session.insertAll(List.of(new ClusterOption("fencing-enabled", "true")));
       session.fireStage("1-a");
-      assertEquals(Set.of("true as text", "true", "'true'"), session.firedRules());
-      assertEquals(List.of(new Online("n1")), session.facts(Online.class));
+      assertEquals(
+          Set.of(new Online("true as text"), new Online("true"), new Online("'true'")),
+          Set.copyOf(session.facts(Online.class)));
     }
   }
 
@@ -60,8 +62,7 @@ class AcceptedRulesTest {
         List.of("strat", "1-a/b/c/d/e.drl"), warnings.stream().map(RuleProblem::found).toList());
     try (RuleSession session = accepted.openSession()) {
       session.insertAll(List.of(new Seen("n1", true)));
-      session.fireStage("1-a");
-      assertEquals(Set.of("misspelt"), session.firedRules());
+      assertEquals(1, session.fireStage("1-a"), "the skipped rule does not fire");
       assertEquals(List.of(new FailureIsFatal("strat")), session.facts(FailureIsFatal.class));
     }
   }
@@ -85,8 +86,7 @@ class AcceptedRulesTest {
     assertEquals(List.of("misspelt"), warnings.stream().map(RuleProblem::rule).toList());
     try (RuleSession session = accepted.openSession()) {
       session.insertAll(List.of(new Seen("n1", true), new Seen("n2", false)));
-      session.fireStage("1-a");
-      assertEquals(Set.of("misspelt", "compares"), session.firedRules());
+      assertEquals(2, session.fireStage("1-a"), "both rules fire");
     }
   }
 }

@@ -10,7 +10,6 @@ import dev.drover.model.sample.Usable;
 import dev.drover.rules.source.InvalidRulesException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,11 +43,6 @@ class RuleSessionTest {
                   "A node that is not usable is fenced where another is left",
                   List.of("Seen[node=n2, online=false]", "1"))),
           session.conclusions().stream().map(Conclusion::toDerivation).toList());
-      assertEquals(
-          Set.of(
-              "A node that is online is usable",
-              "A node that is not usable is fenced where another is left"),
-          session.firedRules());
     }
   }
 

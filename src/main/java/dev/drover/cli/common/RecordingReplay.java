@@ -15,6 +15,7 @@ import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.StoredRules;
+import dev.drover.scheduler.DecisionDetail;
 import dev.drover.scheduler.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ public final class RecordingReplay {
     return DecisionTimeLimit.decideOffline(
         () ->
             scheduler.decideWithAgentCalls(
-                recording.state(), recording.summary().time(), Scheduler.Detail.SCORES));
+                recording.state(), recording.summary().time(), DecisionDetail.SCORES));
   }
 
   /**

@@ -5,8 +5,8 @@ import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.model.plan.Decision.Derivation;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.scheduler.DecisionDetail;
 import dev.drover.scheduler.Scheduler;
-import dev.drover.scheduler.Scheduler.Detail;
 import dev.drover.simulator.preview.DecisionFunction;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
@@ -40,7 +40,7 @@ public final class ScenarioDecisions {
    * @param withDerivations whether decisions contain the rules and facts behind them
    */
   static TransitionPlanner create(Scheduler scheduler, boolean withDerivations) {
-    Detail detail = withDerivations ? Detail.DERIVATIONS : Detail.SCORES;
+    DecisionDetail detail = withDerivations ? DecisionDetail.DERIVATIONS : DecisionDetail.SCORES;
     return limitAndCache(
             scheduler, (state, now) -> scheduler.decideWithAgentCalls(state, now, detail))
         ::apply;

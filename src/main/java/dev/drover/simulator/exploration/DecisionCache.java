@@ -40,12 +40,19 @@ public final class DecisionCache implements TransitionPlanner {
   private final Map<Question, ExecutableDecision> decisions = new LinkedHashMap<>(16, 0.75f, true);
 
   public DecisionCache(TransitionPlanner planner, Configuration configuration) {
-    this.planner = planner;
-    capacity =
+    this(
+        planner,
         Math.max(
             MIN_DECISIONS,
             MAX_PLACES
-                / Math.max(1, configuration.allResources().count() * configuration.nodes().size()));
+                / Math.max(
+                    1, configuration.allResources().count() * configuration.nodes().size())));
+  }
+
+  /** Creates a cache for the given number of decisions. */
+  public DecisionCache(TransitionPlanner planner, long capacity) {
+    this.planner = planner;
+    this.capacity = capacity;
   }
 
   @Override

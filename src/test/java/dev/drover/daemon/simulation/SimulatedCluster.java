@@ -10,6 +10,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.model.ModelRaft;
 import dev.drover.scheduler.Scheduler;
+import dev.drover.simulator.exploration.DecisionCache;
 import dev.drover.virtual.VirtualTime;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -41,6 +42,10 @@ public final class SimulatedCluster implements AutoCloseable {
   private static final Path RULES =
       Path.of(System.getProperty("drover.home", ".")).resolve("rules");
   public static final Scheduler SCHEDULER = SchedulerLoader.create(RULES);
+
+  private static final int CACHED_DECISIONS = 300;
+  private static final ThreadLocal<Map<Scheduler, DecisionCache>> DECISION_CACHES =
+      ThreadLocal.withInitial(HashMap::new);
   private static final Pattern INTERNAL_ERROR =
       Pattern.compile(
           "internal error|transition: deadlocked|planning: stopped|did not stop within");
@@ -164,6 +169,16 @@ public final class SimulatedCluster implements AutoCloseable {
 
   private boolean lacksSafetyRules() {
     return !UnsafePolicy.disabledStages(setup).isEmpty();
+  }
+
+  /** Shares recent decisions with the other runs on this thread, of which many begin alike. */
+  public void reuseEarlierDecisions() {
+    Map<Scheduler, DecisionCache> caches = DECISION_CACHES.get();
+    caches.keySet().removeIf(rules -> rules != SCHEDULER && rules != scheduler);
+    DecisionCache cache =
+        caches.computeIfAbsent(
+            scheduler, rules -> new DecisionCache(rules::decideWithAgentCalls, CACHED_DECISIONS));
+    ruleLoader = folder -> cache::plan;
   }
 
   /** Ends the run, unless the guarantee depends on safety rules that the setup disables. */

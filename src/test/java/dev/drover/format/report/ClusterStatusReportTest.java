@@ -32,6 +32,7 @@ import dev.drover.model.status.FaultPrediction;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ServiceReadiness;
 import dev.drover.model.task.Task;
+import dev.drover.scheduler.DecisionDetail;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.reader.TestScenarioFiles;
@@ -106,7 +107,7 @@ class ClusterStatusReportTest {
     ScenarioSimulator.run(
         (state, now) -> {
           Decision.ExecutableDecision executable =
-              scheduler.decideWithAgentCalls(state, now, Scheduler.Detail.SCORES);
+              scheduler.decideWithAgentCalls(state, now, DecisionDetail.SCORES);
           Decision decision = executable.decision();
           recorded.add(new RecordedDecision(state, now, decision));
           return executable;

@@ -14,6 +14,7 @@ import dev.drover.levels.TestLevel;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.policy.Sweeps;
+import dev.drover.scheduler.DecisionDetail;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -192,7 +193,7 @@ class SimulationPageTest {
             ScenarioSimulator.run(
                 (state, now) -> {
                   ExecutableDecision plan =
-                      scheduler.decideWithAgentCalls(state, now, Scheduler.Detail.SCORES);
+                      scheduler.decideWithAgentCalls(state, now, DecisionDetail.SCORES);
                   return plan.withDecision(
                       plan.decision().withExplanation(DecisionExplanation.NONE));
                 },

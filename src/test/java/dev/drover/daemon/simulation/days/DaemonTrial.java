@@ -82,7 +82,7 @@ final class DaemonTrial implements AutoCloseable {
    * @param downtime the longest one that {@code explore} predicts
    */
   FaultOutcome run(List<Fault> faults, Duration downtime) {
-    cluster.ruleLoader = folder -> DecisionCache.plannerOf(cluster.scheduler);
+    cluster.reuseEarlierDecisions();
     cluster.powerSwitch.leavesOff = true;
     nodes.forEach(this::adoptAssumptions);
     cluster.boot();

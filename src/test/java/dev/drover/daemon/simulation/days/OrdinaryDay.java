@@ -40,7 +40,7 @@ public final class OrdinaryDay {
 
   /** Boots the cluster, and carries out the steps until it has settled. */
   public void play(List<Step> steps) {
-    cluster.ruleLoader = folder -> DecisionCache.plannerOf(cluster.scheduler);
+    cluster.reuseEarlierDecisions();
     cluster.boot();
     cluster.faults.listener = this::stepBegins;
     steps.forEach(cluster.faults::schedule);
