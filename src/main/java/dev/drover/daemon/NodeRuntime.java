@@ -117,7 +117,10 @@ final class NodeRuntime implements AutoCloseable {
             startRecords,
             new UnconfirmedActivationFiles(environment.runtimeFolder(), context),
             messageSender,
-            operationListener);
+            (assignment, result) -> {
+              activity.noteRoutineEvent(); // a failure reaches the log only after a decision
+              operationListener.operationEnded(assignment, result);
+            });
     worker = created;
     parts.register(environment.watchPacemaker(created::pacemakerChanged));
     var unused =

@@ -47,6 +47,12 @@ public final class WarmUp implements AutoCloseable {
    */
   private static final int MAX_RESOURCES = 300;
 
+  /**
+   * The pause after a round is this multiple of its duration. It leaves the processor to the
+   * services, and to the JVM's compiler, which needs about as long as the round.
+   */
+  private static final int PAUSE_FACTOR = 3;
+
   private static final Duration QUIET_TIME = Duration.ofSeconds(2);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
@@ -236,8 +242,7 @@ public final class WarmUp implements AutoCloseable {
     }
     isInSeries = remainingRounds > 0 && !remainingTime.isNegative() && !hasFailed;
     if (isInSeries) {
-      // The pause leaves the processor to the services, and to the JVM's compiler.
-      context.loop().schedule(duration, this::beginRound);
+      context.loop().schedule(duration.multipliedBy(PAUSE_FACTOR), this::beginRound);
     } else {
       remainingRounds = 0;
     }

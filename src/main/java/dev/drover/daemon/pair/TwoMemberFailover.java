@@ -22,11 +22,13 @@ import dev.drover.daemon.noquorum.PausableLeadership;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.config.SafeToRunTwice;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeFlag;
 import dev.drover.protocol.Capability;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.recording.Decider;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.state.StatusDraft;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -808,9 +810,23 @@ public final class TwoMemberFailover implements PairFailover {
     return state instanceof PairState.Fencing fencing ? fencing.fencing().errors() : Map.of();
   }
 
-  /** Returns how often the fencing that is under way has failed. */
-  public int failedFencingAttempts() {
-    return state instanceof PairState.Fencing fencing ? fencing.fencing().failedAttempts() : 0;
+  /**
+   * Returns the state that explains what waits for the other member's fencing, with the number of
+   * failed attempts. It is empty unless this member has its network and decides for itself.
+   */
+  public Optional<ClusterState> stateToExplain() {
+    return isWithoutNetwork() ? Optional.empty() : survivorState().map(this::withFailedAttempts);
+  }
+
+  private ClusterState withFailedAttempts(ClusterState known) {
+    if (!(state instanceof PairState.Fencing fencing) || fencingErrors().isEmpty()) {
+      return known;
+    }
+    StatusDraft draft = new StatusDraft(known);
+    draft
+        .node(fencing.loss().member())
+        .set(NodeFlag.FENCING_FAILURES, fencing.fencing().failedAttempts());
+    return draft.toState();
   }
 
   /** Returns whether this node fences no other one because none of its network answers. */

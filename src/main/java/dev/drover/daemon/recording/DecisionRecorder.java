@@ -29,6 +29,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -45,6 +48,12 @@ import org.jspecify.annotations.Nullable;
 public final class DecisionRecorder implements AutoCloseable {
   static final int MAX_QUEUED = 32;
 
+  /** A recording needs as much processor time as its decision. Most recoveries end sooner. */
+  private static final Duration WRITE_DELAY = Duration.ofSeconds(1);
+
+  /** More recordings are written at once, so that a burst of decisions does not fill the queue. */
+  private static final int MAX_DELAYED = 4;
+
   /** An immediate sync would compete with that of the replicated log during a failover. */
   private static final Duration SYNC_DELAY = Duration.ofSeconds(2);
 
@@ -53,6 +62,7 @@ public final class DecisionRecorder implements AutoCloseable {
   private final NodeContext context;
   private final ScheduledExecutorService thread;
   private final Semaphore capacity = new Semaphore(MAX_QUEUED);
+  private final Queue<Runnable> queuedWrites = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean isLosing = new AtomicBoolean();
   private volatile String lastLoss = "";
 
@@ -150,11 +160,32 @@ public final class DecisionRecorder implements AutoCloseable {
     }
     // While the disk hangs, the decisions of a large cluster would exhaust the daemon's memory.
     SoftReference<MadeDecision> waiting = new SoftReference<>(made);
+    queuedWrites.add(() -> saveOrCountLoss(waiting.get(), time));
+    // A member that decides without leading may be about to exit or to be fenced.
+    boolean canWait = made.decider() == Decider.LEADER && queuedWrites.size() <= MAX_DELAYED;
+    var unused = writeAfter(canWait ? WRITE_DELAY : Duration.ZERO);
+  }
+
+  /** Begins to write the queued recordings. The future never completes if the disk hangs. */
+  public CompletableFuture<Void> flush() {
+    return writeAfter(Duration.ZERO);
+  }
+
+  private CompletableFuture<Void> writeAfter(Duration delay) {
+    CompletableFuture<Void> written = new CompletableFuture<>();
+    Runnable writeAll =
+        () -> {
+          while (!queuedWrites.isEmpty()) {
+            queuedWrites.remove().run();
+          }
+          written.complete(null);
+        };
     try {
-      thread.execute(() -> saveOrCountLoss(waiting.get(), time));
+      var unused = thread.schedule(writeAll, delay.toMillis(), TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closed) {
-      capacity.release();
+      written.complete(null);
     }
+    return written;
   }
 
   private void saveOrCountLoss(@Nullable MadeDecision made, Instant time) {
@@ -278,6 +309,7 @@ public final class DecisionRecorder implements AutoCloseable {
   /** Writes the recordings that are queued, unless the disk hangs. */
   @Override
   public void close() {
+    var unused = flush();
     thread.shutdown();
     if (!Await.termination(thread, CLOSE_TIMEOUT)) {
       context.logger().warn("the last decisions may not be recorded: the disk is too slow");

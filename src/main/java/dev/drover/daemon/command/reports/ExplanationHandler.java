@@ -11,11 +11,9 @@ import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.NodeFlag;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.state.ClusterStateSnapshot;
-import dev.drover.state.StatusDraft;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -52,15 +50,11 @@ public final class ExplanationHandler {
 
   /** Whether this member of a pair decides for itself until it has fenced the other one. */
   public boolean canExplainWithoutLeader() {
-    return failover.survivorState().isPresent() && !failover.isWithoutNetwork();
+    return failover.stateToExplain().isPresent();
   }
 
   public void explainWithoutLeader(ExplainSubject command, Consumer<CommandResponse> respond) {
-    StatusDraft known = new StatusDraft(failover.survivorState().orElseThrow());
-    Map<String, String> errors = failover.fencingErrors();
-    int failures = failover.failedFencingAttempts();
-    errors.keySet().forEach(node -> known.node(node).set(NodeFlag.FENCING_FAILURES, failures));
-    answer(command, known.toState(), errors, respond);
+    answer(command, failover.stateToExplain().orElseThrow(), failover.fencingErrors(), respond);
   }
 
   private void answer(

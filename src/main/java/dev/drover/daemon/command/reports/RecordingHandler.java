@@ -21,8 +21,10 @@ import dev.drover.recording.RecordingList;
 import dev.drover.recording.RecordingList.Gap;
 import dev.drover.recording.RecordingMask;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -38,6 +40,9 @@ public final class RecordingHandler {
   private interface Query {
     CommandResponse run() throws IOException, InputException;
   }
+
+  /** How long a list waits for the recordings that are not written yet. */
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
 
   private final NodeContext context;
   private final ReplicatedState state;
@@ -62,6 +67,13 @@ public final class RecordingHandler {
 
   public void list(CommandRequest request, Consumer<CommandResponse> respond) {
     ListRecordings command = ListRecordings.read(new CommandArguments(request.arguments()));
+    CompletableFuture<Void> written = recorder.flush();
+    context.loop().schedule(FLUSH_TIMEOUT, () -> written.complete(null));
+    context.loop().whenComplete(written, ignored -> listWritten(command, request, respond));
+  }
+
+  private void listWritten(
+      ListRecordings command, CommandRequest request, Consumer<CommandResponse> respond) {
     Long nodesChangedAt = state.current().snapshot().findLastChangeOfNodes();
     answer(
         command.member(),

@@ -224,13 +224,13 @@ public final class StatusReporter {
     Supplier<ExecutableDecision> decide = dependencies.rules().decideForStatus(state, now);
     Function<Decision, ClusterObservation> observe = observer.observe(state, leader, activeLeader);
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
+    Function<Decision, DecisionExplanation> explain = explainer(now);
     List<DaemonState> daemons = daemons(command);
     List<String> warnings = warnings();
     return machines -> {
       Decision decision = decide.get().decision();
       ClusterObservation observation = observe.apply(decision);
-      Map<String, String> errors = snapshot.findFencingErrors();
-      DecisionExplanation explanation = decision.explanation().withFencingErrors(errors);
+
       LastChange lastChange = snapshot.lastChange();
       return new ClusterStatusData(
           context.site().cluster(),
@@ -252,8 +252,23 @@ public final class StatusReporter {
           daemons,
           warnings,
           machines.addTo(ClusterProblemFinder.find(observation)),
-          explanation.stoppedResources());
+          explain.apply(decision).stoppedResources());
     };
+  }
+
+  /**
+   * Returns what finds the reasons for a decision, on any thread. A member of a pair fences without
+   * quorum, so meanwhile the reasons are those of its own decision.
+   */
+  private Function<Decision, DecisionExplanation> explainer(Instant now) {
+    ClusterState ownState = dependencies.failover().stateToExplain().orElse(null);
+    if (ownState == null) {
+      ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
+      return decision -> decision.explanation().withFencingErrors(snapshot.findFencingErrors());
+    }
+    Supplier<ExecutableDecision> decide = dependencies.rules().decideForStatus(ownState, now);
+    Map<String, String> errors = dependencies.failover().fencingErrors();
+    return withoutQuorum -> decide.get().decision().explanation().withFencingErrors(errors);
   }
 
   private List<String> warnings() {

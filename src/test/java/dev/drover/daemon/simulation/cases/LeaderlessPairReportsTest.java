@@ -42,6 +42,18 @@ class LeaderlessPairReportsTest {
   }
 
   @Test
+  void statusBlamesTheDeviceForAServiceThatWaits() {
+    try (ScriptedCluster cluster = withUnfenced("n1", "")) {
+      String status = cluster.sendTo("n2", "status", Map.of()).text();
+
+      assertThat(status.lines().filter(line -> line.contains("web does not run")))
+          .isNotEmpty()
+          .allSatisfy(
+              line -> assertThat(line).contains("the switch is broken").doesNotContain("quorum"));
+    }
+  }
+
+  @Test
   void whyCountsTheAttemptsAndNeverGivesUp() {
     try (ScriptedCluster cluster = withUnfenced("n1", "")) {
       for (int attempts = 2; attempts <= 12; attempts++) {

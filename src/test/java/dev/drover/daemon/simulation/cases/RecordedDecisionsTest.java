@@ -89,6 +89,20 @@ class RecordedDecisionsTest {
   }
 
   @Test
+  void recordingGivesWayToTheRecoveryButIsListedAtOnce() throws Exception {
+    try (ScriptedCluster cluster = ScriptedCluster.started(1, Setup.Feature.RECORDINGS)) {
+      cluster.runFor(Duration.ofSeconds(5));
+      int before = list(cluster, "n1").recordings().size();
+
+      cluster.machine("n1").services.kill("web");
+      cluster.awaitLog("web on n1: stop requested");
+
+      assertThat(actions(cluster, "n1", Decider.LEADER)).doesNotContain("stop web on n1");
+      assertThat(list(cluster, "n1").recordings()).hasSizeGreaterThan(before);
+    }
+  }
+
+  @Test
   void hungDiskDelaysNothingAndItsLossesAreListed() throws Exception {
     try (ScriptedCluster cluster = ScriptedCluster.started(1, Setup.Feature.RECORDINGS)) {
       DaemonProcess process = Objects.requireNonNull(cluster.machine("n1").process());
