@@ -11,6 +11,7 @@ import dev.drover.recording.RecordingSummary;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +21,9 @@ import java.util.List;
  * Checks that each recording replays to the actions that were decided, also with masked secrets.
  */
 public final class RecordingCheck {
+  /** The time after which the manual expects a recording on the disk. */
+  public static final Duration WRITE_TIME = Duration.ofSeconds(3);
+
   private final SimulatedCluster cluster;
 
   public RecordingCheck(SimulatedCluster cluster) {

@@ -53,6 +53,7 @@ class RecordedDecisionsTest {
       cluster.awaitLog("fencing n1 failed", 5);
       repair.run();
       cluster.awaitRunning("web", "n2");
+      cluster.runFor(RecordingCheck.WRITE_TIME);
 
       assertThat(actions(cluster, "n2", Decider.SURVIVOR))
           .filteredOn("fence n1 (reboot)"::equals)
@@ -151,6 +152,7 @@ class RecordedDecisionsTest {
   private static @Nullable String rulesOfNextDecision(ScriptedCluster cluster) {
     cluster.succeed("cleanup", Map.of("resource", "web"));
     cluster.awaitIdle();
+    cluster.runFor(RecordingCheck.WRITE_TIME);
     List<Recording> all = new RecordingCheck(cluster.simulation).checkAll();
     return all.get(all.size() - 1).ownRules();
   }

@@ -95,8 +95,10 @@ class RecordingCommandsTest {
           configuration.replace("password: " + Setup.PASSWORD, "password: " + NEW_PASSWORD));
       cluster.await("web has restarted", () -> cluster.countCalls("start web") > 1);
       cluster.awaitIdle();
+      cluster.runFor(RecordingCheck.WRITE_TIME);
       cluster.cutPower("n1");
       cluster.awaitRunning("web", "n2");
+      cluster.runFor(RecordingCheck.WRITE_TIME);
       RECORDINGS.addAll(new RecordingCheck(cluster.simulation).checkAll());
       for (SimulatedMachine machine : cluster.simulation.machines()) {
         try (Stream<Path> files = Files.walk(machine.site.dataFolder())) {
