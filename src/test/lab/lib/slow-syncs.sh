@@ -9,7 +9,7 @@ count_elections() {
 }
 print_elections() {
   local node
-  for node in $(others "$victim"); do
+  for node in "$victim" $(others "$victim"); do
     in_node "$node" grep -E 'lead|follows|vote' /var/log/drover.log | tail -n 20 | sed "s/^/$node: /"
   done || true
 }

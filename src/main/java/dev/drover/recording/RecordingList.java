@@ -36,7 +36,7 @@ public record RecordingList(
       OLDER_RELEASE,
       /** The member's site file turns recording off. */
       DISABLED,
-      /** The member could not save decisions. */
+      /** The member could not save decisions, or not in time. */
       LOST,
       /** A file is damaged, or has a later format. */
       UNREADABLE,

@@ -67,13 +67,18 @@ public final class RecordingHandler {
 
   public void list(CommandRequest request, Consumer<CommandResponse> respond) {
     ListRecordings command = ListRecordings.read(new CommandArguments(request.arguments()));
-    CompletableFuture<Void> written = recorder.flush();
-    context.loop().schedule(FLUSH_TIMEOUT, () -> written.complete(null));
-    context.loop().whenComplete(written, ignored -> listWritten(command, request, respond));
+    CompletableFuture<Boolean> written = recorder.flush().thenApply(done -> true);
+    context.loop().schedule(FLUSH_TIMEOUT, () -> written.complete(false));
+    context
+        .loop()
+        .whenComplete(written, isComplete -> listWritten(command, isComplete, request, respond));
   }
 
   private void listWritten(
-      ListRecordings command, CommandRequest request, Consumer<CommandResponse> respond) {
+      ListRecordings command,
+      boolean isComplete,
+      CommandRequest request,
+      Consumer<CommandResponse> respond) {
     Long nodesChangedAt = state.current().snapshot().findLastChangeOfNodes();
     answer(
         command.member(),
@@ -83,6 +88,14 @@ public final class RecordingHandler {
           RecordingList found = folder.list(command.since());
           List<Gap> gaps = new ArrayList<>(recorder.findGaps());
           String node = context.node();
+          if (!isComplete) {
+            gaps.add(
+                new Gap(
+                    Gap.Kind.LOST,
+                    node,
+                    node
+                        + " may lack its latest decisions: its disk is too slow; try again later"));
+          }
           for (Gap gap : found.gaps()) {
             gaps.add(new Gap(gap.kind(), node, node + ": " + gap.text()));
           }

@@ -114,10 +114,12 @@ class RecordedDecisionsTest {
       }
 
       assertThat(list(cluster, "n1").gaps())
-          .singleElement()
           .extracting(RecordingList.Gap::text)
-          .asString()
-          .contains("n1 could not record", "32 recordings are waiting for the disk");
+          .satisfiesExactly(
+              lost ->
+                  assertThat(lost)
+                      .contains("n1 could not record", "32 recordings are waiting for the disk"),
+              waiting -> assertThat(waiting).contains("n1 may lack its latest decisions"));
       assertThat(cluster.countLogLines("decisions are not recorded")).isEqualTo(1);
       process.threads.resume();
       cluster.awaitLog("decisions are recorded again");
