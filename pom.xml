@@ -954,6 +954,17 @@
                       </mapper>
                     </data>
                     <data>
+                      <src>packaging/ocf/lib/drover/pgsql-setup</src>
+                      <type>file</type>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/lib/ocf/lib/drover</prefix>
+                        <filemode>755</filemode>
+                        <user>root</user>
+                        <group>root</group>
+                      </mapper>
+                    </data>
+                    <data>
                       <src>packaging/ocf/lib/drover</src>
                       <type>directory</type>
                       <includes>*.sh,*.xml</includes>
@@ -1222,6 +1233,11 @@ and fence agents.</description>
                     <entry>
                       <name>/usr/lib/ocf/lib/drover/pgsql-repair</name>
                       <file>packaging/ocf/lib/drover/pgsql-repair</file>
+                      <mode>755</mode>
+                    </entry>
+                    <entry>
+                      <name>/usr/lib/ocf/lib/drover/pgsql-setup</name>
+                      <file>packaging/ocf/lib/drover/pgsql-setup</file>
                       <mode>755</mode>
                     </entry>
                     <entry>

@@ -48,6 +48,11 @@
       <outputDirectory>packaging/ocf/lib/drover</outputDirectory>
       <fileMode>0755</fileMode>
     </file>
+    <file>
+      <source>packaging/ocf/lib/drover/pgsql-setup</source>
+      <outputDirectory>packaging/ocf/lib/drover</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
   </files>
   <fileSets>
     <fileSet>

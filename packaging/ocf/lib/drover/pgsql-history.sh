@@ -1,12 +1,6 @@
 # Compares the history of the local data with that of the primary. Read by pgsql-repair. Changes no local file.
 # shellcheck shell=bash
 
-# finish CODE REASON…: ends pgsql-repair.
-finish() {
-  printf '%s\n' "${*:2}"
-  exit "$1"
-}
-
 # The keepalives end a copy whose source has lost power. Settings of the user come later, and so override these.
 connection="dbname=postgres application_name=pgsql-rejoin connect_timeout=5"
 connection+=" keepalives_idle=5 keepalives_interval=5 keepalives_count=3 $source"
@@ -20,11 +14,6 @@ ask_source() {
   finish "$STUCK" "the primary rejects the rejoin (${answer%%$'\n'*}); correct rejoin_source, pg_hba.conf or the user's privileges"
 }
 
-to_number() { echo $((16#${1%/*} << 32 | 16#${1#*/})); }
-to_lsn() { printf '%X/%X' $(($1 >> 32)) $(($1 & 0xFFFFFFFF)); }
-# segment_of POSITION: prints the name of its WAL file, without the timeline.
-segment_of() { printf '%08X%08X' $(($1 >> 32)) $((($1 & 0xFFFFFFFF) / ${control[Bytes per WAL segment]})); }
-
 # verify_source NODE IDENTIFIER: returns only if the source is the primary on that node, and has that system identifier.
 verify_source() {
   local in_recovery name identifier
@@ -35,7 +24,7 @@ verify_source() {
   ask_source IDENTIFY_SYSTEM replication=true
   read -r identifier source_timeline _ <<<"$answer"
   [[ $identifier = "$2" ]] ||
-    finish "$IMPOSSIBLE" "$datadir belongs to another database system than the primary on $1; move it away, and copy the primary with pg_basebackup"
+    finish "$IMPOSSIBLE" "$datadir belongs to another database system than the primary on $1; $BY_HAND"
 }
 
 # Until its first checkpoint, the control file of a new primary names the old timeline, and pg_rewind would do nothing.
@@ -51,35 +40,45 @@ await_checkpoint() {
 # Prints the timeline and the end of each entry in a history file.
 history_entries() { awk '$1 ~ /^[0-9]+$/ && $2 ~ /\// { print $1, $2 }'; }
 
-# Sets `timeline` and `position` to the last WAL record that may have changed a local file.
-read_position() {
-  local replayed
-  timeline=${control[Latest checkpoint\'s TimeLineID]}
-  position=$(($(to_number "${control[Latest checkpoint location]}") + 1))
-  replayed=$(to_number "${control[Minimum recovery ending location]}")
-  if ((replayed >= position)); then
-    timeline=${control[Min recovery ending loc\'s timeline]} position=$replayed
+# end_of_timeline TIMELINE: finds it in these entries.
+end_of_timeline() { awk -v wanted="$1" '$1 == wanted { print $2 }'; }
+# entries_before TIMELINE
+entries_before() { awk -v limit="$1" '$1 < limit'; }
+
+read_histories() {
+  own_history='' source_history=''
+  ((timeline == 1)) || own_history=$(history_entries <"$datadir/pg_wal/$(printf %08X "$timeline").history")
+  if ((source_timeline > 1)); then
+    ask_source "TIMELINE_HISTORY $source_timeline" replication=true
+    source_history=$(history_entries <<<"${answer#* }")
   fi
 }
 
-# Succeeds if `timeline` and `position` are not in the primary's history. Sets `fork` to the position at which the primary has
-# left that timeline, or to nothing if it was never on it.
+# Succeeds if the primary has WAL of this node that its crash recovery has not found. A rewind cannot know what that WAL has changed.
+has_lost_wal() { is_former_primary && ((fork > work_end)) && [[ $sharing = private || $fork != "$wal_end" ]]; }
+
+# Succeeds if `timeline` and `position` are not in the primary's history. Sets `fork` to the position from which a rewind must undo
+# the WAL of that timeline, or to nothing if a rewind is impossible.
 has_diverged() {
-  local own='' theirs=''
-  ((timeline <= source_timeline)) ||
-    finish "$IMPOSSIBLE" "$datadir is on timeline $timeline, which is newer than the primary's; decide which data to keep, and copy it with pg_basebackup"
   fork=''
-  ((timeline == 1)) || own=$(history_entries <"$datadir/pg_wal/$(printf %08X "$timeline").history")
-  if ((source_timeline > 1)); then
-    ask_source "TIMELINE_HISTORY $source_timeline" replication=true
-    theirs=$(history_entries <<<"${answer#* }")
+  read_histories
+  if ((timeline > source_timeline)); then
+    has_left_recovery ||
+      finish "$IMPOSSIBLE" "$datadir is on timeline $timeline, which is newer than the primary's; decide which data to keep, and copy it with pgsql-setup"
+    [[ $source_history != "$(entries_before "$source_timeline" <<<"$own_history")" || ${own_history##*$'\n'} != "$source_timeline "* ]] ||
+      fork=$(to_number "${own_history##* }")
+    return 0
   fi
-  [[ $own = "$(awk -v own="$timeline" '$1 < own' <<<"$theirs")" ]] || return 0
-  ((timeline < source_timeline)) || return 1
-  fork=$(awk -v own="$timeline" '$1 == own { print $2 }' <<<"$theirs")
+  [[ $own_history = "$(entries_before "$timeline" <<<"$source_history")" ]] || return 0
+  if ((timeline == source_timeline)); then
+    # Two servers that were promoted from the same timeline have different timelines with the same number.
+    is_crashed_primary || is_stopped_primary || is_former_primary
+    return
+  fi
+  fork=$(end_of_timeline "$timeline" <<<"$source_history")
   [[ -n $fork ]] || return 0
   fork=$(to_number "$fork")
-  ((position > fork))
+  if is_crashed_primary || has_lost_wal; then fork=''; else ((position > fork)); fi
 }
 
 source_lacks_position() {
@@ -98,7 +97,7 @@ examine_starting_standby() {
   local id file
   for id in $(server_processes); do
     file=$(tr '\0' ' ' <"/proc/$id/cmdline" | grep -E ' startup ' | grep -oE '[0-9A-F]{24}') &&
-      finish "$STUCK" "the replay does not get past the WAL file $file; read PostgreSQL's log, or move $datadir away and copy the primary with pg_basebackup"
+      finish "$STUCK" "the replay does not get past the WAL file $file; read PostgreSQL's log, or $BY_HAND"
   done
   finish "$TRY_LATER" "the server is starting"
 }

@@ -1,5 +1,4 @@
-# Describes the local PostgreSQL server: its settings, data and processes. Read by pgsql-rejoin and pgsql-repair.
-# The parameters that PAF has too have the same defaults.
+# Describes the local PostgreSQL server: its parameters, data and processes. Read by pgsql-rejoin, pgsql-repair and pgsql-setup.
 # shellcheck shell=bash
 
 bindir=${OCF_RESKEY_bindir:-/usr/bin}
@@ -9,11 +8,17 @@ pghost=${OCF_RESKEY_pghost:-/var/run/postgresql}
 pgport=${OCF_RESKEY_pgport:-5432}
 system_user=${OCF_RESKEY_system_user:-postgres}
 start_opts=${OCF_RESKEY_start_opts-}
+maxlag=${OCF_RESKEY_maxlag:-0}
+max_silence=${OCF_RESKEY_max_silence:-60}
 source=${OCF_RESKEY_rejoin_source-}
 max_divergence=${OCF_RESKEY_rejoin_max_divergence:-33554432}
 stall_timeout=${OCF_RESKEY_rejoin_stall_timeout:-120}
 own_directories="log pg_log conf.d ${OCF_RESKEY_rejoin_own_directories-}"
 data_directories=${OCF_RESKEY_rejoin_data_directories-}
+this_node=${OCF_RESKEY_CRM_meta_on_node-}
+# A query leaves most of the operation's time to the rest.
+query_timeout=$((${OCF_RESKEY_CRM_meta_timeout:-60000} / 6000 + 1))
+((query_timeout <= 10)) || query_timeout=10
 
 # Contains a directory for each repair, with all that it has set aside.
 repairs=$datadir.rejoin
@@ -31,14 +36,26 @@ TRY_LATER=75
 log() { printf '%s\n' "$*" >&2; }
 is_listed() { [[ -n $1 && " $2 " = *" $1 "* ]]; }
 is_marked() { [[ -L $marker ]]; }
+now() { printf '%(%s)T' -1; }
+# is_older FILE SECONDS
+is_older() { [[ -e $1 ]] && (($(now) - $(stat -c %Y "$1") >= $2)); }
+
+# finish CODE REASON…: ends pgsql-repair.
+finish() {
+  printf '%s\n' "${*:2}"
+  exit "$1"
+}
+
+# The parent of the data directory may belong to the superuser.
+create_repairs() { [[ -d $repairs ]] || { mkdir -m 700 "$repairs" && chown -h "$system_user:" "$repairs"; }; }
 
 # Fails, and sets `missing` to the reason, if a part of the data is absent. A recovery or rewind would fill its mount point.
 has_data() {
   local link
-  missing="$datadir has no data or no pg_wal; mount it, or copy the primary with pg_basebackup"
+  missing="$datadir has no data or no pg_wal; mount it, or copy the primary with pgsql-setup"
   [[ -e $datadir/PG_VERSION ]] && compgen -G "$datadir/pg_wal/*" >/dev/null || return
   for link in "$datadir"/pg_tblspc/*; do
-    missing="the tablespace $link is missing; mount it, or copy the primary with pg_basebackup"
+    missing="the tablespace $link is missing; mount it, or copy the primary with pgsql-setup"
     [[ ! -L $link ]] || compgen -G "$link/PG_$(<"$datadir/PG_VERSION")_*" >/dev/null || return
   done
 }
@@ -67,9 +84,13 @@ is_postgres() {
 
 # Sets `postmaster` to the id of the server's main process, or fails. The lock of the socket outlasts a loss of the data.
 find_postmaster() {
+  local directory
   { read -r postmaster <"$datadir/postmaster.pid"; } 2>/dev/null && is_postgres "$postmaster" &&
     [[ /proc/$postmaster/cwd -ef $datadir || ! -e /proc/$postmaster/cwd ]] && return
-  { read -r postmaster <"$pghost/.s.PGSQL.$pgport.lock"; } 2>/dev/null && is_postgres "$postmaster"
+  { read -r postmaster && read -r directory; } 2>/dev/null <"$pghost/.s.PGSQL.$pgport.lock" && is_postgres "$postmaster" || return
+  # The lock may be stale, and its id that of another server.
+  { read -r _ && read -r directory; } 2>/dev/null <"/proc/$postmaster/cwd/postmaster.pid"
+  [[ $(readlink -m "$directory") = "$datadir" ]]
 }
 
 # Prints the ids of the server's processes. They all work in the data directory.
@@ -84,11 +105,18 @@ server_processes() {
   } | sort -u
 }
 
-# Succeeds if the server has completed its start.
-is_ready() {
+# processes_titled PATTERN: prints the ids of the server's processes with such a title.
+processes_titled() { find_postmaster && pgrep -P "$postmaster" -f "^postgres: (.*: )?$1"; }
+# wal_senders [ACTIVITY]
+wal_senders() { processes_titled "walsender .*${1-}"; }
+has_wal_receiver() { [[ -n $(processes_titled 'walreceiver +streaming') ]]; }
+
+# has_status starting|ready|stopping
+has_status() {
   local lines
-  find_postmaster && { mapfile -t lines <"$datadir/postmaster.pid"; } 2>/dev/null && [[ ${lines[7]-} = ready* ]]
+  find_postmaster && { mapfile -t lines <"$datadir/postmaster.pid"; } 2>/dev/null && [[ ${lines[7]-} = "$1"* ]]
 }
+is_ready() { has_status ready; }
 
 as_owner() {
   if ((EUID == 0)); then
@@ -98,20 +126,19 @@ as_owner() {
   fi
 }
 
-# query SQL: prints the result of the local server.
-query() { PGCONNECT_TIMEOUT=10 as_owner "$bindir/psql" -XAtq -F ' ' -h "$pghost" -p "$pgport" -d postgres -c "$1"; }
+# query SQL…: prints the results. The server of this data directory names its port and socket in its lock file.
+query() {
+  local lines=() host=$pghost
+  find_postmaster || return
+  { mapfile -t lines <"$datadir/postmaster.pid"; } 2>/dev/null
+  [[ $host != /* ]] || host=${lines[4]:-$host}
+  PGOPTIONS="-c search_path=pg_catalog -c statement_timeout=$((query_timeout + 1))s" as_owner timeout --foreground "$query_timeout" \
+    "$bindir/psql" -XAtqw -v ON_ERROR_STOP=1 -F ' ' -h "$host" -p "${lines[3]:-$pgport}" -d postgres "${@/#/--command=}"
+}
 
 # A standby that has diverged keeps streaming the end of its old timeline, which lies before its own position.
-is_streaming() {
-  [[ $(query 'SELECT status FROM pg_stat_wal_receiver WHERE pg_last_wal_replay_lsn() <= pg_last_wal_receive_lsn()' 2>/dev/null) = streaming ]]
-}
-
-# start_standby [OPTIONS]: starts the server as a standby. Returns when it is ready, has exited, or has replayed for a while.
-start_standby() {
-  as_owner touch "$datadir/standby.signal" &&
-    PGSQL_REJOIN_WORKER='' as_owner "$bindir/pg_ctl" start -s -D "$pgdata" -t $((stall_timeout < 10 ? stall_timeout : 10)) -o "$start_opts ${1-}" >&2 ||
-    find_postmaster
-}
+IS_STREAMING="EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming' AND pg_last_wal_replay_lsn() <= pg_last_wal_receive_lsn())"
+is_streaming() { [[ $(query "SELECT $IS_STREAMING" 2>/dev/null) = t ]]; }
 
 # Shuts the server down cleanly, however long that takes.
 shut_down() {

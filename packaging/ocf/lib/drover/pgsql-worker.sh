@@ -6,23 +6,35 @@
 run=${HA_RSCTMP:-/run/resource-agents}/pgsql-rejoin-$resource
 # One rewind, one copy, and one more start.
 MAX_ATTEMPTS=3
+# The seconds for which a demoted primary waits for its successor before it starts as a standby.
+SUCCESSOR_TIMEOUT=10
 
 # hold starting|rejoining: lets the instance count as running although its server does not answer, and prevents its promotion.
 hold() {
-  mkdir -p "$run"
   echo "$1" >"$run/phase"
   set_attribute rejoin "$1"
 }
 is_held() { [[ -e $run/phase ]]; }
 is_rejoining() { is_held && [[ $(<"$run/phase") = rejoining ]]; }
 
-remove_hold_attribute() { ! is_held || "$tools/attrd_updater" -n "$resource-rejoin" -D; }
-forget_hold() { rm -f "$run"/{phase,attempts,repaired,stuck,reported,unopposed}; }
+# A parked instance is a cleanly stopped primary that counts as unpromoted. Its promotion starts it without a recovery.
+park() { echo parked >"$run/phase"; }
+is_parked() { is_held && [[ $(<"$run/phase") = parked ]]; }
+
+# A start as a standby would empty the unlogged tables, and could not lower a limit.
+must_avoid_recovery() {
+  [[ -z $(find "$datadir/base/" "$datadir"/pg_tblspc/*/ -name '*_init' -print -quit 2>/dev/null) ]] || return 0
+  read_settings
+  [[ -n $(limit_options) ]]
+}
+
+remove_hold_attribute() { ! is_held || is_parked || "$tools/attrd_updater" -n "$resource-rejoin" -D; }
+forget_hold() { rm -f "$run"/{phase,attempts,repaired,stuck,reported}; }
 
 # Only the monitor of a primary that sees this standby raises the score again, even after a reboot.
 hold_for_repair() {
   hold rejoining
-  set_score -1000
+  set_score "$OUTDATED_SCORE"
 }
 
 # Sets `worker` to the worker's process group, or fails. Its id may have been reused, so a member must have the worker's variable.
@@ -38,7 +50,6 @@ find_worker() {
 # Returns when a stop can find the worker.
 start_worker() {
   find_worker && return
-  mkdir -p "$run"
   PGSQL_REJOIN_WORKER=$run setsid "$self" work </dev/null >>"$run/log" 2>&1 &
   echo $! >"$run/worker"
   while kill -0 $! 2>/dev/null && ! find_worker; do sleep 0.01; done
@@ -73,7 +84,7 @@ accept() {
     "$TRY_LATER") ;;
     "$STUCK")
       [[ -e $run/stuck && $(<"$run/stuck") = "$2" ]] || echo "$2" >"$run/stuck"
-      (($(date +%s) - $(stat -c %Y "$run/stuck") < stall_timeout)) || give_up "$2"
+      ! is_older "$run/stuck" "$stall_timeout" || give_up "$2"
       ;;
     *) give_up "${2:-pgsql-repair has exited with $1; read the log of the node}" ;;
   esac
@@ -82,7 +93,37 @@ accept() {
   exit
 }
 
+start_held_standby() { start_standby && is_ready && remove_hold_attribute && forget_hold; }
+
+unpark() {
+  is_outdated "$this_node" || { is_older "$run/phase" "$SUCCESSOR_TIMEOUT" && read_control && ! must_avoid_recovery; } || return
+  # An attribute would interrupt the transition of a switchover.
+  echo starting >"$run/phase"
+  start_held_standby
+}
+
+restart_with_higher_limits() {
+  # With an invalid file, the server would not start again.
+  configured_value port &>/dev/null || return
+  log "restarting the standby, because the primary has raised a limit such as max_connections"
+  is_held || hold starting
+  shut_down
+  if is_rejoining; then start_standby; else start_held_standby; fi
+}
+
 work() {
+  if is_parked; then
+    unpark
+  elif is_ready && lacks_limits; then
+    restart_with_higher_limits
+  elif ! is_rejoining && is_trusted_without_primary; then
+    renew_trust
+  else
+    rejoin
+  fi
+}
+
+rejoin() {
   local primary output code method=repair
   primary=$(promoted_elsewhere) || accept "$TRY_LATER" "no other instance is promoted"
   if find_postmaster; then
@@ -98,6 +139,7 @@ work() {
     shut_down
   fi
   end_server
+  create_repairs
   [[ ! -e $run/repaired ]] || method=replace
   if [[ -e $run/attempts ]] && (($(wc -l <"$run/attempts") >= MAX_ATTEMPTS)) || [[ -e $run/repaired && -e $(<"$run/repaired")/data ]]; then
     give_up "the server does not start as a standby; read PostgreSQL's log"

@@ -33,7 +33,7 @@ case_keeps-all-commits-until-another-instance-is-promoted() {
   attempt node1
   require "node1 has lost a commit" has_rows node1 'a lost'
   expect "the role of node1" "$(sql node1 'SELECT pg_is_in_recovery()')" t
-  refute "a repair has begun" test -e "$(data node1).rejoin"
+  refute "a repair has begun" compgen -G "$(data node1).rejoin/timeline-*"
   promote_node2
   expect_rejoin
 }
@@ -73,6 +73,7 @@ BOTH_ACTIVE=(active_{uname='node1 node2',resource='db:0 db:1'} {master,demote}_{
 
 case_promotes-the-recovered-primary-and-keeps-the-scores() {
   crash_with_unreplicated_commit
+  echo 1001 >"$CLUSTER/node1/master-db"
   echo 1000 >"$CLUSTER/node2/master-db"
   returns 0 node1 demote
   announce node1 "${BOTH_ACTIVE[@]}"
@@ -91,21 +92,19 @@ case_promotes-the-only-instance-and-outdates-the-lost-one() {
 }
 
 case_switches-over-only-to-a-standby-with-all-wal() {
-  start_pair
+  start_monitored_pair
   cut_replication
   insert node1 b
   returns 0 node1 demote
   returns 0 node1 demote
   announce node2 "${BOTH_ACTIVE[@]}"
   returns 1 node2 promote
-  require "PAF has not refused the switchover" has_logged node2 'ocf-exit-reason:.*\(best candidate\|canceled\)'
+  require "the refusal does not name node1" has_logged node2 'ocf-exit-reason:.*node1 has more WAL'
   expect "the role of node2" "$(sql node2 'SELECT pg_is_in_recovery()')" t
   lead node1
   eventually "node2 does not catch up" has_replayed node2 "$(sql node1 'SELECT pg_last_wal_replay_lsn()')"
   announce node2 "${BOTH_ACTIVE[@]}"
-  : >"$ROOT/node2/agent.log"
   returns 0 node2 promote
-  refute "PAF has delayed the promotion" has_logged node2 'Promote complete'
   insert node2 c
   require "node2 has lost a commit" has_rows node2 'a b c'
 }
@@ -373,7 +372,7 @@ case_names-a-tablespace-that-is-newer-than-the-fork() {
 case_refuses-a-tablespace-or-wal-inside-the-data-directory() {
   parameters=(rejoin_own_directories='space wal')
   fail_over
-  owner mkdir -p "$(data node1)/space/PG_15_0"
+  owner mkdir -p "$(data node1)/space/PG_$(<"$TEMPLATE/PG_VERSION")_0"
   owner ln -s "$(data node1)/space" "$(data node1)/pg_tblspc/99999"
   returns 0 node1 start
   expect_refusal 'pg_tblspc/99999 links into the data directory'
@@ -495,7 +494,8 @@ case_checks-show-lag-a-lost-stream-and-waiting-commits() {
 
 case_rejects-invalid-parameters() {
   local parameter
-  for parameter in rejoin_source= 'rejoin_source=host=a password=hunter2' rejoin_max_divergence=1GB rejoin_stall_timeout=0; do
+  for parameter in rejoin_source= 'rejoin_source=host=a password=hunter2' rejoin_max_divergence=1GB rejoin_stall_timeout=0 \
+    maxlag=16MB max_silence=1min pgport=x CRM_meta_promoted_max=2; do
     parameters=("$parameter")
     returns 2 node1 start
     returns 7 node1 monitor

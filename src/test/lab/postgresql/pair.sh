@@ -72,6 +72,26 @@ configure() {
 set_option() { echo "$2" >>"${pgdata[$1]}/postgresql.conf"; }
 server() { owner "$BIN/pg_ctl" -s -D "${pgdata[$1]}" "${@:2}" >>"$ROOT/$1/agent.log" 2>&1 || fail "pg_ctl $2 on $1"; }
 
+# set_up NODE ARGUMENT…
+set_up() {
+  "$OCF/lib/drover/pgsql-setup" --address "$ROOT/address" --node "$1" --bindir "$BIN" --pgdata "${pgdata[$1]}" --pghost "$ROOT/$1" \
+    --passfile "$ROOT/$1/passfile" "${@:2}" <<<"it's a:\\secret"
+}
+
+CANNOT_MOUNT=77
+disks=()
+# move_to_disk DIRECTORY: makes it the mount point of a file system of its own.
+move_to_disk() {
+  [ -n "${HAS_OWN_MOUNTS-}" ] || exit "$CANNOT_MOUNT"
+  mv "$1" "$ROOT/moving"
+  mkdir "$1"
+  mount -t tmpfs -o size=64m disk "$1"
+  disks=("$1" "${disks[@]}")
+  cp -aT "$ROOT/moving" "$1"
+  rm -r "$ROOT/moving"
+}
+unmount_disks() { ((${#disks[@]} == 0)) || umount --lazy "${disks[@]}"; }
+
 use_debian_layout() {
   pgdata[node1]=$ROOT/node1/etc
   owner mkdir "${pgdata[node1]}"
@@ -120,7 +140,7 @@ lose_power() {
     # shellcheck disable=SC2086 # one word for each process
     kill -KILL $processes 2>/dev/null || true
   done
-  rm -rf "$ROOT/$1"/run/* "$ROOT/$1"/.s.PGSQL.* "$CLUSTER/$1/db-rejoin"
+  rm -rf "$ROOT/$1"/run/* "$ROOT/$1"/.s.PGSQL.* "$CLUSTER/$1"/{db-rejoin,lsn_location-db,*.transient}
 }
 
 has_no_standby() { [ -z "$(sql node1 'SELECT pg_terminate_backend(pid) FROM pg_stat_replication')" ] && ! check node2 streaming 2>/dev/null; }
@@ -149,13 +169,8 @@ fail_over() {
   promote_node2
 }
 
-has_rejoined() {
-  attempt node1
-  [ -z "$(attribute node1 db-rejoin)" ] && check node1 streaming 2>/dev/null
-}
-
 expect_rejoin() {
-  eventually "node1 does not rejoin" has_rejoined
+  eventually "node1 does not rejoin" follows node1
   eventually "node1 does not have the rows of node2" has_rows node1 'a b'
   expect "the key of node1" "$(<"$(data node1)/server.key")" 'key of node1'
   require "node1 has lost its settings" grep -q application_name=node1 "${pgdata[node1]}/postgresql.conf"
@@ -174,3 +189,74 @@ expect_refusal() {
 }
 
 set_aside() { echo "$(attribute node1 db-set-aside)/$1"; }
+
+scores() { echo "$(attribute node1 master-db) $(attribute node2 master-db)"; }
+monitor_primary() { returns 8 "$1" monitor OCF_RESKEY_CRM_meta_{interval=1000,role=Promoted} "${@:2}"; }
+answers() { [ "$(sql "$1" "$2" 2>/dev/null)" = "$3" ]; }
+
+# follows NODE: monitors the standby, and succeeds if it streams.
+follows() {
+  attempt "$1"
+  [ -z "$(attribute "$1" db-rejoin)" ] && check "$1" streaming 2>/dev/null
+}
+is_scored() { monitor_primary "$1" && [ "$(attribute "$2" master-db)" = 1000 ]; }
+
+# settle PRIMARY STANDBY
+settle() {
+  eventually "$2 does not follow $1" follows "$2"
+  eventually "$2 gets no score" is_scored "$1" "$2"
+}
+start_monitored_pair() {
+  start_pair
+  settle node1 node2
+}
+
+# promotion_returns CODE NODE: announces and tries a promotion while both instances run.
+promotion_returns() {
+  announce "$2" active_uname='node1 node2'
+  returns "$1" "$2" promote
+  (($1 != 0)) || lead "$2"
+}
+
+# takeover_returns CODE: the same for node2, after node1 was fenced.
+takeover_returns() {
+  : >"$CLUSTER/promoted"
+  notified=node2 announce node2 active_uname='node1 node2' stop_uname=node1
+  returns "$1" node2 promote
+  (($1 != 0)) || lead node2
+}
+
+# switch_over FROM TO
+switch_over() {
+  returns 0 "$1" demote OCF_RESKEY_CRM_meta_notify_promote_uname="$2"
+  promotion_returns 0 "$2"
+  returns 0 "$1" notify OCF_RESKEY_CRM_meta_notify_{type=post,operation=promote}
+  settle "$2" "$1"
+}
+
+restart() {
+  returns 0 "$1" stop
+  returns 0 "$1" start
+}
+
+# What `drover resource restart` does while node1 is the primary.
+restart_pair() {
+  returns 0 node1 demote OCF_RESKEY_CRM_meta_notify_stop_uname='node1 node2'
+  : >"$CLUSTER/promoted"
+  restart node1
+  restart node2
+  promotion_returns 0 node1
+  settle node1 node2
+}
+
+# examination_says CODE NODE TEXT
+examination_says() {
+  : >"$ROOT/$2/agent.log"
+  returns "$1" "$2" validate-all
+  require "the examination of $2 does not say \`$3\`" has_logged "$2" "$3"
+}
+expect_no_problem() {
+  : >"$ROOT/$1/agent.log"
+  returns 0 "$1" validate-all
+  expect "the examination of $1" "$(<"$ROOT/$1/agent.log")" ''
+}

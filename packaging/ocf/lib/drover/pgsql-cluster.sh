@@ -1,0 +1,60 @@
+# What the agent pgsql-rejoin asks the cluster, and stores in it. docs/postgresql-rejoin.md explains the scores.
+# shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
+
+# The last primary keeps its score until another instance is promoted.
+PRIMARY_SCORE=1001 STANDBY_SCORE=1000 FIRST_SCORE=1 OUTDATED_SCORE=-1000
+
+set_attribute() { "$tools/attrd_updater" -n "$resource-$1" -U "$2"; }
+# set_score SCORE [NODE]
+set_score() { "$tools/crm_master" --lifetime forever --quiet --node "${2:-$this_node}" --update "$1"; }
+# score_of NODE: prints `none` if the node has no score. Fails if the cluster does not answer.
+score_of() { "$tools/crm_master" --lifetime forever --quiet --node "$1" --get-value --default none; }
+is_last_primary() { [[ $(score_of "$1") = "$PRIMARY_SCORE" ]]; }
+is_outdated() { [[ $(score_of "$1") = -* ]]; }
+
+# `drover attribute set` stores a transient score, which hides the agent's.
+is_chosen_by_operator() { [[ $("$tools/crm_master" --lifetime reboot --quiet --get-value --default none) = [1-9+I]* ]]; }
+forget_choice_of_operator() { "$tools/crm_master" --lifetime reboot --quiet --delete; }
+
+has_leader() { [[ $("$tools/crm_node" -q) = 1 ]]; }
+other_nodes() { "$tools/crm_node" -l | awk -v own="$this_node" '$2 != own { print $2 }'; }
+
+is_last_primary_elsewhere() {
+  local node
+  for node in $(other_nodes); do
+    ! is_last_primary "$node" || return 0
+  done
+  return 1
+}
+
+# Lets a new cluster promote the data of a primary.
+take_first_score() { [[ $(score_of "$this_node") != none ]] || is_last_primary_elsewhere || set_score "$FIRST_SCORE"; }
+
+promoted_nodes() { "$tools/crm_resource" -W -r "$resource" 2>/dev/null | awk '$NF ~ /^(Promoted|Master)$/ { print $(NF - 1) }'; }
+
+# Prints the other node on which the cluster has promoted an instance, or fails.
+promoted_elsewhere() {
+  promoted_nodes | awk -v own="$this_node" '$1 != own { node = $1; count++ } END { if (count != 1) exit 1; print node }'
+}
+
+# await_all ID…: waits for these background commands, and fails if one of them has failed.
+await_all() {
+  local id code=0
+  for id; do wait "$id" || code=1; done
+  return "$code"
+}
+
+# A pair without a leader cannot lower the score of a standby. So a standby notes until when its score can be trusted: a time, or
+# `start` if the cluster has stopped it. A reboot ends the trust.
+renew_trust() { echo $(($(now) + max_silence + ${OCF_RESKEY_CRM_meta_interval:-0} / 1000)) >"$run/trusted-until"; }
+is_trusted() {
+  local limit
+  { read -r limit <"$run/trusted-until"; } 2>/dev/null && { [[ $limit = start ]] || (($(now) <= limit)); }
+}
+
+# A standby misses nothing while the cluster knows that there is no primary.
+is_trusted_without_primary() {
+  local -x DROVER_TOOL_TIMEOUT=1
+  local promoted
+  is_trusted && has_leader 2>/dev/null && promoted=$(promoted_nodes) && [[ -z $promoted ]]
+}

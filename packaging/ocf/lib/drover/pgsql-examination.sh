@@ -1,0 +1,112 @@
+# Finds what would prevent a start, a promotion or a repair. The cluster asks each node regularly, by the action `validate-all` of
+# the agent pgsql-rejoin. Nothing is changed.
+# shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
+
+# The seconds for which scores may be missing without a report, as during an election.
+UNSCORED_GRACE=5
+MAX_LISTED_REPAIRS=3
+
+# Reports a problem that does not affect a failover.
+notice() { echo "drover-notice:$1"; }
+
+# Each of the following `find_…` functions prints its problem, or nothing.
+find_full_disk() {
+  local free mount needed=$((2 * ${control[Bytes per WAL segment]:-16777216})) inodes free_inodes
+  while read -r free inodes free_inodes mount; do
+    if ((free < needed)); then
+      echo "the disk at $mount is full ($((free / 1048576)) MB are free); make room, but delete nothing in pg_wal"
+      return
+    elif [[ $inodes = [1-9]* && $free_inodes = 0 ]]; then
+      echo "the disk at $mount is full (no inode is free); make room, but delete nothing in pg_wal"
+      return
+    fi
+  done < <(df -B1 --output=avail,itotal,iavail,target "$datadir" "$datadir/pg_wal/" "$datadir"/pg_tblspc/*/ 2>/dev/null | tail -n +2)
+}
+
+find_invalid_setting() {
+  local output
+  output=$(configured_value port 2>&1) && return
+  echo "PostgreSQL cannot start with its configuration; correct it: $(sed -E 's/^.*(LOG|FATAL|DETAIL|HINT): +//' <<<"$output" | paste -sd ';' | sed 's/;/; /g')"
+}
+
+find_other_server() {
+  local id directory
+  ! find_postmaster && { read -r id && read -r directory; } 2>/dev/null <"$pghost/.s.PGSQL.$pgport.lock" && is_postgres "$id" &&
+    echo "the server of $directory uses port $pgport; stop it, or give it another port"
+}
+
+# Only a start reads these files, so a mistake in them does not disturb a running server.
+find_invalid_file() {
+  is_ready || return
+  query "SELECT format('line %s of %s is invalid (%s), so PostgreSQL cannot start; correct it', line_number, current_setting('hba_file'), error)
+      FROM pg_hba_file_rules WHERE error IS NOT NULL LIMIT 1" \
+    "SELECT format('the library %s of shared_preload_libraries is missing, so PostgreSQL cannot start; install it', library)
+      FROM (SELECT setting FROM pg_file_settings WHERE name = 'shared_preload_libraries' ORDER BY seqno DESC LIMIT 1) AS configured,
+        regexp_split_to_table(configured.setting, '[\", ]+') AS library, pg_config
+      WHERE pg_config.name = 'PKGLIBDIR' AND library ~ '^[\\w-]+$' AND current_setting('dynamic_library_path') = '\$libdir'
+        AND pg_stat_file(pg_config.setting || '/' || library || '.so', true) IS NULL LIMIT 1" 2>/dev/null
+}
+
+find_missing_scores() {
+  is_older "$run/unscored" "$UNSCORED_GRACE" &&
+    echo "the promotion scores are not up to date, so an outdated standby could be promoted: $(<"$run/unscored")"
+}
+
+find_obstacle_to_repair() {
+  local reason role=primary
+  [[ ! -e $datadir/standby.signal ]] || role=standby
+  reason=$(as_owner timeout 4 "$library/pgsql-repair" check "$role")
+  case $? in
+    "$IMPOSSIBLE" | "$STUCK") echo "a rejoin would fail: $reason" ;;
+  esac
+}
+
+# first_problem FUNCTION…: prints the first problem that one of them finds, or fails.
+first_problem() {
+  local finder problem
+  for finder; do
+    problem=$("$finder")
+    [[ -n $problem ]] || continue
+    echo "${problem%%$'\n'*}"
+    return 0
+  done
+  return 1
+}
+
+# fail_with_cause CODE REASON
+fail_with_cause() {
+  fail "$1" "$2; $(first_problem find_full_disk find_other_server find_invalid_setting || echo "read PostgreSQL's log")"
+}
+
+report_discarded_commits() {
+  local file directory count listed=0
+  for file in "$repairs"/timeline-*/commits; do
+    directory=${file%/*}
+    [[ -e $directory/completed || -e $directory/abandoned || $marker -ef $directory ]] && count=$(as_owner head -n 1 "$file") || continue
+    ((++listed > MAX_LISTED_REPAIRS)) ||
+      notice "a rejoin has set aside $count that the primary lacks; check $directory, and remove it once the standby streams"
+  done
+  ((listed <= MAX_LISTED_REPAIRS)) || notice "further directories in $repairs with commits that were set aside: $((listed - MAX_LISTED_REPAIRS))"
+}
+
+# Most repairs are rewinds, which need little room.
+report_lack_of_room() {
+  local size reason
+  size=$(query "$COPY_MEGABYTES" 2>/dev/null) && [[ $size =~ ^[0-9]+$ && -d $repairs ]] || return
+  reason=$(require_room "$size") || notice "a rejoin would fail if it cannot rewind: $reason"
+}
+
+validate() {
+  local problem query_timeout=2
+  report_discarded_commits
+  check_parameters
+  # The attribute of the rejoin already prevents a promotion.
+  ! is_marked && ! is_rejoining || return "$SUCCESS"
+  has_data || fail "$ERROR" "$missing"
+  read_control || read_control || fail "$ERROR" "$DAMAGED_CONTROL_FILE"
+  if problem=$(first_problem find_{full_disk,other_server,invalid_setting,missing_scores,invalid_file,obstacle_to_repair}); then
+    fail "$ERROR" "$problem"
+  fi
+  report_lack_of_room
+  return "$SUCCESS"
+}

@@ -1,0 +1,183 @@
+# The promotion of the agent pgsql-rejoin. In the notification before it, each other instance publishes how much WAL it has.
+# The candidate refuses if one has more, and lowers its own score, so that the cluster chooses again.
+# shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
+
+# The agent of release 0.5.0 uses this attribute too. Its value is TIMELINE#POSITION.
+POSITION_ATTRIBUTE=lsn_location-$resource
+NO_POSITION='0#0'
+CHECKSUM_ATTRIBUTE=$resource-wal-checksum
+
+publish() { "$tools/attrd_updater" --private -n "$1" -U "$2"; }
+# published NODE ATTRIBUTE
+published() { "$tools/attrd_updater" --private --quiet --query --node "$1" -n "$2"; }
+
+# Sets `timeline` and `position` to the end of the local WAL. Fails for an instance that cannot be promoted, or is writable.
+read_wal_end() {
+  local answer end=$((SECONDS + query_timeout))
+  read_control && read_position || return
+  if is_parked; then
+    position=$(checkpoint_end)
+    return
+  fi
+  ! is_rejoining && is_ready || return
+  # A standby that has just started asks for a stream only when it has replayed its own files.
+  while :; do
+    answer=$(query "SELECT greatest(pg_last_wal_replay_lsn(), pg_last_wal_receive_lsn()) - '0/0', pg_last_wal_receive_lsn() IS NULL
+      WHERE pg_is_in_recovery()")
+    [[ $answer =~ ^([0-9]+)\ ([tf])$ ]] || return
+    position=${BASH_REMATCH[1]}
+    if [[ $answer = *f ]] || ((SECONDS >= end)); then break; fi
+    sleep 0.05
+  done
+  find_timeline
+}
+
+publish_position() {
+  if ! read_wal_end; then
+    publish "$POSITION_ATTRIBUTE" "$NO_POSITION"
+  elif is_former_primary; then
+    publish "$POSITION_ATTRIBUTE" "$timeline#$work_end"
+  else
+    publish "$CHECKSUM_ATTRIBUTE" "$position#$(wal_checksum "$timeline" "$position")" &
+    publish "$POSITION_ATTRIBUTE" "$timeline#$position"
+    wait $!
+  fi
+}
+
+# Prints each other node that has an instance, and whether that is `running` or `gone` at the time of the promotion.
+list_rivals() {
+  local node
+  local -A rivals=()
+  for node in ${OCF_RESKEY_CRM_meta_notify_active_uname-}; do rivals[$node]=running; done
+  for node in ${OCF_RESKEY_CRM_meta_notify_stop_uname-}; do rivals[$node]=gone; done
+  for node in ${OCF_RESKEY_CRM_meta_notify_start_uname-}; do rivals[$node]=running; done
+  for node in "${!rivals[@]}"; do
+    [[ $node = "$this_node" ]] || echo "$node ${rivals[$node]}"
+  done
+}
+
+before_promotion() {
+  if is_listed "$this_node" "${OCF_RESKEY_CRM_meta_notify_promote_uname-}"; then
+    list_rivals >"$run/rivals"
+  else
+    publish_position
+  fi
+}
+
+refuse_promotion() {
+  set_score "$OUTDATED_SCORE"
+  forget_choice_of_operator
+  fail "$ERROR" "not promoted: $1"
+}
+
+# has_more_wal NODE TIMELINE POSITION
+has_more_wal() {
+  local checksum
+  if (($2 != timeline)); then
+    # An outdated instance has not got its timeline from the last primary.
+    (($2 > timeline)) && ! is_outdated "$1"
+    return
+  fi
+  (($3 <= position)) || return 0
+  is_former_primary && (($3 > work_end)) || return
+  # The crash recovery has added records here. The standby has either received them, or has the commits that they replace.
+  checksum=$(published "$1" "$CHECKSUM_ATTRIBUTE")
+  if [[ $checksum = "$3#"* ]]; then [[ $checksum != "$3#$(wal_checksum "$2" "$3")" ]]; else (($3 != wal_end)); fi
+}
+
+# compare_with NODE running|gone: returns unless that instance has more WAL. Adds it to `matched` if it is on the same timeline.
+compare_with() {
+  local theirs their_timeline their_position amounts
+  theirs=$(published "$1" "$POSITION_ATTRIBUTE") || fail "$ERROR" "not promoted: the cluster does not answer"
+  if [[ ! $theirs =~ ^([1-9][0-9]*)#([0-9]+)$ ]]; then
+    [[ $2 = gone || $theirs = "$NO_POSITION" ]] || ! is_last_primary "$1" ||
+      fail "$ERROR" "not promoted: the last primary on $1 has not published its position; read the log of that node"
+    return
+  fi
+  their_timeline=${BASH_REMATCH[1]} their_position=${BASH_REMATCH[2]}
+  [[ $2 = running ]] || { is_last_primary "$1" && ! is_chosen_by_operator; } || return 0
+  read_wal_end || refuse_promotion "the server does not answer as a standby, so its WAL cannot be compared with that of $1"
+  if has_more_wal "$1" "$their_timeline" "$their_position"; then
+    if is_former_primary; then
+      write_primary_note private
+      position=$work_end
+    fi
+    amounts="$(to_lsn "$their_position") on timeline $their_timeline, against $(to_lsn "$position") on timeline $timeline"
+    refuse_promotion "$1 has more WAL ($amounts); that instance should be the primary"
+  fi
+  ((their_timeline != timeline)) || matched+=("$1")
+}
+
+# require_recent_data SCORE NODES: returns unless the last primary may have continued without this instance. A constraint can
+# outweigh a negative score.
+require_recent_data() {
+  local node
+  case $1 in
+    "$PRIMARY_SCORE" | "$FIRST_SCORE") return ;;
+    -*) ;;
+    # With more than two nodes, a primary runs only while a leader can store its scores.
+    *) if is_trusted || [[ $2 = *$'\n'* ]] || ! is_last_primary_elsewhere; then return; fi ;;
+  esac
+  for node in "${matched[@]}"; do
+    ! is_last_primary "$node" || return 0
+  done
+  is_chosen_by_operator || refuse_promotion "the last primary may have continued without this standby; bring that primary back, \
+or accept the loss of its commits with \`drover attribute set $this_node master-$resource $STANDBY_SCORE\`"
+}
+
+is_in_production() { find_postmaster && read_control && [[ $state = 'in production' ]]; }
+
+# Polls more often than pg_ctl does, because the clients are waiting.
+leave_recovery() {
+  as_owner "$bindir/pg_ctl" promote -s -W -D "$pgdata" || return
+  until [[ ! -e $datadir/standby.signal ]] && is_in_production; do
+    find_postmaster || return
+    sleep 0.01
+  done
+}
+
+make_writable() {
+  if is_parked; then
+    forget_hold
+    start_primary && await_start
+  elif ! is_in_production && ! leave_recovery; then
+    # A standby exits instead if the primary had raised a limit.
+    ! find_postmaster && read_control && [[ $state = *' in recovery' || $state = 'in archive recovery' ]] || return
+    end_server
+    start_standby && await_start && leave_recovery
+  fi
+}
+
+# take_highest_score NODES: a lost primary would keep its score, and could be promoted with old data.
+take_highest_score() {
+  local node updates=()
+  set_score "$PRIMARY_SCORE" &
+  updates+=($!)
+  for node in $1; do
+    set_score "$OUTDATED_SCORE" "$node" &
+    updates+=($!)
+  done
+  await_all "${updates[@]}"
+}
+
+# If the node fails before the scores are stored, no client has reached the server, and its promotion counts as a stray one.
+promote() {
+  local score nodes node presence withdrawal matched=()
+  if ! is_held || is_parked; then end_worker; fi
+  ! is_held || is_parked ||
+    fail "$ERROR" "the instance is still $(<"$run/phase"); ban its promotion while the attribute $resource-rejoin is defined"
+  is_parked || is_ready || fail_with_cause "$ERROR" "the server does not run"
+  { score=$(score_of "$this_node") && nodes=$(other_nodes); } || fail "$ERROR" "not promoted: the cluster does not answer"
+  if [[ $score != "$PRIMARY_SCORE" ]] || ! is_in_production; then
+    [[ -e $run/rivals ]] || fail "$ERROR" "not promoted: there was no notification; give the clone the option \`notify: true\`"
+    while read -r node presence; do compare_with "$node" "$presence"; done <"$run/rivals"
+    require_recent_data "$score" "$nodes"
+  fi
+  "$tools/attrd_updater" --private -n "$POSITION_ATTRIBUTE" -D &
+  withdrawal=$!
+  make_writable || fail_with_cause "$ERROR" "the promotion has failed"
+  [[ $score = "$PRIMARY_SCORE" ]] || take_highest_score "$nodes" || fail "$ERROR" "the promotion scores could not be stored"
+  wait "$withdrawal"
+  rm -f "$run"/{failure,scored} "$standby_note" "$primary_note"
+  return "$SUCCESS"
+}

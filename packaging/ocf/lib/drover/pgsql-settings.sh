@@ -1,0 +1,92 @@
+# The settings with which the agent starts PostgreSQL. They are on the command line, and so override every file.
+# shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
+
+# The settings that must be at least as high on a standby as on its primary, with their names in the control file.
+declare -A LIMITS=(
+  [max_connections]=max_connections [max_worker_processes]=max_worker_processes [max_wal_senders]=max_wal_senders
+  [max_prepared_transactions]=max_prepared_xacts [max_locks_per_transaction]=max_locks_per_xact
+)
+# Without these, a standby that is logging in when the address moves waits forever.
+STREAM_TIMEOUTS='tcp_user_timeout=1000 keepalives_idle=1 keepalives_interval=1'
+
+# Prints the options that do not depend on the files. After a crash, the agent must compare the WAL before the server accepts commits.
+fixed_options() {
+  printf -- '-c %s ' "port=$pgport" hot_standby=on wal_log_hints=on restart_after_crash=off recovery_target_timeline=latest \
+    recovery_target{,_lsn,_name,_time,_xid}=
+  [[ $(<"$datadir/PG_VERSION") != 1[2-5] ]] || printf -- '-c promote_trigger_file='
+}
+
+# run_postgres MODE OPTIONS: as for pg_ctl, options are a part of a shell command. On Debian, `pgdata` has only the configuration.
+run_postgres() { as_owner sh -c "exec \"\$0\" $1 -D \"\$1\" $start_opts $2" "$bindir/postgres" "$pgdata"; }
+
+# configured_value NAME: prints the value that a start would read. Fails if a file is invalid.
+configured_value() { run_postgres "-C $1" "$(fixed_options)"; }
+
+# Reads the settings that the agent may have to override into the array `configured`.
+declare -A configured=()
+read_settings() {
+  local name value options
+  ((${#configured[@]} == 0)) || return 0
+  options=$(fixed_options)
+  while read -r name value; do configured[$name]=$value; done < <(
+    for name in "${!LIMITS[@]}" wal_level primary_conninfo; do
+      { value=$(run_postgres "-C $name" "$options" 2>/dev/null) && echo "$name ${value//$'\n'/ }"; } &
+    done
+    wait
+  )
+}
+
+# Prints the options that keep the limits of the last primary, where the files have lower ones.
+limit_options() {
+  local name needed
+  for name in "${!LIMITS[@]}"; do
+    needed=${control[${LIMITS[$name]} setting]}
+    [ "${configured[$name]:-$needed}" -ge "$needed" ] || printf -- '-c %s ' "$name=$needed"
+  done
+}
+
+# The primary recognizes a standby by its name. A connection without this node's name is left over from a copy.
+replication_options() {
+  local stream="$STREAM_TIMEOUTS $source application_name=$this_node" quote="'\\''"
+  is_listed "application_name=$this_node" "${configured[primary_conninfo]-}" || printf -- "-c 'primary_conninfo=%s' " "${stream//\'/"$quote"}"
+  [[ ${configured[wal_level]-} != minimal ]] || printf -- '-c wal_level=replica '
+  [[ ${configured[max_wal_senders]-} != 0 ]] || printf -- '-c max_wal_senders=10 '
+}
+
+# Succeeds if the primary has raised a limit beyond that of the running standby, which then cannot replay.
+lacks_limits() {
+  local name condition=false
+  read_control || return
+  for name in "${!LIMITS[@]}"; do condition+=" OR current_setting('$name')::int < ${control[${LIMITS[$name]} setting]}"; done
+  [[ $(query "SELECT $condition") = t ]]
+}
+
+# These files would end a recovery, or prevent a start.
+remove_leftovers() {
+  rm -f "$datadir"/{promote,recovery.signal}
+  [[ ! -e $datadir/recovery.conf ]] || as_owner mv "$datadir"/recovery.conf{,.unused}
+}
+
+# launch OPTIONS: returns when the server is ready, has exited, or has replayed for a while.
+launch() {
+  remove_leftovers
+  PGSQL_REJOIN_WORKER='' as_owner "$bindir/pg_ctl" start -s -D "$pgdata" -t $((stall_timeout < 10 ? stall_timeout : 10)) \
+    -o "$start_opts $(fixed_options) $(replication_options) $1" >&2 || find_postmaster
+}
+
+# start_standby [OPTIONS]: a server that finds higher limits in the WAL records them and exits. It is then started again.
+start_standby() {
+  local limits
+  read_settings
+  read_control && as_owner touch "$datadir/standby.signal" || return
+  note_standby
+  until limits=$(limit_options) && launch "$limits ${1-}"; do
+    read_control && [[ $(limit_options) != "$limits" ]] || return
+  done
+}
+
+start_primary() {
+  read_settings
+  rm -f "$datadir/standby.signal"
+  launch ''
+}
