@@ -29,7 +29,6 @@ resources:
     options: {promotable: true, notify: true, priority: 10}
     of:
       primitive: db
-      # PostgreSQL Automatic Failover (PAF), and the rejoin.
       agent: ocf:drover:pgsql-rejoin
       options: {migration-threshold: INFINITY}
       parameters:
@@ -55,9 +54,13 @@ resources:
   - primitive: fence-node1
     agent: stonith:fence_ipmilan
     parameters: {pcmk_host_list: node1, ip: 10.90.0.201}
+    options: {failure-timeout: 2min}
+    operations: {monitor: 1min}
   - primitive: fence-node2
     agent: stonith:fence_ipmilan
     parameters: {pcmk_host_list: node2, ip: 10.90.0.202}
+    options: {failure-timeout: 2min}
+    operations: {monitor: 1min}
 
 checks:
   db-streaming: {command: /usr/lib/ocf/lib/drover/pgsql-check streaming, interval: 5s}

@@ -12,9 +12,10 @@ score_of() { "$tools/crm_master" --lifetime forever --quiet --node "$1" --get-va
 is_last_primary() { [[ $(score_of "$1") = "$PRIMARY_SCORE" ]]; }
 is_outdated() { [[ $(score_of "$1") = -* ]]; }
 
-# `drover attribute set` stores a transient score, which hides the agent's.
-is_chosen_by_operator() { [[ $("$tools/crm_master" --lifetime reboot --quiet --get-value --default none) = [1-9+I]* ]]; }
-forget_choice_of_operator() { "$tools/crm_master" --lifetime reboot --quiet --delete; }
+# If a negative score has risen although the standby has not streamed since, an operator has raised it.
+note_outdated() { touch "$run/outdated"; }
+outdate_itself() { set_score "$OUTDATED_SCORE" && note_outdated; }
+is_chosen_by_operator() { [[ -e $run/outdated && $(score_of "$this_node") = [0-9+I]* ]]; }
 
 has_leader() { [[ $("$tools/crm_node" -q) = 1 ]]; }
 other_nodes() { "$tools/crm_node" -l | awk -v own="$this_node" '$2 != own { print $2 }'; }
@@ -50,6 +51,11 @@ renew_trust() { echo $(($(now) + max_silence + ${OCF_RESKEY_CRM_meta_interval:-0
 is_trusted() {
   local limit
   { read -r limit <"$run/trusted-until"; } 2>/dev/null && { [[ $limit = start ]] || (($(now) <= limit)); }
+}
+
+note_streaming() {
+  renew_trust
+  rm -f "$run"/{outdated,stuck}
 }
 
 # A standby misses nothing while the cluster knows that there is no primary.

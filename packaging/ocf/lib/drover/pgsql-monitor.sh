@@ -36,8 +36,7 @@ store_scores() {
     update_score "$score" "$node" &
     updates+=($!)
   done <<<"$nodes"
-  await_all "${updates[@]}" || return
-  [[ -e $run/scored ]] || { forget_choice_of_operator && touch "$run/scored"; }
+  await_all "${updates[@]}"
 }
 
 # report_unscored REASON: the examination passes it on to `status`.
@@ -85,8 +84,7 @@ monitor_primary() {
 monitor_standby() {
   note_standby
   if [[ $1 = streaming ]] || { [[ $1 = paused ]] && is_streaming; } || { [[ -z $1 ]] && has_wal_receiver; }; then
-    renew_trust
-    [[ ! -e $run/stuck ]] || rm -f "$run/stuck"
+    note_streaming
   fi
   is_probe || [[ $1 != @(waiting|paused) ]] || start_worker
 }

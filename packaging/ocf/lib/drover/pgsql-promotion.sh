@@ -65,8 +65,7 @@ before_promotion() {
 }
 
 refuse_promotion() {
-  set_score "$OUTDATED_SCORE"
-  forget_choice_of_operator
+  outdate_itself
   fail "$ERROR" "not promoted: $1"
 }
 
@@ -178,6 +177,6 @@ promote() {
   make_writable || fail_with_cause "$ERROR" "the promotion has failed"
   [[ $score = "$PRIMARY_SCORE" ]] || take_highest_score "$nodes" || fail "$ERROR" "the promotion scores could not be stored"
   wait "$withdrawal"
-  rm -f "$run"/{failure,scored} "$standby_note" "$primary_note"
+  rm -f "$run"/{failure,outdated} "$standby_note" "$primary_note"
   return "$SUCCESS"
 }

@@ -126,13 +126,16 @@ as_owner() {
   fi
 }
 
+# A standby rejects every query if the default isolation is `serializable`.
+SESSION_OPTIONS='-c search_path=pg_catalog -c default_transaction_isolation=read\ committed'
+
 # query SQL…: prints the results. The server of this data directory names its port and socket in its lock file.
 query() {
   local lines=() host=$pghost
   find_postmaster || return
   { mapfile -t lines <"$datadir/postmaster.pid"; } 2>/dev/null
   [[ $host != /* ]] || host=${lines[4]:-$host}
-  PGOPTIONS="-c search_path=pg_catalog -c statement_timeout=$((query_timeout + 1))s" as_owner timeout --foreground "$query_timeout" \
+  PGOPTIONS="$SESSION_OPTIONS -c statement_timeout=$((query_timeout + 1))s" as_owner timeout --foreground "$query_timeout" \
     "$bindir/psql" -XAtqw -v ON_ERROR_STOP=1 -F ' ' -h "$host" -p "${lines[3]:-$pgport}" -d postgres "${@/#/--command=}"
 }
 

@@ -34,7 +34,7 @@ forget_hold() { rm -f "$run"/{phase,attempts,repaired,stuck,reported}; }
 # Only the monitor of a primary that sees this standby raises the score again, even after a reboot.
 hold_for_repair() {
   hold rejoining
-  set_score "$OUTDATED_SCORE"
+  outdate_itself
 }
 
 # Sets `worker` to the worker's process group, or fails. Its id may have been reused, so a member must have the worker's variable.
@@ -96,7 +96,7 @@ accept() {
 start_held_standby() { start_standby && is_ready && remove_hold_attribute && forget_hold; }
 
 unpark() {
-  is_outdated "$this_node" || { is_older "$run/phase" "$SUCCESSOR_TIMEOUT" && read_control && ! must_avoid_recovery; } || return
+  [[ -e $run/outdated ]] || { is_older "$run/phase" "$SUCCESSOR_TIMEOUT" && read_control && ! must_avoid_recovery; } || return
   # An attribute would interrupt the transition of a switchover.
   echo starting >"$run/phase"
   start_held_standby
@@ -112,6 +112,7 @@ restart_with_higher_limits() {
 }
 
 work() {
+  ! is_outdated "$this_node" || note_outdated
   if is_parked; then
     unpark
   elif is_ready && lacks_limits; then

@@ -4,4 +4,5 @@
 set_up+=('Make replication synchronous')
 # No write succeeds between `off` and `return`, so one step has both.
 steps=(start switchover kill off-and-return off-standby reboot reboot-standby off-in-rewind cold-start stalled-standby)
+steps+=(lost-wal stray-promotion ready)
 lossless=${steps[*]}

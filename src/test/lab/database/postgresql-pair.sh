@@ -2,6 +2,9 @@
 # nodes: 2
 . "$LAB/database/postgresql.sh"
 . "$LAB/lib/rejoin-steps.sh"
-example=postgresql-pair wrapper=drover/pgsql-rejoin rebuild=''
+. "$LAB/lib/mistake-steps.sh"
+page='' example=postgresql-pair wrapper=drover/pgsql-rejoin rebuild=''
 steps=(start switchover kill off return off-standby reboot reboot-standby off-in-rewind cold-start stalled-standby)
+steps+=(stray-promotion invalid-setting similar-name cleanup restart ready)
 lossless='start switchover kill return off-standby reboot-standby cold-start stalled-standby'
+lossless+=' stray-promotion invalid-setting similar-name cleanup restart ready'

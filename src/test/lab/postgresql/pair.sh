@@ -140,7 +140,7 @@ lose_power() {
     # shellcheck disable=SC2086 # one word for each process
     kill -KILL $processes 2>/dev/null || true
   done
-  rm -rf "$ROOT/$1"/run/* "$ROOT/$1"/.s.PGSQL.* "$CLUSTER/$1"/{db-rejoin,lsn_location-db,*.transient}
+  rm -rf "$ROOT/$1"/run/* "$ROOT/$1"/.s.PGSQL.* "$CLUSTER/$1"/{db-rejoin,lsn_location-db}
 }
 
 has_no_standby() { [ -z "$(sql node1 'SELECT pg_terminate_backend(pid) FROM pg_stat_replication')" ] && ! check node2 streaming 2>/dev/null; }

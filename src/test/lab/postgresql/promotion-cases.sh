@@ -1,0 +1,218 @@
+# The cases of `run` about scores, promotions, and the commits that a repair discards.
+# shellcheck shell=bash disable=SC2034,SC2154 # `run` and pair.sh have the variables
+
+promote_by_hand() {
+  start_monitored_pair
+  sql node2 'SELECT pg_promote()' >/dev/null
+  insert node2 stray
+  insert node1 b
+}
+
+case_repairs-a-stray-primary-and-reports-its-commits() {
+  promote_by_hand
+  insert node2 stray
+  returns 8 node2 monitor
+  expect "the scores after a probe" "$(scores)" '1001 1000'
+  returns 1 node2 monitor OCF_RESKEY_CRM_meta_{interval=1000,role=Promoted}
+  returns 1 node2 monitor OCF_RESKEY_CRM_meta_{interval=1000,role=Unpromoted}
+  expect "the scores" "$(scores)" '1001 -1000'
+  restart node2
+  settle node1 node2
+  eventually "node2 does not have the rows of node1" has_rows node2 'a b'
+  refute "a copy was taken instead of a rewind" test -e "$(attribute node2 db-set-aside)/data"
+  examination_says 0 node2 "^drover-notice:.* aside 2 commits .*$(attribute node2 db-set-aside)"
+  rm -r "$(attribute node2 db-set-aside)"
+  expect_no_problem node2
+}
+
+case_unnoticed-stray-timeline-loses-after-a-power-loss() {
+  local node
+  promote_by_hand
+  : >"$CLUSTER/promoted"
+  for node in node1 node2; do
+    lose_power $node
+    returns 0 $node start
+  done
+  promotion_returns 1 node2
+  promotion_returns 0 node1
+  settle node1 node2
+  eventually "node2 does not have the rows of node1" has_rows node2 'a b'
+  examination_says 0 node2 'aside 1 commit '
+}
+
+case_never-switches-over-to-a-stray-primary() {
+  promote_by_hand
+  returns 0 node1 demote
+  promotion_returns 1 node2
+  returns 0 node2 demote
+  promotion_returns 0 node1
+  require "node1 has lost a commit" has_rows node1 'a b'
+}
+
+case_scores-no-other-replication-client() {
+  local name
+  start_monitored_pair
+  cut_replication
+  for name in node node2 node22; do
+    owner mkdir "$ROOT/node1/$name"
+    owner "$BIN/pg_receivewal" -n --synchronous -D "$ROOT/node1/$name" -d "host=$ROOT/node1 application_name=$name" &>/dev/null &
+  done
+  eventually "the clients do not connect" answers node1 "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'" 3
+  monitor_primary node1
+  expect "the scores" "$(scores)" '1001 -1000'
+  lose_power node1
+  takeover_returns 1
+}
+
+case_outdates-a-standby-beyond-maxlag() {
+  parameters=(maxlag=10000)
+  start_monitored_pair
+  kill -STOP "$(sql node2 'SELECT pid FROM pg_stat_wal_receiver')"
+  sql node1 'CREATE TABLE filler AS SELECT generate_series(1, 1000)'
+  monitor_primary node1
+  expect "the scores" "$(scores)" '1001 -1000'
+}
+
+case_reports-scores-that-cannot-be-stored() {
+  start_monitored_pair
+  touch "$CLUSTER/leaderless"
+  cut_replication
+  monitor_primary node1
+  sleep 5
+  examination_says 1 node1 'scores are not up to date'
+  rm "$CLUSTER/leaderless"
+  monitor_primary node1
+  expect_no_problem node1
+}
+
+case_standby-that-was-cut-off-waits-for-an-operator() {
+  parameters=(max_silence=1)
+  start_monitored_pair
+  touch "$CLUSTER/leaderless"
+  cut_replication
+  insert node1 b
+  sleep 3
+  attempt node2
+  lose_power node1
+  rm "$CLUSTER/leaderless"
+  takeover_returns 1
+  require "the refusal names no command" has_logged node2 'drover attribute set node2 master-db 1000'
+  restart node2
+  expect "the scores" "$(scores)" '1001 -1000'
+  echo 1000 >"$CLUSTER/node2/master-db"
+  takeover_returns 0
+}
+
+case_standby-that-has-rebooted-is-not-promoted-alone() {
+  start_monitored_pair
+  lose_power node2
+  insert node1 b
+  lose_power node1
+  returns 0 node2 start
+  takeover_returns 1
+}
+
+case_standby-stays-trusted-after-the-primary-was-fenced() {
+  local end
+  parameters=(max_silence=8)
+  start_monitored_pair
+  lose_power node1
+  : >"$CLUSTER/promoted"
+  end=$((SECONDS + 10))
+  while ((SECONDS < end)); do attempt node2 && sleep 1; done
+  takeover_returns 0
+}
+
+case_compares-with-a-primary-that-was-stopped() {
+  start_monitored_pair
+  cut_replication
+  insert node1 b
+  returns 0 node1 demote OCF_RESKEY_CRM_meta_notify_stop_uname=node1
+  returns 0 node1 stop
+  takeover_returns 1
+}
+
+# The primary crashes, and loses the WAL of one small commit, which is less than its recovery will write.
+lose_wal() {
+  local file
+  set_option node1 synchronous_standby_names=node2
+  start_monitored_pair
+  insert node1 a
+  sql node1 "CHECKPOINT; DELETE FROM rows WHERE ctid = '(0,2)'"
+  sql node1 'SELECT pg_switch_wal()' >/dev/null
+  insert node1 b
+  file=$(sql node1 'SELECT pg_walfile_name(pg_current_wal_lsn())')
+  lose_power node1
+  rm "$(data node1)/pg_wal/$file"
+}
+
+case_promotes-the-standby-if-the-primary-has-lost-wal() {
+  lose_wal
+  returns 0 node1 demote
+  promotion_returns 1 node1
+  expect "the scores" "$(scores)" '-1000 1000'
+  restart node1
+  promotion_returns 0 node2
+  expect_rejoin
+  expect_no_problem node1
+}
+
+case_copies-a-returning-primary-that-has-lost-wal() {
+  lose_wal
+  takeover_returns 0
+  returns 0 node1 start
+  expect_rejoin
+  require "the damaged data was not replaced" test -e "$(set_aside data)"
+}
+
+case_promotes-a-recovered-primary-that-its-standby-has-followed() {
+  start_monitored_pair
+  lose_power node1
+  returns 0 node1 demote
+  eventually "node2 does not catch up" has_replayed node2 "$(sql node1 'SELECT pg_last_wal_replay_lsn()')"
+  promotion_returns 0 node1
+  settle node1 node2
+}
+
+has_given_up() { eventually "the worker does not end" is_idle node2 && ! monitor node2; }
+
+case_keeps-a-synchronous-standby-that-has-more() {
+  lose_wal
+  sql node2 CHECKPOINT
+  returns 0 node2 stop
+  returns 0 node1 demote
+  notified=node1 announce node1 active_uname=node1
+  returns 0 node1 promote
+  returns 0 node2 start
+  eventually "the rejoin is not given up" has_given_up
+  returns 0 node2 stop
+  returns 1 node2 start
+  require "the refusal does not name the commit" has_logged node2 'synchronous standby has WAL with 1 commit '
+  touch "$(data node2).rejoin/overwrite"
+  returns 0 node2 start
+  settle node1 node2
+  examination_says 0 node2 'aside 1 commit '
+  refute "the permission remains" test -e "$(data node2).rejoin/overwrite"
+}
+
+case_reports-the-commits-of-a-former-primary() {
+  set_option node2 synchronous_standby_names=node1
+  set_option node2 synchronous_commit=local
+  crash_with_unreplicated_commit
+  returns 0 node1 start
+  promote_node2
+  expect_rejoin
+  examination_says 0 node1 "aside 1 commit .*$(attribute node1 db-set-aside)"
+}
+
+case_first-start-scores-only-the-data-of-a-primary() {
+  start_pair
+  server node2 stop
+  server node1 stop
+  : >"$CLUSTER/promoted"
+  returns 0 node2 start
+  returns 0 node1 start
+  expect "the scores" "$(scores)" '1 '
+  promotion_returns 0 node1
+  returns 0 node1 promote
+}
