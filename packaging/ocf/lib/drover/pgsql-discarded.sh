@@ -23,7 +23,7 @@ list_own_spans() {
         ((own != source_timeline || own == timeline)) || start=$end
       fi
     fi
-    ((start >= end)) || echo "$own $start $end"
+    ((start >= end)) || echo "$own ${common_end:-$start} $end"
     start=$end
   done <<<"$own_history"$'\n'"$timeline $(to_lsn "$NO_END")"
 }

@@ -55,12 +55,32 @@ read_histories() {
 }
 
 # Succeeds if the primary has WAL of this node that its crash recovery has not found. A rewind cannot know what that WAL has changed.
-has_lost_wal() { is_former_primary && ((fork > work_end)) && [[ $sharing = private || $fork != "$wal_end" ]]; }
+has_lost_wal() { is_former_primary && ((fork > work_end)) && [[ $integrity = damaged || $work_end != "$wal_end" ]]; }
+
+# Prints the position from which the records of the last WAL file before `fork` are not the primary's. That lies before the fork if
+# the primary has lost WAL, and its crash recovery has written other records there.
+find_common_end() {
+  local file start byte
+  file=$(wal_file "$timeline" $((fork - 1))) start=$(segment_start "$file")
+  read -r byte _ < <("$bindir/psql" -XAtqw -d "$connection" -c "SELECT encode(pg_read_binary_file('pg_wal/' || max(name), 0, $((fork - start))),
+    'base64') FROM pg_ls_waldir() WHERE substr(name, 9) = '${file: -16}'" | base64 -d | cmp -l - "$file" 2>/dev/null)
+  # The header of a record has its checksum, so that is where two records first differ.
+  if [[ -n $byte ]]; then echo $((start + (byte > RECORD_HEADER_BYTES ? byte - RECORD_HEADER_BYTES : 0))); else echo "$fork"; fi
+}
+
+# Succeeds if this standby has received a record that the primary lacks, whether it has replayed it or not.
+has_received_more() {
+  local end
+  ! is_stopped_primary && ! is_former_primary || return
+  end=$(find_common_end)
+  [[ $("$bindir/pg_waldump" -p "$datadir/pg_wal" -t "$timeline" -s "$(to_lsn "$end")" -n 1 2>/dev/null) = *rmgr:* ]] || return
+  ((end == fork)) || common_end=$end fork=''
+}
 
 # Succeeds if `timeline` and `position` are not in the primary's history. Sets `fork` to the position from which a rewind must undo
 # the WAL of that timeline, or to nothing if a rewind is impossible.
 has_diverged() {
-  fork=''
+  fork='' common_end=''
   read_histories
   if ((timeline > source_timeline)); then
     has_left_recovery ||
@@ -78,7 +98,7 @@ has_diverged() {
   fork=$(end_of_timeline "$timeline" <<<"$source_history")
   [[ -n $fork ]] || return 0
   fork=$(to_number "$fork")
-  if is_crashed_primary || has_lost_wal; then fork=''; else ((position > fork)); fi
+  if is_crashed_primary || has_lost_wal; then fork=''; else has_received_more || ((position > fork)); fi
 }
 
 source_lacks_position() {
@@ -100,6 +120,14 @@ examine_starting_standby() {
       finish "$STUCK" "the replay does not get past the WAL file $file; read PostgreSQL's log, or $BY_HAND"
   done
   finish "$TRY_LATER" "the server is starting"
+}
+
+# compare NODE
+compare() {
+  read_control && ! is_backup || exit "$DONE"
+  verify_source "$1" "${control[Database system identifier]}"
+  read_position
+  ! has_diverged || finish "$DIVERGED" "the standby has WAL that the primary lacks"
 }
 
 # examine NODE: finds out why the running standby does not stream from the primary on that node.

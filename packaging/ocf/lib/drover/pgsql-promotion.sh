@@ -5,18 +5,16 @@
 # The agent of release 0.5.0 uses this attribute too. Its value is TIMELINE#POSITION.
 POSITION_ATTRIBUTE=lsn_location-$resource
 NO_POSITION='0#0'
-CHECKSUM_ATTRIBUTE=$resource-wal-checksum
 
-publish() { "$tools/attrd_updater" --private -n "$1" -U "$2"; }
-# published NODE ATTRIBUTE
-published() { "$tools/attrd_updater" --private --quiet --query --node "$1" -n "$2"; }
+publish() { "$tools/attrd_updater" --private -n "$POSITION_ATTRIBUTE" -U "$1"; }
+published_by() { "$tools/attrd_updater" --private --quiet --query --node "$1" -n "$POSITION_ATTRIBUTE"; }
 
 # Sets `timeline` and `position` to the end of the local WAL. Fails for an instance that cannot be promoted, or is writable.
 read_wal_end() {
   local answer end=$((SECONDS + query_timeout))
   read_control && read_position || return
   if is_parked; then
-    position=$(checkpoint_end)
+    if is_former_primary; then position=$work_end; else position=$(checkpoint_end); fi
     return
   fi
   ! is_rejoining && is_ready || return
@@ -30,18 +28,6 @@ read_wal_end() {
     sleep 0.05
   done
   find_timeline
-}
-
-publish_position() {
-  if ! read_wal_end; then
-    publish "$POSITION_ATTRIBUTE" "$NO_POSITION"
-  elif is_former_primary; then
-    publish "$POSITION_ATTRIBUTE" "$timeline#$work_end"
-  else
-    publish "$CHECKSUM_ATTRIBUTE" "$position#$(wal_checksum "$timeline" "$position")" &
-    publish "$POSITION_ATTRIBUTE" "$timeline#$position"
-    wait $!
-  fi
 }
 
 # Prints each other node that has an instance, and whether that is `running` or `gone` at the time of the promotion.
@@ -59,8 +45,10 @@ list_rivals() {
 before_promotion() {
   if is_listed "$this_node" "${OCF_RESKEY_CRM_meta_notify_promote_uname-}"; then
     list_rivals >"$run/rivals"
+  elif read_wal_end; then
+    publish "$timeline#$position"
   else
-    publish_position
+    publish "$NO_POSITION"
   fi
 }
 
@@ -71,23 +59,18 @@ refuse_promotion() {
 
 # has_more_wal NODE TIMELINE POSITION
 has_more_wal() {
-  local checksum
   if (($2 != timeline)); then
     # An outdated instance has not got its timeline from the last primary.
     (($2 > timeline)) && ! is_outdated "$1"
-    return
+  else
+    (($3 > position))
   fi
-  (($3 <= position)) || return 0
-  is_former_primary && (($3 > work_end)) || return
-  # The crash recovery has added records here. The standby has either received them, or has the commits that they replace.
-  checksum=$(published "$1" "$CHECKSUM_ATTRIBUTE")
-  if [[ $checksum = "$3#"* ]]; then [[ $checksum != "$3#$(wal_checksum "$2" "$3")" ]]; else (($3 != wal_end)); fi
 }
 
 # compare_with NODE running|gone: returns unless that instance has more WAL. Adds it to `matched` if it is on the same timeline.
 compare_with() {
   local theirs their_timeline their_position amounts
-  theirs=$(published "$1" "$POSITION_ATTRIBUTE") || fail "$ERROR" "not promoted: the cluster does not answer"
+  theirs=$(published_by "$1") || fail "$ERROR" "not promoted: the cluster does not answer"
   if [[ ! $theirs =~ ^([1-9][0-9]*)#([0-9]+)$ ]]; then
     [[ $2 = gone || $theirs = "$NO_POSITION" ]] || ! is_last_primary "$1" ||
       fail "$ERROR" "not promoted: the last primary on $1 has not published its position; read the log of that node"
@@ -97,10 +80,7 @@ compare_with() {
   [[ $2 = running ]] || { is_last_primary "$1" && ! is_chosen_by_operator; } || return 0
   read_wal_end || refuse_promotion "the server does not answer as a standby, so its WAL cannot be compared with that of $1"
   if has_more_wal "$1" "$their_timeline" "$their_position"; then
-    if is_former_primary; then
-      write_primary_note private
-      position=$work_end
-    fi
+    ! is_former_primary || write_primary_note damaged
     amounts="$(to_lsn "$their_position") on timeline $their_timeline, against $(to_lsn "$position") on timeline $timeline"
     refuse_promotion "$1 has more WAL ($amounts); that instance should be the primary"
   fi
@@ -135,15 +115,18 @@ leave_recovery() {
   done
 }
 
+start_and_leave_recovery() { start_standby && await_start && leave_recovery; }
+
 make_writable() {
   if is_parked; then
     forget_hold
-    start_primary && await_start
+    # After a crash, only a new timeline lets an absent standby see that it has more.
+    if read_control && was_stopped_cleanly; then start_primary && await_start; else start_and_leave_recovery; fi
   elif ! is_in_production && ! leave_recovery; then
     # A standby exits instead if the primary had raised a limit.
     ! find_postmaster && read_control && [[ $state = *' in recovery' || $state = 'in archive recovery' ]] || return
     end_server
-    start_standby && await_start && leave_recovery
+    start_and_leave_recovery
   fi
 }
 

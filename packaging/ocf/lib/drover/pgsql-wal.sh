@@ -1,7 +1,7 @@
 # Positions in the local WAL, and the notes that tell who has written it. Most functions need `read_control` first.
 # shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
 
-PAGE_HEADER_BYTES=24 SEGMENT_HEADER_BYTES=40
+RECORD_HEADER_BYTES=24 PAGE_HEADER_BYTES=24 SEGMENT_HEADER_BYTES=40
 
 # Exists from the start of a standby until the cluster promotes it. With the data of a primary, it shows a stray promotion.
 standby_note=$repairs/standby
@@ -50,41 +50,36 @@ checkpoint_end() {
   echo "$end"
 }
 
-# wal_checksum TIMELINE POSITION: identifies the last bytes before that position.
-wal_checksum() {
-  local end=$((($2 - 1) % ${control[Bytes per WAL segment]} + 1)) length
-  length=$((end < 128 ? end : 128))
-  as_owner od -An -v -tx1 -j $((end - length)) -N "$length" "$(wal_file "$1" $(($2 - 1)))" | cksum | cut -d ' ' -f 1
-}
-
 note_standby() { [[ -e $standby_note ]] || { create_repairs && as_owner touch "$standby_note" && sync "$repairs"; }; }
 has_left_recovery() { [[ -e $standby_note ]] && { is_crashed_primary || is_stopped_primary; }; }
 
-# write_primary_note shared|private: `private` says that no standby has received the records after `work_end`.
+# write_primary_note intact|damaged: the data is damaged if a standby was found to have more of its WAL.
 write_primary_note() {
   create_repairs && as_owner dd status=none conv=fsync of="$primary_note" \
     <<<"$timeline ${control[Latest checkpoint location]} $work_end $wal_end $1"
 }
 
-# note_primary shared|private [LSN]: describes the stopped primary. The LSN is that of the checkpoint after its crash recovery.
+# note_primary [LSN]: describes the stopped primary. The LSN is that of the checkpoint after its crash recovery.
 note_primary() {
   local page
   read_position
   wal_end=$(checkpoint_end) || return
   work_end=$wal_end
-  if [[ -n ${2-} ]]; then
-    work_end=$(to_number "$2")
+  if [[ -n ${1-} ]]; then
+    work_end=$(to_number "$1")
     page=$((work_end - work_end % ${control[WAL block size]}))
     ((work_end - page != $(header_bytes "$page"))) || work_end=$page
   fi
-  write_primary_note "$1"
+  write_primary_note intact
 }
 
 # Succeeds if this node has itself written the WAL at `timeline` and `position`. Sets `wal_end` to the end of that WAL, `work_end`
-# to its end without the records that a crash recovery has added, and `sharing` to `shared` or `private`.
+# to its end without the records that a crash recovery has added, and `integrity` to `intact` or `damaged`.
 is_former_primary() {
-  local pattern="^$timeline ${control[Latest checkpoint location]} ([0-9]+) ([0-9]+) (shared|private)$"
+  local pattern="^$timeline ${control[Latest checkpoint location]} ([0-9]+) ([0-9]+) (intact|damaged)$"
   [[ -f $primary_note && $(<"$primary_note") =~ $pattern ]] || return
-  work_end=${BASH_REMATCH[1]} wal_end=${BASH_REMATCH[2]} sharing=${BASH_REMATCH[3]}
+  work_end=${BASH_REMATCH[1]} wal_end=${BASH_REMATCH[2]} integrity=${BASH_REMATCH[3]}
   ((position <= wal_end))
 }
+
+was_stopped_cleanly() { read_position && is_former_primary && ((work_end == wal_end)); }

@@ -17,7 +17,7 @@ hold() {
 is_held() { [[ -e $run/phase ]]; }
 is_rejoining() { is_held && [[ $(<"$run/phase") = rejoining ]]; }
 
-# A parked instance is a cleanly stopped primary that counts as unpromoted. Its promotion starts it without a recovery.
+# A parked instance is a stopped primary that counts as unpromoted. It starts when it or another instance is promoted.
 park() { echo parked >"$run/phase"; }
 is_parked() { is_held && [[ $(<"$run/phase") = parked ]]; }
 
@@ -96,7 +96,14 @@ accept() {
 start_held_standby() { start_standby && is_ready && remove_hold_attribute && forget_hold; }
 
 unpark() {
-  [[ -e $run/outdated ]] || { is_older "$run/phase" "$SUCCESSOR_TIMEOUT" && read_control && ! must_avoid_recovery; } || return
+  read_control || return
+  if ! was_stopped_cleanly; then
+    [[ -e $run/outdated ]] && promoted_elsewhere >/dev/null || return
+    hold_for_repair
+    rejoin
+    return
+  fi
+  [[ -e $run/outdated ]] || { is_older "$run/phase" "$SUCCESSOR_TIMEOUT" && ! must_avoid_recovery; } || return
   # An attribute would interrupt the transition of a switchover.
   echo starting >"$run/phase"
   start_held_standby

@@ -31,8 +31,8 @@ case_keeps-all-commits-until-another-instance-is-promoted() {
   crash_with_unreplicated_commit
   returns 0 node1 start
   attempt node1
-  require "node1 has lost a commit" has_rows node1 'a lost'
-  expect "the role of node1" "$(sql node1 'SELECT pg_is_in_recovery()')" t
+  require "node1 has lost a commit" grep -qw lost "$(data node1)/$(sql node2 "SELECT pg_relation_filepath('rows')")"
+  refute "the recovered server accepts connections" sql node1 SELECT
   refute "a repair has begun" compgen -G "$(data node1).rejoin/timeline-*"
   promote_node2
   expect_rejoin
@@ -124,7 +124,7 @@ case_compares-again-after-a-refused-promotion() {
 }
 
 case_waits-for-the-slow-start-of-a-former-primary() {
-  crash_with_unreplicated_commit
+  start_pair
   # The server is not ready when pg_ctl gives up waiting.
   replace_program pg_ctl '[[ $1 = start ]] || exec $real "$@"
     $real "$@" && sed -i "8s/ready   /starting/" '"$(data node1)"'/postmaster.pid
@@ -287,6 +287,7 @@ case_crash-recovery-fails-only-if-it-stalls() {
   # Gives it work for longer than the limit.
   replace_program postgres '[ "$1" = --single ] || exec $real "$@"; exec $real "$@" < <(for _ in {1..16}; do echo SELECT; sleep 0.2; done)'
   returns 0 node1 demote
+  promotion_returns 0 node1
   eventually "node1 has lost a commit" has_rows node1 'a lost'
 }
 

@@ -161,6 +161,7 @@ crash_with_unreplicated_commit() {
 promote_node2() {
   sql node2 'SELECT pg_promote()' >/dev/null
   lead node2
+  echo -1000 >"$CLUSTER/node1/master-db"
   insert node2 b
 }
 

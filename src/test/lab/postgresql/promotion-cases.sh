@@ -132,15 +132,15 @@ case_compares-with-a-primary-that-was-stopped() {
   takeover_returns 1
 }
 
-# The primary crashes, and loses the WAL of one small commit, which is less than its recovery will write.
+# lose_wal [ROW…]: the primary crashes, and loses the WAL of `b` and these rows. One commit is less than its recovery will write.
 lose_wal() {
-  local file
+  local file row
   set_option node1 synchronous_standby_names=node2
   start_monitored_pair
   insert node1 a
   sql node1 "CHECKPOINT; DELETE FROM rows WHERE ctid = '(0,2)'"
   sql node1 'SELECT pg_switch_wal()' >/dev/null
-  insert node1 b
+  for row in b "$@"; do insert node1 "$row"; done
   file=$(sql node1 'SELECT pg_walfile_name(pg_current_wal_lsn())')
   lose_power node1
   rm "$(data node1)/pg_wal/$file"
@@ -149,6 +149,7 @@ lose_wal() {
 case_promotes-the-standby-if-the-primary-has-lost-wal() {
   lose_wal
   returns 0 node1 demote
+  sleep 1 # time for node2 to reconnect
   promotion_returns 1 node1
   expect "the scores" "$(scores)" '-1000 1000'
   restart node1
@@ -165,21 +166,19 @@ case_copies-a-returning-primary-that-has-lost-wal() {
   require "the damaged data was not replaced" test -e "$(set_aside data)"
 }
 
-case_promotes-a-recovered-primary-that-its-standby-has-followed() {
+case_promotes-a-recovered-primary-whose-standby-has-as-much() {
   start_monitored_pair
   lose_power node1
   returns 0 node1 demote
-  eventually "node2 does not catch up" has_replayed node2 "$(sql node1 'SELECT pg_last_wal_replay_lsn()')"
   promotion_returns 0 node1
   settle node1 node2
 }
 
 has_given_up() { eventually "the worker does not end" is_idle node2 && ! monitor node2; }
 
-case_keeps-a-synchronous-standby-that-has-more() {
-  lose_wal
-  sql node2 CHECKPOINT
-  returns 0 node2 stop
+# expect_standby_kept COMMITS: node2 is absent while node1 is promoted without these commits.
+expect_standby_kept() {
+  lose_power node2
   returns 0 node1 demote
   notified=node1 announce node1 active_uname=node1
   returns 0 node1 promote
@@ -187,12 +186,34 @@ case_keeps-a-synchronous-standby-that-has-more() {
   eventually "the rejoin is not given up" has_given_up
   returns 0 node2 stop
   returns 1 node2 start
-  require "the refusal does not name the commit" has_logged node2 'synchronous standby has WAL with 1 commit '
+  require "the refusal does not name the commit" has_logged node2 "synchronous standby has WAL with $1 "
   touch "$(data node2).rejoin/overwrite"
   returns 0 node2 start
   settle node1 node2
-  examination_says 0 node2 'aside 1 commit '
+  examination_says 0 node2 "aside $1 "
   refute "the permission remains" test -e "$(data node2).rejoin/overwrite"
+}
+case_keeps-a-synchronous-standby-with-one-more-commit() {
+  lose_wal
+  expect_standby_kept '1 commit'
+}
+case_keeps-a-synchronous-standby-with-many-more-commits() {
+  lose_wal {1..9}
+  expect_standby_kept '10 commits'
+}
+
+case_starts-a-standby-that-has-missed-a-crash-of-the-primary() {
+  set_option node2 synchronous_standby_names=node1
+  start_monitored_pair
+  lose_power node2
+  insert node1 b
+  lose_power node1
+  returns 0 node1 demote
+  notified=node1 announce node1 active_uname=node1
+  returns 0 node1 promote
+  returns 0 node2 start
+  settle node1 node2
+  expect "the directory of a repair" "$(attribute node2 db-set-aside)" ''
 }
 
 case_reports-the-commits-of-a-former-primary() {
