@@ -60,10 +60,11 @@ has_lost_wal() { is_former_primary && ((fork > work_end)) && [[ $integrity = dam
 # Prints the position from which the records of the last WAL file before `fork` are not the primary's. That lies before the fork if
 # the primary has lost WAL, and its crash recovery has written other records there.
 find_common_end() {
-  local file start byte
+  local file start content byte
   file=$(wal_file "$timeline" $((fork - 1))) start=$(segment_start "$file")
-  read -r byte _ < <("$bindir/psql" -XAtqw -d "$connection" -c "SELECT encode(pg_read_binary_file('pg_wal/' || max(name), 0, $((fork - start))),
-    'base64') FROM pg_ls_waldir() WHERE substr(name, 9) = '${file: -16}'" | base64 -d | cmp -l - "$file" 2>/dev/null)
+  content="SELECT encode(pg_read_binary_file('pg_wal/' || max(name), 0, $((fork - start)), true), 'base64')
+    FROM pg_ls_waldir() WHERE substr(name, 9) = '${file: -16}'"
+  read -r byte _ < <("$bindir/psql" -XAtqw -d "$connection" -c "$content" | base64 -d | cmp -l - "$file" 2>/dev/null)
   # The header of a record has its checksum, so that is where two records first differ.
   if [[ -n $byte ]]; then echo $((start + (byte > RECORD_HEADER_BYTES ? byte - RECORD_HEADER_BYTES : 0))); else echo "$fork"; fi
 }

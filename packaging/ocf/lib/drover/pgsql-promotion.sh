@@ -78,7 +78,8 @@ compare_with() {
   fi
   their_timeline=${BASH_REMATCH[1]} their_position=${BASH_REMATCH[2]}
   [[ $2 = running ]] || { is_last_primary "$1" && ! is_chosen_by_operator; } || return 0
-  read_wal_end || refuse_promotion "the server does not answer as a standby, so its WAL cannot be compared with that of $1"
+  [[ -n $has_position ]] || read_wal_end ||
+    refuse_promotion "the server does not answer as a standby, so its WAL cannot be compared with that of $1"
   if has_more_wal "$1" "$their_timeline" "$their_position"; then
     ! is_former_primary || write_primary_note damaged
     amounts="$(to_lsn "$their_position") on timeline $their_timeline, against $(to_lsn "$position") on timeline $timeline"
@@ -95,7 +96,7 @@ require_recent_data() {
     "$PRIMARY_SCORE" | "$FIRST_SCORE") return ;;
     -*) ;;
     # With more than two nodes, a primary runs only while a leader can store its scores.
-    *) if is_trusted || [[ $2 = *$'\n'* ]] || ! is_last_primary_elsewhere; then return; fi ;;
+    *) if is_trusted || [[ $2 = *' '* ]] || ! is_last_primary_elsewhere; then return; fi ;;
   esac
   for node in "${matched[@]}"; do
     ! is_last_primary "$node" || return 0
@@ -144,12 +145,16 @@ take_highest_score() {
 
 # If the node fails before the scores are stored, no client has reached the server, and its promotion counts as a stray one.
 promote() {
-  local score nodes node presence withdrawal matched=()
+  local score score_answer nodes nodes_answer node presence withdrawal has_position='' matched=()
   if ! is_held || is_parked; then end_worker; fi
   ! is_held || is_parked ||
     fail "$ERROR" "the instance is still $(<"$run/phase"); ban its promotion while the attribute $resource-rejoin is defined"
   is_parked || is_ready || fail_with_cause "$ERROR" "the server does not run"
-  { score=$(score_of "$this_node") && nodes=$(other_nodes); } || fail "$ERROR" "not promoted: the cluster does not answer"
+  # The clients are waiting, so the requests run at the same time.
+  exec {score_answer}< <(score_of "$this_node") {nodes_answer}< <(other_nodes | paste -sd ' ' && echo complete)
+  ! grep -qs ' running$' "$run/rivals" || { read_wal_end && has_position=yes; }
+  { read -ru "$score_answer" score && read -ru "$nodes_answer" nodes && read -ru "$nodes_answer" _; } ||
+    fail "$ERROR" "not promoted: the cluster does not answer"
   if [[ $score != "$PRIMARY_SCORE" ]] || ! is_in_production; then
     [[ -e $run/rivals ]] || fail "$ERROR" "not promoted: there was no notification; give the clone the option \`notify: true\`"
     while read -r node presence; do compare_with "$node" "$presence"; done <"$run/rivals"

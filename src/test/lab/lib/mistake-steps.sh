@@ -25,10 +25,27 @@ await_finding() {
 step_ready() { operate cluster wait --ready 90s || true; }
 
 promote_by_hand() {
-  try "the standby was not promoted" sql "$(standby)" 'SELECT pg_promote()' || return
-  await_status 'has not promoted it'
+  try "the standby was not promoted" sql "$1" 'SELECT pg_promote()' &&
+    try "it is not writable" sql "$1" 'SET synchronous_commit = local; CREATE TABLE stray ()'
 }
-step_stray-promotion() { undisturbed promote_by_hand; }
+await_end_of_stray() {
+  LAB_STRAY_DEADLINE=$(($(now) + 10 * 1000000000))
+  export LAB_STRAY_DEADLINE
+  sleep 11
+}
+
+promote_beside_primary() {
+  try "the standby was not promoted" sql "$(standby)" 'SELECT pg_promote(false)' && await_end_of_stray &&
+    await_status 'has not promoted it'
+}
+step_stray-promotion() { undisturbed promote_beside_primary; }
+
+# The probes find two primaries.
+promote_in_maintenance() {
+  operate property set maintenance-mode=true --wait && promote_by_hand "$(standby)" && operate resource refresh db &&
+    operate property set maintenance-mode=false && await_end_of_stray
+}
+step_stray-in-maintenance() { undisturbed promote_in_maintenance && await_finding 'set aside 1 commit '; }
 
 write_setting() {
   local node
