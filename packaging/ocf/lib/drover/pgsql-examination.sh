@@ -11,7 +11,7 @@ notice() { echo "drover-notice:$1"; }
 
 # Each of the following `find_…` functions prints its problem, or nothing.
 find_full_disk() {
-  local free mount needed=$((2 * ${control[Bytes per WAL segment]:-16777216})) inodes free_inodes
+  local free mount needed=$((2 * ${segment_bytes:-16777216})) inodes free_inodes
   while read -r free inodes free_inodes mount; do
     if ((free < needed)); then
       echo "the disk at $mount is full ($((free / 1048576)) MB are free); make room, but delete nothing in pg_wal"
@@ -82,7 +82,8 @@ report_discarded_commits() {
   local file directory count listed=0
   for file in "$repairs"/timeline-*/commits; do
     directory=${file%/*}
-    [[ -e $directory/completed || -e $directory/abandoned || $marker -ef $directory ]] && count=$(as_owner head -n 1 "$file") || continue
+    [[ -e $directory/completed || -e $directory/abandoned || $marker -ef $directory ]] || continue
+    count=$(as_owner head -n 1 "$file") || continue
     ((++listed > MAX_LISTED_REPAIRS)) ||
       notice "a rejoin has set aside $count that the primary lacks; check $directory, and remove it once the standby streams"
   done

@@ -68,7 +68,7 @@ read_control() {
   while IFS=: read -r name value; do
     [[ -z $name ]] || control[$name]=${value#"${value%%[! ]*}"}
   done < <(LC_ALL=C "$bindir/pg_controldata" "$datadir" 2>/dev/null)
-  state=${control[Database cluster state]-}
+  state=${control[Database cluster state]-} segment_bytes=${control[Bytes per WAL segment]-} page_bytes=${control[WAL block size]-}
   [[ -n $state && -z ${control[WARNING]-} ]]
 }
 

@@ -11,13 +11,13 @@ primary_note=$repairs/former-primary
 to_number() { echo $((16#${1%/*} << 32 | 16#${1#*/})); }
 to_lsn() { printf '%X/%X' $(($1 >> 32)) $(($1 & 0xFFFFFFFF)); }
 # segment_of POSITION: prints the name of its WAL file, without the timeline.
-segment_of() { printf '%08X%08X' $(($1 >> 32)) $((($1 & 0xFFFFFFFF) / ${control[Bytes per WAL segment]})); }
+segment_of() { printf '%08X%08X' $(($1 >> 32)) $((($1 & 0xFFFFFFFF) / segment_bytes)); }
 # segment_start FILE
-segment_start() { echo $((16#${1: -16:8} << 32 | 16#${1: -8} * ${control[Bytes per WAL segment]})); }
+segment_start() { echo $((16#${1: -16:8} << 32 | 16#${1: -8} * segment_bytes)); }
 # wal_file TIMELINE POSITION
 wal_file() { printf '%s/pg_wal/%08X%s' "$datadir" "$1" "$(segment_of "$2")"; }
 # header_bytes POSITION: prints the size of the header of the page that begins there.
-header_bytes() { echo $(($1 % ${control[Bytes per WAL segment]} == 0 ? SEGMENT_HEADER_BYTES : PAGE_HEADER_BYTES)); }
+header_bytes() { echo $(($1 % segment_bytes == 0 ? SEGMENT_HEADER_BYTES : PAGE_HEADER_BYTES)); }
 
 # Sets `timeline` and `position` to the last WAL record that may have changed a local file.
 read_position() {
@@ -34,18 +34,18 @@ read_position() {
 find_timeline() {
   local file
   for file in "$datadir"/pg_wal/????????"$(segment_of $((position - 1)))"; do
-    [[ $file =~ /([0-9A-F]{8})[0-9A-F]{16}$ ]] && ((16#${BASH_REMATCH[1]} > timeline)) && timeline=$((16#${BASH_REMATCH[1]}))
+    [[ $file =~ /([0-9A-F]{8})[0-9A-F]{16}$ && -e $datadir/pg_wal/${BASH_REMATCH[1]}.history ]] || continue
+    ((16#${BASH_REMATCH[1]} <= timeline)) || timeline=$((16#${BASH_REMATCH[1]}))
   done
-  return 0
 }
 
 # Prints the position after the last checkpoint. A record begins with its length, and is padded to a multiple of 8 bytes.
 checkpoint_end() {
-  local start length end next_page page=${control[WAL block size]}
+  local start length end next_page
   start=$(to_number "${control[Latest checkpoint location]}")
-  length=$(as_owner od -An -N4 -tu4 -j $((start % ${control[Bytes per WAL segment]})) \
+  length=$(as_owner od -An -N4 -tu4 -j $((start % segment_bytes)) \
     "$(wal_file "${control[Latest checkpoint\'s TimeLineID]}" "$start")") || return
-  end=$((start + (length + 7) / 8 * 8)) next_page=$((start - start % page + page))
+  end=$((start + (length + 7) / 8 * 8)) next_page=$((start - start % page_bytes + page_bytes))
   ((end <= next_page)) || end=$((end + $(header_bytes "$next_page")))
   echo "$end"
 }
@@ -67,7 +67,7 @@ note_primary() {
   work_end=$wal_end
   if [[ -n ${1-} ]]; then
     work_end=$(to_number "$1")
-    page=$((work_end - work_end % ${control[WAL block size]}))
+    page=$((work_end - work_end % page_bytes))
     ((work_end - page != $(header_bytes "$page"))) || work_end=$page
   fi
   write_primary_note intact

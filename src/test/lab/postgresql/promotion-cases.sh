@@ -23,6 +23,8 @@ case_repairs-a-stray-primary-and-reports-its-commits() {
   examination_says 0 node2 "^drover-notice:.* aside 2 commits .*$(attribute node2 db-set-aside)"
   rm -r "$(attribute node2 db-set-aside)"
   expect_no_problem node2
+  refute "a file of the stray timeline is left" compgen -G "$(data node2)/pg_wal/00000002*"
+  restart_pair
 }
 
 case_unnoticed-stray-timeline-loses-after-a-power-loss() {
