@@ -12,6 +12,8 @@ AGENTS=/run/lab/shared/ocf
 boot() {
   local directory
   in_node "$1" install -d -o postgres -g postgres -m 2775 /run/postgresql
+  # The daemons share a machine, and a checkout starts more slowly than a package.
+  in_node "$1" sed -i -E 's/^  (restart|boot): .*/  \1: 90s/' /etc/drover/site.yaml
   # Lets the daemon recognize a restart.
   in_node "$1" mount --bind /run/lab/tools/stack/drover/systemctl /usr/bin/systemctl
   in_node "$1" tee /run/lab/daemon.env <<<'export DROVER_SYSTEMD_UNIT=drover.service' >/dev/null
