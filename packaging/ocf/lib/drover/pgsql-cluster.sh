@@ -53,7 +53,16 @@ is_trusted() {
   { read -r limit <"$run/trusted-until"; } 2>/dev/null && { [[ $limit = start ]] || (($(now) <= limit)); }
 }
 
+end_trust() { rm -f "$run/trusted-until"; }
+
+# A node that cannot fence may itself be the one that is cut off. The daemon of release 0.5.0 does not know the question.
+has_fencing_failed_since_stream() {
+  local failed_at
+  failed_at=$("$tools/crm_node" --last-failed-fencing 2>/dev/null) && ((failed_at > $(<"$run/streamed-at")))
+}
+
 note_streaming() {
+  now >"$run/streamed-at"
   renew_trust
   rm -f "$run"/{outdated,stuck}
 }

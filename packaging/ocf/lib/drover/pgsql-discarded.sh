@@ -41,6 +41,8 @@ count_commits() {
 describe_own_commits() {
   local own start end file count=0 bound=''
   [[ -x $bindir/pg_waldump ]] || bound='at least '
+  # Within one timeline, only the last WAL file was compared.
+  [[ -z $common_end ]] || ((timeline != source_timeline)) || bound='at least '
   while read -r own start end; do
     ((start < position)) || [[ -e $(wal_file "$own" "$start") ]] || continue
     if [[ ! -e $(wal_file "$own" "$start") ]]; then

@@ -61,6 +61,13 @@ find_obstacle_to_repair() {
   esac
 }
 
+find_lack_of_room() {
+  local size reason repairs=$repairs
+  [[ -d $repairs ]] || repairs=${repairs%/*}
+  size=$(query "$COPY_MEGABYTES" 2>/dev/null) && [[ $size =~ ^[0-9]+$ ]] || return
+  reason=$(require_room "$size") || echo "a rejoin would fail if it cannot rewind: $reason"
+}
+
 # first_problem FUNCTION…: prints the first problem that one of them finds, or fails.
 first_problem() {
   local finder problem
@@ -90,13 +97,6 @@ report_discarded_commits() {
   ((listed <= MAX_LISTED_REPAIRS)) || notice "further directories in $repairs with commits that were set aside: $((listed - MAX_LISTED_REPAIRS))"
 }
 
-# Most repairs are rewinds, which need little room.
-report_lack_of_room() {
-  local size reason
-  size=$(query "$COPY_MEGABYTES" 2>/dev/null) && [[ $size =~ ^[0-9]+$ && -d $repairs ]] || return
-  reason=$(require_room "$size") || notice "a rejoin would fail if it cannot rewind: $reason"
-}
-
 validate() {
   local problem query_timeout=2
   report_discarded_commits
@@ -105,9 +105,8 @@ validate() {
   ! is_marked && ! is_rejoining || return "$SUCCESS"
   has_data || fail "$ERROR" "$missing"
   read_control || read_control || fail "$ERROR" "$DAMAGED_CONTROL_FILE"
-  if problem=$(first_problem find_{full_disk,other_server,invalid_setting,missing_scores,invalid_file,obstacle_to_repair}); then
+  if problem=$(first_problem find_{full_disk,other_server,invalid_setting,missing_scores,invalid_file,obstacle_to_repair,lack_of_room}); then
     fail "$ERROR" "$problem"
   fi
-  report_lack_of_room
   return "$SUCCESS"
 }

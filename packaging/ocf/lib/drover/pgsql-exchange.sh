@@ -15,7 +15,8 @@ require_room() {
     needed=$((needed + $(du -sm "$datadir/pg_wal/" 2>/dev/null | cut -f 1)))
   free=$(df -BM --output=avail "$repairs/" | tr -dc 0-9)
   ((free >= needed)) ||
-    finish "$IMPOSSIBLE" "a fresh copy needs $needed MB in $repairs, which has $free MB; nothing was deleted; make room"
+    finish "$IMPOSSIBLE" "a fresh copy needs $needed MB in $repairs, which has $free MB; nothing was deleted;" \
+      "make room, or link $datadir.rejoin to a larger disk"
 }
 
 can_be_renamed() {

@@ -14,16 +14,22 @@ ask_source() {
   finish "$STUCK" "the primary rejects the rejoin (${answer%%$'\n'*}); correct rejoin_source, pg_hba.conf or the user's privileges"
 }
 
+# Needs only a connection for replication, which a full server still accepts.
+identify_source() {
+  ask_source IDENTIFY_SYSTEM replication=true
+  read -r source_identifier source_timeline source_position _ <<<"$answer"
+  source_position=$(to_number "$source_position")
+}
+
 # verify_source NODE IDENTIFIER: returns only if the source is the primary on that node, and has that system identifier.
 verify_source() {
-  local in_recovery name identifier
+  local in_recovery name
   ask_source "SELECT pg_is_in_recovery(), substring(current_setting('primary_conninfo') FROM 'application_name=(\\S+)')"
   read -r in_recovery name <<<"$answer"
   [[ $in_recovery = f && $name = "$1" ]] ||
     finish "$STUCK" "the server at rejoin_source is not the primary on $1; set rejoin_source to the address that follows the primary"
-  ask_source IDENTIFY_SYSTEM replication=true
-  read -r identifier source_timeline _ <<<"$answer"
-  [[ $identifier = "$2" ]] ||
+  identify_source
+  [[ $source_identifier = "$2" ]] ||
     finish "$IMPOSSIBLE" "$datadir belongs to another database system than the primary on $1; $BY_HAND"
 }
 
@@ -57,25 +63,50 @@ read_histories() {
 # Succeeds if the primary has WAL of this node that its crash recovery has not found. A rewind cannot know what that WAL has changed.
 has_lost_wal() { is_former_primary && ((fork > work_end)) && [[ $integrity = damaged || $work_end != "$wal_end" ]]; }
 
-# Prints the position from which the records of the last WAL file before `fork` are not the primary's. That lies before the fork if
-# the primary has lost WAL, and its crash recovery has written other records there.
+# find_common_end LIMIT: sets `end` to the position from which the records of the last WAL file before the limit are not the primary's,
+# or to the limit. They differ if the primary has lost WAL, and has written other records there. Fails if it does not answer.
 find_common_end() {
   local file start content byte
-  file=$(wal_file "$timeline" $((fork - 1))) start=$(segment_start "$file")
-  content="SELECT encode(pg_read_binary_file('pg_wal/' || max(name), 0, $((fork - start)), true), 'base64')
+  file=$(wal_file "$timeline" $(($1 - 1))) start=$(segment_start "$file") end=$1
+  [[ -e $file ]] && ! is_unused "$file" || return 0
+  content="SELECT encode(pg_read_binary_file('pg_wal/' || max(name), 0, $(($1 - start)), true), 'base64')
     FROM pg_ls_waldir() WHERE substr(name, 9) = '${file: -16}'"
-  read -r byte _ < <("$bindir/psql" -XAtqw -d "$connection" -c "$content" | base64 -d | cmp -l - "$file" 2>/dev/null)
+  byte=$("$bindir/psql" -XAtqw -d "$connection" -c "$content" | base64 -d | first_difference "$file") || return
   # The header of a record has its checksum, so that is where two records first differ.
-  if [[ -n $byte ]]; then echo $((start + (byte > RECORD_HEADER_BYTES ? byte - RECORD_HEADER_BYTES : 0))); else echo "$fork"; fi
+  [[ -z $byte ]] || end=$((start + (byte > RECORD_HEADER_BYTES ? byte - RECORD_HEADER_BYTES : 0)))
 }
+
+# first_difference FILE: prints the number of the first byte in which the input differs from the file, if any. Reads all input.
+first_difference() {
+  cmp -l - "$1" 2>/dev/null | head -n 1 | awk '{ print $1 }'
+  cat >/dev/null
+}
+
+# has_record_from POSITION
+has_record_from() { [[ $("$bindir/pg_waldump" -p "$datadir/pg_wal" -t "$timeline" -s "$(to_lsn "$1")" -n 1 2>/dev/null) = *rmgr:* ]]; }
 
 # Succeeds if this standby has received a record that the primary lacks, whether it has replayed it or not.
 has_received_more() {
   local end
   ! is_stopped_primary && ! is_former_primary || return
-  end=$(find_common_end)
-  [[ $("$bindir/pg_waldump" -p "$datadir/pg_wal" -t "$timeline" -s "$(to_lsn "$end")" -n 1 2>/dev/null) = *rmgr:* ]] || return
+  if ! find_common_end "$fork"; then
+    ask_source SELECT
+    finish "$STUCK" "the user of rejoin_source cannot read the primary's WAL; \`pgsql-setup primary\` grants the privileges"
+  fi
+  has_record_from "$end" || return
   ((end == fork)) || common_end=$end fork=''
+}
+
+# The same on the primary's own timeline, which it keeps if it is recovered or restored by hand. That is rare, whereas a synchronous
+# primary without its standby often has no connection left. So the positions suffice if the files cannot be compared.
+has_outrun_source() {
+  local last end
+  last=$(last_record) || return
+  last=$((last + RECORD_HEADER_BYTES))
+  identify_source
+  find_common_end $((last < source_position ? last : source_position)) 2>/dev/null
+  ((end < last)) || return
+  common_end=$end
 }
 
 # Succeeds if `timeline` and `position` are not in the primary's history. Sets `fork` to the position from which a rewind must undo
@@ -93,7 +124,7 @@ has_diverged() {
   [[ $own_history = "$(entries_before "$timeline" <<<"$source_history")" ]] || return 0
   if ((timeline == source_timeline)); then
     # Two servers that were promoted from the same timeline have different timelines with the same number.
-    is_crashed_primary || is_stopped_primary || is_former_primary
+    is_crashed_primary || is_stopped_primary || is_former_primary || has_outrun_source
     return
   fi
   fork=$(end_of_timeline "$timeline" <<<"$source_history")
@@ -125,8 +156,9 @@ examine_starting_standby() {
 
 # compare NODE
 compare() {
-  read_control && ! is_backup || exit "$DONE"
-  verify_source "$1" "${control[Database system identifier]}"
+  read_control || finish "$TRY_LATER" "the control file is being written"
+  identify_source
+  [[ $source_identifier = "${control[Database system identifier]}" ]] || verify_source "$1" "${control[Database system identifier]}"
   read_position
   ! has_diverged || finish "$DIVERGED" "the standby has WAL that the primary lacks"
 }

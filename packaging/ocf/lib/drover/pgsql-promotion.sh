@@ -30,6 +30,14 @@ read_wal_end() {
   find_timeline
 }
 
+# The same for a standby that answers no query, as while it starts. `position` then lies within the last record.
+read_wal_end_from_files() {
+  local last
+  ! is_rejoining && [[ -e $datadir/standby.signal ]] && read_control && [[ $state = 'in archive recovery' ]] || return
+  read_position
+  ! last=$(last_record) || position=$((last + 1))
+}
+
 # Prints each other node that has an instance, and whether that is `running` or `gone` at the time of the promotion.
 list_rivals() {
   local node
@@ -45,7 +53,7 @@ list_rivals() {
 before_promotion() {
   if is_listed "$this_node" "${OCF_RESKEY_CRM_meta_notify_promote_uname-}"; then
     list_rivals >"$run/rivals"
-  elif read_wal_end; then
+  elif read_wal_end || read_wal_end_from_files; then
     publish "$timeline#$position"
   else
     publish "$NO_POSITION"
@@ -96,7 +104,7 @@ require_recent_data() {
     "$PRIMARY_SCORE" | "$FIRST_SCORE") return ;;
     -*) ;;
     # With more than two nodes, a primary runs only while a leader can store its scores.
-    *) if is_trusted || [[ $2 = *' '* ]] || ! is_last_primary_elsewhere; then return; fi ;;
+    *) if [[ $2 = *' '* ]] || { is_trusted && ! has_fencing_failed_since_stream; } || ! is_last_primary_elsewhere; then return; fi ;;
   esac
   for node in "${matched[@]}"; do
     ! is_last_primary "$node" || return 0

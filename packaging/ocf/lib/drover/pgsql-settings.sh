@@ -90,3 +90,8 @@ start_primary() {
   rm -f "$datadir/standby.signal"
   launch ''
 }
+
+# A detached standby can be read and promoted, but gets no WAL until it has been compared with the primary.
+NO_PRIMARY='host=/not-yet-compared-with-the-primary'
+start_detached_standby() { start_standby "-c 'primary_conninfo=$NO_PRIMARY application_name=$this_node' -c restore_command="; }
+is_detached() { grep -qsF "$NO_PRIMARY" "$datadir/postmaster.opts"; }

@@ -19,6 +19,12 @@ wal_file() { printf '%s/pg_wal/%08X%s' "$datadir" "$1" "$(segment_of "$2")"; }
 # header_bytes POSITION: prints the size of the header of the page that begins there.
 header_bytes() { echo $(($1 % segment_bytes == 0 ? SEGMENT_HEADER_BYTES : PAGE_HEADER_BYTES)); }
 
+# Succeeds for a WAL file that PostgreSQL has only prepared. Its first page has an earlier position than its name, or none.
+is_unused() {
+  local written
+  written=$(od -An -j8 -N8 -tu8 "$1") && ((written < $(segment_start "$1")))
+}
+
 # Sets `timeline` and `position` to the last WAL record that may have changed a local file.
 read_position() {
   local replayed
@@ -37,6 +43,18 @@ find_timeline() {
     [[ $file =~ /([0-9A-F]{8})[0-9A-F]{16}$ && -e $datadir/pg_wal/${BASH_REMATCH[1]}.history ]] || continue
     ((16#${BASH_REMATCH[1]} <= timeline)) || timeline=$((16#${BASH_REMATCH[1]}))
   done
+}
+
+# Prints the position at which the last record of `timeline` begins, whether it was replayed or not.
+last_record() {
+  local files=("$datadir/pg_wal/$(printf %08X "$timeline")"????????????????) index record
+  for ((index = ${#files[@]} - 1; index >= 0; index--)); do
+    record=$(LC_ALL=C as_owner "$bindir/pg_waldump" "${files[index]}" 2>/dev/null | tail -n 1)
+    [[ $record =~ \ lsn:\ ([0-9A-F]+/[0-9A-F]+) ]] || continue
+    to_number "${BASH_REMATCH[1]}"
+    return
+  done
+  return 1
 }
 
 # Prints the position after the last checkpoint. A record begins with its length, and is padded to a multiple of 8 bytes.

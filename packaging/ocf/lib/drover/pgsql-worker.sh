@@ -109,21 +109,28 @@ unpark() {
   start_held_standby
 }
 
-restart_with_higher_limits() {
+# restart_standby REASON
+restart_standby() {
   # With an invalid file, the server would not start again.
   configured_value port &>/dev/null || return
-  log "restarting the standby, because the primary has raised a limit such as max_connections"
+  log "restarting the standby, because $1"
   is_held || hold starting
   shut_down
   if is_rejoining; then start_standby; else start_held_standby; fi
 }
 
+# Without a leader, a primary that outlives the stream cannot lower the standby's score.
+is_left_behind() {
+  is_trusted && ! DROVER_TOOL_TIMEOUT=3 has_leader 2>/dev/null && as_owner "$bindir/pg_isready" -q -t 1 -d "$source" && ! is_streaming
+}
+
 work() {
+  ! is_left_behind || end_trust
   ! is_outdated "$this_node" || note_outdated
   if is_parked; then
     unpark
-  elif is_ready && lacks_limits; then
-    restart_with_higher_limits
+  elif is_ready && ! is_detached && lacks_limits; then
+    restart_standby 'the primary has raised a limit such as max_connections'
   elif ! is_rejoining && is_trusted_without_primary; then
     renew_trust
   else
@@ -132,13 +139,15 @@ work() {
 }
 
 rejoin() {
-  local primary output code method=repair
+  local primary output code method=repair question=examine
   primary=$(promoted_elsewhere) || accept "$TRY_LATER" "no other instance is promoted"
   if find_postmaster; then
-    output=$(as_owner "$library/pgsql-repair" examine "$primary")
+    ! is_detached || question=compare
+    output=$(as_owner "$library/pgsql-repair" "$question" "$primary")
     code=$?
     if ((code != DIVERGED && code != LACKS_WAL)); then
       accept "$code" "$output"
+      ! is_detached || restart_standby 'it has no WAL that the primary lacks, and may stream'
       return
     fi
     log "$output"

@@ -133,6 +133,24 @@ def two_primaries(roles, since):
                 yield f"{' and '.join(sorted([node, other]))} were writable at the same time"
 
 
+def judge_stray(
+    roles: list[Attempt], calls: list[Call], since: int, node: str, deadline: int
+) -> tuple[list[Attempt], list[str]]:
+    """Judges a server that the step itself has promoted. The cluster must end it by the deadline, and lead no client there.
+
+    Returns the samples without that server's until its end, and the problems.
+    """
+    own = [call for call in calls if call.node == node and call.begin >= since]
+    end = min((call.end for call in own if call.resource == "db" and call.action in ("demote", "stop")
+               and call.code == SUCCESS), default=math.inf)
+    problems = []
+    if end > deadline:
+        problems.append(f"the stray primary on {node} was not stopped in time")
+    if any((call.resource, call.action) == ("address", "start") for call in own):
+        problems.append(f"the address has led to the stray primary on {node}")
+    return [sample for sample in roles if sample.subject != node or sample.begin > min(end, deadline)], problems
+
+
 def time_without_writes(writes, since):
     """Adds up the gaps between acknowledged writes in which a write failed, or that lasted more than a second."""
     total, last, failed = 0, since, False

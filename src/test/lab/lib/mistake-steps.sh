@@ -3,6 +3,8 @@
 # shellcheck source=../stack/drover/settings.sh
 . "$LAB/stack/drover/settings.sh"
 PROGRAMS=/usr/lib/postgresql/15/bin
+# The interval of the monitor, and time for the stop.
+STRAY_SECONDS=10
 
 as_postgres() { in_node "$1" setpriv --reuid postgres --regid postgres --init-groups env -C / -u HOME "${@:2}"; }
 sql() { as_postgres "$1" timeout 30 "$PROGRAMS/psql" -XAtq -d postgres -c "$2"; }
@@ -28,10 +30,11 @@ promote_by_hand() {
   try "the standby was not promoted" sql "$1" 'SELECT pg_promote()' &&
     try "it is not writable" sql "$1" 'SET synchronous_commit = local; CREATE TABLE stray ()'
 }
+# Tells bin/check-database which server the step has promoted, and by when the cluster must have stopped it.
 await_end_of_stray() {
-  LAB_STRAY_DEADLINE=$(($(now) + 10 * 1000000000))
-  export LAB_STRAY_DEADLINE
-  sleep 11
+  LAB_STRAY="$(standby) $(($(now) + STRAY_SECONDS * 1000000000))"
+  export LAB_STRAY
+  sleep "$STRAY_SECONDS"
 }
 
 promote_beside_primary() {

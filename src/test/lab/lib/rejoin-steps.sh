@@ -19,10 +19,12 @@ lose_primary() {
   power off "$former" && try "$successor was not promoted" within 60 is_writable "$successor" && primary=$successor
 }
 
+is_fenced_or_back() { was_fenced "$1" || stack formed; }
+
 # Turns the node on at once. If the other one fences it during its boot, it starts again, as with `fencing-action: reboot`.
 reboot() {
   power off "$1" && { turn_on "$1" || problems=(); }
-  within 15 was_fenced "$1" || true
+  within 15 was_fenced "$1" || within 90 is_fenced_or_back "$1" || true
   has_power "$1" || turn_on "$1"
 }
 
@@ -75,4 +77,17 @@ step_stalled-standby() {
   sleep 10
   ! is_writable "$node" || problems+=("$node had stopped streaming, and was promoted")
   status_has . && in_node "$node" nft delete table ip stall && turn_on "$primary" && settle "$primary"
+}
+
+has_failed_to_fence() { (($(in_node "$1" /var/lib/drover/agents/bin/crm_node --last-failed-fencing) * 1000000000 > since)); }
+
+# The standby is cut off while nothing can be fenced, and the primary continues. Then that loses power, and the database has to wait for it.
+step_unfenced-standby() {
+  local node
+  node=$(standby)
+  power jam && link part "$primary" "$node" && try "$node has not tried to fence" within 90 has_failed_to_fence "$node" || return
+  power off "$primary" && link join && power free && try "$primary was not fenced" within 90 was_fenced "$primary" || return
+  await_status 'may have continued' || true
+  ! is_writable "$node" || problems+=("$node had been cut off, and was promoted")
+  turn_on "$primary" && settle "$primary"
 }

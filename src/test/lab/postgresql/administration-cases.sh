@@ -81,7 +81,6 @@ case_promotes-a-standby-that-a-raised-limit-has-paused() {
 
 case_consumer-cannot-block-a-demotion() {
   local consumer
-  parameters=(rejoin_stall_timeout=10)
   set_options wal_level=logical
   set_options wal_sender_timeout=0
   start_monitored_pair
@@ -115,34 +114,37 @@ case_overrides-leftover-settings() {
   expect_switchover
 }
 
-is_full() { ! sql node1 SELECT &>/dev/null; }
+has_no_sender() { ! pgrep -P "$(server_id node1)" -f walsender; }
 occupy_connection() {
   sql node1 'SELECT pg_sleep(600)' &>/dev/null &
-  sleep 0.2
-  is_full && sleep 0.5 && is_full
+  [ "$(pgrep -c -P "$(server_id node1)" -f 'SELECT *$')" = 4 ]
 }
 
 case_full-server-is-not-dead() {
-  parameters=(rejoin_stall_timeout=1)
   set_option node1 max_connections=4
   start_monitored_pair
+  parameters=(rejoin_stall_timeout=1)
   eventually "the connections are not used up" occupy_connection
+  refute "the server is not full" sql node1 SELECT
   monitor_primary node1
   sleep 2
   monitor_primary node1
   returns 8 node1 monitor
   expect "the scores" "$(scores)" '1001 1000'
   returns 0 node2 stop
+  eventually "the sender does not exit" has_no_sender
   monitor_primary node1
   expect "the scores without a standby" "$(scores)" '1001 -1000'
+  parameters=()
+  returns 0 node2 start
+  eventually "node2 does not follow a full primary" follows node2
 }
 
 case_silent-server-fails-only-after-the-limit() {
-  parameters=(rejoin_stall_timeout=4)
   start_monitored_pair
   kill -STOP "$(server_id node1)"
   monitor_primary node1 OCF_RESKEY_CRM_meta_timeout=5000
-  sleep 4
+  touch -d '-1 hour' "$(state_file node1 silent)"
   returns 1 node1 monitor OCF_RESKEY_CRM_meta_{interval=1000,role=Promoted,timeout=5000}
   returns 0 node1 demote
   promotion_returns 0 node1

@@ -280,23 +280,25 @@ case_crash-recovery-fails-only-if-it-stalls() {
   parameters=(rejoin_stall_timeout=1)
   crash_with_unreplicated_commit
   # Keeps the real recovery suspended.
-  replace_program postgres '[ "$1" = --single ] || exec $real "$@"; exec $real "$@" < <(sleep 10)'
+  replace_program postgres '[ "$1" = --single ] || exec $real "$@"; exec $real "$@" < <(cd '"$(data node1)"' && sleep 600)'
   returns 1 node1 start
   require "the start does not name the stall" has_logged node1 'has not advanced'
   returns 0 node1 stop
   # Gives it work for longer than the limit.
-  replace_program postgres '[ "$1" = --single ] || exec $real "$@"; exec $real "$@" < <(for _ in {1..16}; do echo SELECT; sleep 0.2; done)'
+  parameters=(rejoin_stall_timeout=10)
+  replace_program postgres '[ "$1" = --single ] || exec $real "$@"; exec $real "$@" < <(for _ in {1..65}; do echo SELECT; sleep 0.2; done)'
   returns 0 node1 demote
+  parameters=()
   promotion_returns 0 node1
   eventually "node1 has lost a commit" has_rows node1 'a lost'
 }
 
 case_shutdown-fails-only-if-it-stalls() {
   local checkpointer
-  parameters=(rejoin_stall_timeout=3)
+  parameters=(rejoin_stall_timeout=10)
   # The shutdown waits for the archiver, which has work for longer than the limit.
   set_option node1 archive_mode=on
-  set_option node1 "archive_command = 'sleep 0.5'"
+  set_option node1 "archive_command = 'sleep 1.1'"
   lead node1
   server node1 start
   sql node1 "SELECT pg_logical_emit_message(false, 'filler', ''), pg_switch_wal() FROM generate_series(1, 12)" >/dev/null
@@ -305,6 +307,7 @@ case_shutdown-fails-only-if-it-stalls() {
   agent node1 monitor || true # ends the hold of a slow start
   checkpointer=$(sql node1 "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'")
   kill -STOP "$checkpointer"
+  parameters=(rejoin_stall_timeout=1)
   returns 1 node1 demote
   require "the demotion does not name the stall" has_logged node1 'the shutdown has not advanced'
 }

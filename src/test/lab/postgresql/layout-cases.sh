@@ -82,6 +82,12 @@ case_reports-what-would-prevent-a-rejoin() {
   examination_says 1 node2 'the primary rejects'
 }
 
+case_reports-too-little-room-for-a-copy() {
+  start_monitored_pair
+  move_to_disk "$(data node2).rejoin"
+  examination_says 1 node2 'a fresh copy needs .* MB in .*rejoin'
+}
+
 case_names-a-full-disk() {
   move_to_disk "$(data node1)"
   start_monitored_pair

@@ -35,7 +35,7 @@ agent() {
   env -i CLUSTER="$CLUSTER" PATH="$TOOLS:/usr/sbin:/usr/bin" HA_SBIN_DIR="$TOOLS" HA_RSCTMP="$ROOT/$1/run" HA_debug=0 \
     OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=db OCF_RESOURCE_TYPE=pgsql-rejoin OCF_RA_VERSION_MAJOR=1 \
     OCF_RESKEY_crm_feature_set=3.16.2 OCF_RESKEY_CRM_meta_{on_node="$1",master_max=1,timeout=60000} \
-    OCF_RESKEY_{bindir="$ROOT/bin",pgdata="${pgdata[$1]}",datadir="$(data "$1")",pghost="$ROOT/$1"} \
+    OCF_RESKEY_{bindir="$ROOT/bin",pgdata="${pgdata[$1]}",datadir="$(data "$1")",pghost="$ROOT/$1",max_silence=3600} \
     OCF_RESKEY_rejoin_source="host=$ROOT/address user=replicator" "${parameters[@]/#/OCF_RESKEY_}" "${@:3}" \
     timeout --foreground 120 "$OCF/resource.d/drover/pgsql-rejoin" "$2" >>"$ROOT/$1/agent.log" 2>&1 </dev/null
 }
@@ -191,6 +191,9 @@ expect_refusal() {
 
 set_aside() { echo "$(attribute node1 db-set-aside)/$1"; }
 
+# The path of a file in which the agent notes the state of the running instance.
+state_file() { echo "$ROOT/$1/run/pgsql-rejoin-db/$2"; }
+
 scores() { echo "$(attribute node1 master-db) $(attribute node2 master-db)"; }
 monitor_primary() { returns 8 "$1" monitor OCF_RESKEY_CRM_meta_{interval=1000,role=Promoted} "${@:2}"; }
 answers() { [ "$(sql "$1" "$2" 2>/dev/null)" = "$3" ]; }
@@ -206,14 +209,20 @@ is_scored() { monitor_primary "$1" && [ "$(attribute "$2" master-db)" = 1000 ]; 
 settle() {
   eventually "$2 does not follow $1" follows "$2"
   eventually "$2 gets no score" is_scored "$1" "$2"
+  # The stream may have begun after the last monitor.
+  attempt "$2"
 }
 start_monitored_pair() {
   start_pair
   settle node1 node2
 }
 
+# The cluster promotes no instance during a slow start.
+has_started() { [ "$(attribute "$1" db-rejoin)" != starting ] || ! attempt "$1"; }
+
 # promotion_returns CODE NODE: announces and tries a promotion while both instances run.
 promotion_returns() {
+  eventually "$2 does not complete its start" has_started "$2"
   announce "$2" active_uname='node1 node2'
   returns "$1" "$2" promote
   (($1 != 0)) || lead "$2"
@@ -221,6 +230,7 @@ promotion_returns() {
 
 # takeover_returns CODE: the same for node2, after node1 was fenced.
 takeover_returns() {
+  eventually "node2 does not complete its start" has_started node2
   : >"$CLUSTER/promoted"
   notified=node2 announce node2 active_uname='node1 node2' stop_uname=node1
   returns "$1" node2 promote
@@ -250,11 +260,13 @@ restart_pair() {
   settle node1 node2
 }
 
-# examination_says CODE NODE TEXT
-examination_says() {
+# examination_says CODE NODE TEXT: an examination leaves out what a busy server does not answer in time.
+examination_says() { eventually "the examination of $2 does not exit with $1 and say \`$3\`" is_examined_as "$@"; }
+is_examined_as() {
+  local code=0
   : >"$ROOT/$2/agent.log"
-  returns "$1" "$2" validate-all
-  require "the examination of $2 does not say \`$3\`" has_logged "$2" "$3"
+  agent "$2" validate-all || code=$?
+  ((code == $1)) && has_logged "$2" "$3"
 }
 expect_no_problem() {
   : >"$ROOT/$1/agent.log"

@@ -105,6 +105,41 @@ case_standby-that-was-cut-off-waits-for-an-operator() {
   takeover_returns 0
 }
 
+case_standby-is-not-promoted-after-a-failed-fencing() {
+  start_monitored_pair
+  cut_replication
+  insert node1 b
+  sleep 1
+  date +%s >"$CLUSTER/failed-fencing"
+  lose_power node1
+  takeover_returns 1
+  echo 1000 >"$CLUSTER/node2/master-db"
+  takeover_returns 0
+}
+
+case_standby-that-has-streamed-since-a-failed-fencing-is-promoted() {
+  date +%s >"$CLUSTER/failed-fencing"
+  start_monitored_pair
+  lose_power node1
+  touch "$CLUSTER/leaderless"
+  attempt node2
+  rm "$CLUSTER/leaderless"
+  takeover_returns 0
+}
+
+has_lost_trust() { attempt node2 && [ ! -e "$(state_file node2 trusted-until)" ]; }
+
+case_standby-that-saw-the-primary-continue-is-not-promoted() {
+  start_monitored_pair
+  touch "$CLUSTER/leaderless"
+  sql node1 'ALTER USER replicator NOREPLICATION'
+  eventually "node2 still streams" has_no_standby
+  eventually "node2 does not notice the primary" has_lost_trust
+  lose_power node1
+  rm "$CLUSTER/leaderless"
+  takeover_returns 1
+}
+
 case_standby-that-has-rebooted-is-not-promoted-alone() {
   start_monitored_pair
   lose_power node2
@@ -115,13 +150,15 @@ case_standby-that-has-rebooted-is-not-promoted-alone() {
 }
 
 case_standby-stays-trusted-after-the-primary-was-fenced() {
-  local end
-  parameters=(max_silence=8)
+  local limit
   start_monitored_pair
+  limit=$(<"$(state_file node2 trusted-until)")
   lose_power node1
   : >"$CLUSTER/promoted"
-  end=$((SECONDS + 10))
-  while ((SECONDS < end)); do attempt node2 && sleep 1; done
+  eventually "node2 still streams" answers node2 "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'" 0
+  sleep 1
+  attempt node2
+  require "the trust was not renewed" test "$(<"$(state_file node2 trusted-until)")" -gt "$limit"
   takeover_returns 0
 }
 
@@ -160,6 +197,14 @@ case_promotes-the-standby-if-the-primary-has-lost-wal() {
   expect_no_problem node1
 }
 
+case_compares-with-a-standby-that-answers-no-query() {
+  lose_wal
+  returns 0 node1 demote
+  replace_program psql 'exit 2'
+  promotion_returns 1 node1
+  require "the refusal does not name node2" has_logged node1 'node2 has more WAL'
+}
+
 case_copies-a-returning-primary-that-has-lost-wal() {
   lose_wal
   takeover_returns 0
@@ -174,16 +219,26 @@ case_promotes-a-recovered-primary-whose-standby-has-as-much() {
   returns 0 node1 demote
   promotion_returns 0 node1
   settle node1 node2
+  lose_power node1
+  returns 0 node1 demote
+  replace_program psql 'exit 2'
+  promotion_returns 0 node1
+  restore_program psql
+  settle node1 node2
 }
 
 has_given_up() { eventually "the worker does not end" is_idle node2 && ! monitor node2; }
 
-# expect_standby_kept COMMITS: node2 is absent while node1 is promoted without these commits.
-expect_standby_kept() {
+promote_without_standby() {
   lose_power node2
   returns 0 node1 demote
   notified=node1 announce node1 active_uname=node1
   returns 0 node1 promote
+  monitor_primary node1
+}
+
+# expect_standby_kept COMMITS: the primary lacks these commits of node2.
+expect_standby_kept() {
   returns 0 node2 start
   eventually "the rejoin is not given up" has_given_up
   returns 0 node2 stop
@@ -197,11 +252,51 @@ expect_standby_kept() {
 }
 case_keeps-a-synchronous-standby-with-one-more-commit() {
   lose_wal
+  promote_without_standby
   expect_standby_kept '1 commit'
 }
 case_keeps-a-synchronous-standby-with-many-more-commits() {
   lose_wal {1..9}
+  promote_without_standby
   expect_standby_kept '10 commits'
+}
+
+case_keeps-a-synchronous-standby-that-starts-while-the-primary-is-silent() {
+  lose_wal
+  promote_without_standby
+  rm "$ROOT/address"
+  returns 0 node2 start
+  attempt node2
+  lead node1
+  sleep 1 # time for node2 to connect
+  expect_standby_kept '1 commit'
+}
+
+case_keeps-a-synchronous-standby-that-starts-before-a-promotion() {
+  lose_wal
+  promote_without_standby
+  : >"$CLUSTER/promoted"
+  returns 0 node1 demote
+  returns 0 node2 start
+  promotion_returns 0 node1
+  expect_standby_kept '1 commit'
+}
+
+case_keeps-a-synchronous-standby-whose-primary-was-recovered-by-hand() {
+  lose_wal {1..9}
+  lose_power node2
+  rm "$(data node1)/postmaster.pid"
+  server node1 start
+  expect_standby_kept 'at least 10 commits'
+}
+
+case_standby-that-starts-while-the-primary-is-silent-follows-it-later() {
+  start_monitored_pair
+  cut_replication
+  restart node2
+  lead node1
+  expect_switchover
+  expect "the directory of a repair" "$(attribute node2 db-set-aside)" ''
 }
 
 case_starts-a-standby-that-has-missed-a-crash-of-the-primary() {

@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.levels.TestLevel;
 import dev.drover.protocol.ClusterMessage;
 import dev.drover.protocol.LeaderToken;
+import dev.drover.state.ClusterStateSnapshot.FencingRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -240,6 +242,19 @@ class AgentToolsTest {
     assertEquals(0, runTool("agent1", "crm_resource -r web -z -p memory -v 12").exit);
     assertEquals("12", runTool("agent1", "crm_resource -r web -z -g memory").text);
     assertThat(cluster.status("full")).contains("the utilization `memory` of web is `12`");
+  }
+
+  @Test
+  void toolShowsWhenFencingLastFailed() throws Exception {
+    String command = "crm_node --last-failed-fencing";
+    assertEquals(new ToolResult(0, "0"), runTool("a", command));
+    long before = Instant.now().getEpochSecond();
+    cluster
+        .daemon("a")
+        .member()
+        .fencingFailedWithoutLeader(new FencingRecord("agent1", "off", false, "a", "", 0));
+    assertThat(Long.parseLong(runTool("a", command).text))
+        .isBetween(before, Instant.now().getEpochSecond());
   }
 
   @Test

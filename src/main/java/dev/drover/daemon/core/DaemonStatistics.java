@@ -28,6 +28,7 @@ public final class DaemonStatistics {
   private final RunningChecks checks = new RunningChecks();
   private volatile @Nullable Instant lastDecisionTime;
   private volatile Duration syncTime = Duration.ZERO;
+  private volatile @Nullable Instant lastFailedFencingTime;
 
   /**
    * Starts to count.
@@ -61,6 +62,9 @@ public final class DaemonStatistics {
 
   public void fencingEnded(FencingRecord record) {
     (record.succeeded() ? successfulFencingCount : failedFencingCount).increment();
+    if (!record.succeeded()) {
+      lastFailedFencingTime = clock.instant();
+    }
   }
 
   /** Returns a planner that measures its decisions. */
@@ -120,6 +124,11 @@ public final class DaemonStatistics {
   /** Returns how many fencings have ended with this result. */
   public long fencingCount(boolean succeeded) {
     return (succeeded ? successfulFencingCount : failedFencingCount).sum();
+  }
+
+  /** Returns when this node last learned of a failed fencing; null if it knows of none. */
+  public @Nullable Instant lastFailedFencingTime() {
+    return lastFailedFencingTime;
   }
 
   /** Returns how often heartbeats of a node have stopped to arrive. */

@@ -1,6 +1,7 @@
 package dev.drover.daemon.command.agents;
 
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.DaemonStatistics;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.executor.tools.ToolRequestFolder;
@@ -8,6 +9,7 @@ import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.protocol.ClusterMessage.CommandResponse;
 import dev.drover.protocol.CommandArguments;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -46,6 +48,7 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
   private final String node;
   private final NodeEventLoop loop;
   private final DaemonLogger daemonLogger;
+  private final DaemonStatistics statistics;
   private final LeaderClient leader;
   private final @Nullable LeaderClient ownState;
   private final Predicate<String> failResource;
@@ -80,6 +83,7 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     this.node = context.node();
     this.loop = context.loop();
     this.daemonLogger = context.logger();
+    this.statistics = context.statistics();
     this.leader = leader;
     this.ownState = ownState;
     this.failResource = failResource;
@@ -91,6 +95,12 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
   public void handleRequest(Map<String, String> arguments, Consumer<AgentToolResponse> respond) {
     if ("name".equals(arguments.get("do"))) {
       respond.accept(new AgentToolResponse(AgentToolResponse.OK, node));
+      return;
+    }
+    if ("last-failed-fencing".equals(arguments.get("do"))) {
+      Instant time = statistics.lastFailedFencingTime();
+      long seconds = time == null ? 0 : time.getEpochSecond();
+      respond.accept(new AgentToolResponse(AgentToolResponse.OK, Long.toString(seconds)));
       return;
     }
     Map<String, String> all = new HashMap<>(arguments);
