@@ -67,9 +67,12 @@ note_streaming() {
   rm -f "$run"/{outdated,stuck}
 }
 
+# A demotion ends the commits at once, but its shutdown or crash recovery can take long.
+is_primary_being_demoted() { "$tools/crm_mon" -1 --output-as=xml | grep -E "<resource id=\"$resource(:[0-9]+)?\" .* role=\"Demoting\"" >/dev/null; }
+
 # A standby misses nothing while the cluster knows that there is no primary.
 is_trusted_without_primary() {
   local -x DROVER_TOOL_TIMEOUT=1
   local promoted
-  is_trusted && has_leader 2>/dev/null && promoted=$(promoted_nodes) && [[ -z $promoted ]]
+  is_trusted && has_leader 2>/dev/null && promoted=$(promoted_nodes) && { [[ -z $promoted ]] || is_primary_being_demoted; }
 }

@@ -3,7 +3,6 @@
 
 # An operator creates this file to allow one repair of a synchronous standby.
 permission=$repairs/overwrite
-NO_END=$((1 << 62))
 
 # Prints the timeline, start and end of each part of the local history that the primary does not share.
 list_own_spans() {
@@ -28,9 +27,9 @@ list_own_spans() {
   done <<<"$own_history"$'\n'"$timeline $(to_lsn "$NO_END")"
 }
 
-# count_commits TIMELINE START END: a prepared transaction was acknowledged too, and counts once. pg_waldump fails where the WAL ends.
+# count_commits TIMELINE START END: a prepared transaction was acknowledged too, and counts once.
 count_commits() {
-  LC_ALL=C "$bindir/pg_waldump" -p "$datadir/pg_wal" -r Transaction -t "$1" -s "$(to_lsn "$2")" -e "$(to_lsn "$3")" 2>/dev/null |
+  dump_wal "$@" -r Transaction |
     awk '/desc: COMMIT / { count++ }
       /desc: PREPARE / { sub(/.* tx: */, ""); prepared[$1 + 0]; count++ }
       /desc: COMMIT_PREPARED / { sub(/.*desc: COMMIT_PREPARED /, ""); if (!(($1 + 0) in prepared)) count++ }
@@ -53,6 +52,7 @@ describe_own_commits() {
         break
       done
     fi
+    ((start >= position)) || [[ $(dump_wal "$own" "$start" "$end" -n 1) = *rmgr:* ]] || bound='at least '
     count=$((count + $(count_commits "$own" "$start" "$end")))
   done < <(list_own_spans)
   case $count in

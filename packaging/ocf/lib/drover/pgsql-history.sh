@@ -83,7 +83,7 @@ first_difference() {
 }
 
 # has_record_from POSITION
-has_record_from() { [[ $("$bindir/pg_waldump" -p "$datadir/pg_wal" -t "$timeline" -s "$(to_lsn "$1")" -n 1 2>/dev/null) = *rmgr:* ]]; }
+has_record_from() { [[ $(dump_wal "$timeline" "$1" "$NO_END" -n 1) = *rmgr:* ]]; }
 
 # Succeeds if this standby has received a record that the primary lacks, whether it has replayed it or not.
 has_received_more() {
@@ -100,10 +100,14 @@ has_received_more() {
 # The same on the primary's own timeline, which it keeps if it is recovered or restored by hand. That is rare, whereas a synchronous
 # primary without its standby often has no connection left. So the positions suffice if the files cannot be compared.
 has_outrun_source() {
-  local last end
+  local last end inserted
   last=$(last_record) || return
   last=$((last + RECORD_HEADER_BYTES))
   identify_source
+  # A rewind can copy records that the primary has not flushed yet.
+  if ((last > source_position)) && inserted=$("$bindir/psql" -XAtqw -d "$connection" -c 'SELECT pg_current_wal_insert_lsn()'); then
+    source_position=$(to_number "$inserted")
+  fi
   find_common_end $((last < source_position ? last : source_position)) 2>/dev/null
   ((end < last)) || return
   common_end=$end

@@ -91,7 +91,8 @@ compare_with() {
   if has_more_wal "$1" "$their_timeline" "$their_position"; then
     ! is_former_primary || write_primary_note damaged
     amounts="$(to_lsn "$their_position") on timeline $their_timeline, against $(to_lsn "$position") on timeline $timeline"
-    refuse_promotion "$1 has more WAL ($amounts); that instance should be the primary"
+    refuse_promotion "$1 has more WAL ($amounts); promote that instance, or give up its WAL with \`drover node standby $1\` \
+and \`drover attribute set $this_node master-$resource $STANDBY_SCORE\`"
   fi
   ((their_timeline != timeline)) || matched+=("$1")
 }
@@ -166,6 +167,10 @@ promote() {
   if [[ $score != "$PRIMARY_SCORE" ]] || ! is_in_production; then
     [[ -e $run/rivals ]] || fail "$ERROR" "not promoted: there was no notification; give the clone the option \`notify: true\`"
     while read -r node presence; do compare_with "$node" "$presence"; done <"$run/rivals"
+    # The last primary may have stopped in an earlier transition.
+    for node in $nodes; do
+      grep -qxF -e "$node running" -e "$node gone" "$run/rivals" || ! is_last_primary "$node" || compare_with "$node" gone
+    done
     require_recent_data "$score" "$nodes"
   fi
   "$tools/attrd_updater" --private -n "$POSITION_ATTRIBUTE" -D &

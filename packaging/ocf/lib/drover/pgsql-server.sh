@@ -36,6 +36,7 @@ TRY_LATER=75
 log() { printf '%s\n' "$*" >&2; }
 is_listed() { [[ -n $1 && " $2 " = *" $1 "* ]]; }
 is_marked() { [[ -L $marker ]]; }
+is_locked() { [[ -d $repairs ]] && ! flock -n "$repairs" true; }
 now() { printf '%(%s)T' -1; }
 # is_older FILE SECONDS
 is_older() { [[ -e $1 ]] && (($(now) - $(stat -c %Y "$1") >= $2)); }

@@ -2,6 +2,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # the agent's files share their variables
 
 RECORD_HEADER_BYTES=24 PAGE_HEADER_BYTES=24 SEGMENT_HEADER_BYTES=40
+NO_END=$((1 << 62))
 
 # Exists from the start of a standby until the cluster promotes it. With the data of a primary, it shows a stray promotion.
 standby_note=$repairs/standby
@@ -43,6 +44,18 @@ find_timeline() {
     [[ $file =~ /([0-9A-F]{8})[0-9A-F]{16}$ && -e $datadir/pg_wal/${BASH_REMATCH[1]}.history ]] || continue
     ((16#${BASH_REMATCH[1]} <= timeline)) || timeline=$((16#${BASH_REMATCH[1]}))
   done
+}
+
+# dump_wal TIMELINE START END [OPTION…]: prints these records, and fails where the WAL ends. Unless pg_waldump is given the files, it
+# reads the size of a segment from any file, and fails if that is still empty.
+dump_wal() {
+  local last limit=(-e "$(to_lsn "$3")")
+  last=$(wal_file "$1" $(($3 - 1)))
+  if [[ ! -e $last ]]; then
+    limit=()
+    for last in "$datadir/pg_wal/$(printf %08X "$1")"????????????????; do :; done
+  fi
+  LC_ALL=C "$bindir/pg_waldump" -s "$(to_lsn "$2")" "${limit[@]}" "${@:4}" "$(wal_file "$1" "$2")" "$last" 2>/dev/null
 }
 
 # Prints the position at which the last record of `timeline` begins, whether it was replayed or not.

@@ -141,6 +141,7 @@ work() {
 rejoin() {
   local primary output code method=repair question=examine
   primary=$(promoted_elsewhere) || accept "$TRY_LATER" "no other instance is promoted"
+  ! is_last_primary "$this_node" || accept "$TRY_LATER" "the server on $primary was not promoted by the cluster"
   if find_postmaster; then
     ! is_detached || question=compare
     output=$(as_owner "$library/pgsql-repair" "$question" "$primary")

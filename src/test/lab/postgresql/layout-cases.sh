@@ -143,3 +143,31 @@ case_set-up-fills-a-missing-directory() {
   returns 0 node2 start
   settle node1 node2
 }
+
+# Starts pgsql-setup on node2 as the process `copier`. Its copy waits until the file `copying` is removed.
+begin_slow_set_up() {
+  start_monitored_pair
+  returns 0 node2 stop
+  replace_program pg_basebackup "cd $(data node2); touch ../copying; while [ -e ../copying ]; do sleep 0.1; done; exec \$real \"\$@\""
+  set_up node2 standby --replace --bindir "$ROOT/bin" &
+  copier=$!
+  eventually "the copy does not begin" test -e "$ROOT/node2/copying"
+}
+
+case_starts-no-server-during-a-set-up() {
+  begin_slow_set_up
+  returns 0 node2 start
+  attempt node2
+  refute "the server was started" test -e "$(data node2)/postmaster.pid"
+  rm "$ROOT/node2/copying"
+  wait "$copier"
+  settle node1 node2
+}
+
+case_set-up-spares-a-server-that-was-started-meanwhile() {
+  begin_slow_set_up
+  server node2 start
+  rm "$ROOT/node2/copying"
+  refute "the data of a running server was replaced" wait "$copier"
+  settle node1 node2
+}

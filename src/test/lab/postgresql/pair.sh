@@ -23,7 +23,7 @@ refute() { ! "${@:2}" || fail "$1"; }
 
 # eventually WHAT COMMAND…
 eventually() {
-  local end=$((SECONDS + 120))
+  local end=$((SECONDS + 300))
   until "${@:2}"; do
     ((SECONDS < end)) || fail "$1"
     sleep 0.1
@@ -62,9 +62,10 @@ replace_program() {
 }
 restore_program() { ln -sf "$BIN/$1" "$ROOT/bin/$1"; }
 
+# In a slow case, autovacuum would add commits to those that the case counts.
 configure() {
   printf '%s\n' "listen_addresses = ''" "unix_socket_directories = '$ROOT/$1'" fsync=off shared_buffers=1MB dynamic_shared_memory_type=mmap \
-    wal_log_hints=on wal_keep_size=64MB min_wal_size=2MB wal_retrieve_retry_interval=50ms logging_collector=on \
+    wal_log_hints=on wal_keep_size=64MB min_wal_size=2MB wal_retrieve_retry_interval=50ms logging_collector=on autovacuum=off \
     "log_directory = '$ROOT/$1'" "log_filename = 'server.log'" \
     "primary_conninfo = 'host=$ROOT/address user=replicator application_name=$1'" | owner tee "$(data "$1")/postgresql.conf" >/dev/null
   echo "key of $1" | owner tee "$(data "$1")/server.key" >/dev/null

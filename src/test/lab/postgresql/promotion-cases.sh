@@ -42,6 +42,28 @@ case_unnoticed-stray-timeline-loses-after-a-power-loss() {
   examination_says 0 node2 'aside 1 commit '
 }
 
+case_stray-primary-is-not-adopted-while-the-real-one-is-stopped() {
+  promote_by_hand
+  server node1 stop
+  lead node2
+  returns 0 node1 start
+  attempt node1
+  returns 1 node2 monitor OCF_RESKEY_CRM_meta_{interval=1000,role=Promoted}
+  expect "the scores" "$(scores)" '1001 -1000'
+  returns 0 node2 demote
+  promotion_returns 0 node1
+  require "node1 has lost a commit" has_rows node1 'a b'
+}
+
+case_adopts-a-primary-that-an-operator-has-scored() {
+  promote_by_hand
+  server node1 stop
+  lead node2
+  echo 1001 >"$CLUSTER/node2/master-db"
+  monitor_primary node2
+  expect "the scores" "$(scores)" '-1000 1001'
+}
+
 case_never-switches-over-to-a-stray-primary() {
   promote_by_hand
   returns 0 node1 demote
@@ -149,26 +171,57 @@ case_standby-that-has-rebooted-is-not-promoted-alone() {
   takeover_returns 1
 }
 
-case_standby-stays-trusted-after-the-primary-was-fenced() {
+# expect_trust_renewed COMMAND…: the command tells the cluster about the end of the primary.
+expect_trust_renewed() {
   local limit
   start_monitored_pair
   limit=$(<"$(state_file node2 trusted-until)")
   lose_power node1
-  : >"$CLUSTER/promoted"
+  "$@"
   eventually "node2 still streams" answers node2 "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'" 0
   sleep 1
   attempt node2
   require "the trust was not renewed" test "$(<"$(state_file node2 trusted-until)")" -gt "$limit"
   takeover_returns 0
 }
+case_standby-stays-trusted-after-the-primary-was-fenced() { expect_trust_renewed rm "$CLUSTER/promoted"; }
+case_standby-stays-trusted-during-a-long-demotion() { expect_trust_renewed touch "$CLUSTER/demoting"; }
 
-case_compares-with-a-primary-that-was-stopped() {
+stop_primary_with_unreplicated_commit() {
   start_monitored_pair
   cut_replication
   insert node1 b
   returns 0 node1 demote OCF_RESKEY_CRM_meta_notify_stop_uname=node1
   returns 0 node1 stop
+}
+case_compares-with-a-primary-that-was-stopped() {
+  stop_primary_with_unreplicated_commit
   takeover_returns 1
+}
+case_compares-with-a-primary-that-an-earlier-transition-has-stopped() {
+  stop_primary_with_unreplicated_commit
+  notified=node2 announce node2 active_uname=node2
+  returns 1 node2 promote
+  require "the refusal does not name node1" has_logged node2 'node1 has more WAL'
+}
+
+case_stopped-primary-rejoins-without-an-ordinary-connection() {
+  start_monitored_pair
+  returns 0 node1 demote OCF_RESKEY_CRM_meta_notify_stop_uname=node1
+  returns 0 node1 stop
+  takeover_returns 0
+  sql node2 'ALTER DATABASE postgres CONNECTION LIMIT 0'
+  returns 0 node1 start
+  settle node2 node1
+}
+
+case_counts-commits-beside-empty-wal-files() {
+  crash_with_unreplicated_commit
+  returns 0 node1 start
+  owner truncate -s 1M "$(data node1)"/pg_wal/000000010000000000000F{10..19}
+  promote_node2
+  expect_rejoin
+  examination_says 0 node1 'aside 1 commit '
 }
 
 # lose_wal [ROW…]: the primary crashes, and loses the WAL of `b` and these rows. One commit is less than its recovery will write.
