@@ -64,7 +64,7 @@ describe_own_commits() {
 
 is_synchronous() {
   local own
-  ask_source 'SHOW synchronous_standby_names'
+  ask_source 'SHOW synchronous_standby_names' replication=true
   [[ -n $answer ]] || ! own=$(configured_value synchronous_standby_names) || [[ -n $own ]]
 }
 

@@ -7,11 +7,28 @@ connection+=" keepalives_idle=5 keepalives_interval=5 keepalives_count=3 $source
 
 is_source_up() { "$bindir/pg_isready" -q -d "$connection"; }
 
-# ask_source COMMAND [SETTINGS]: sets `answer`.
+# The exit code of psql if it cannot log in.
+NO_CONNECTION=2
+
+# try_source COMMAND [SETTINGS]: sets `answer` to the result, or to the error.
+try_source() { answer=$("$bindir/psql" -XAtqw -F ' ' -d "$connection ${2-}" -c "$1" 2>&1); }
+
+# The same, but it returns only with a result.
 ask_source() {
-  answer=$("$bindir/psql" -XAtqw -F ' ' -d "$connection ${2-}" -c "$1" 2>&1) && return
+  try_source "$@" && return
   is_source_up || finish "$TRY_LATER" "the primary does not answer at rejoin_source"
   finish "$STUCK" "the primary rejects the rejoin (${answer%%$'\n'*}); correct rejoin_source, pg_hba.conf or the user's privileges"
+}
+
+# Commits that wait for this node can use up the primary's ordinary connections, until this node streams. A fresh copy needs none.
+# ask_unless_full COMMAND: sets `answer`. If a synchronous primary accepts only replication, it sets `is_source_full`, and fails.
+ask_unless_full() {
+  try_source "$1" && return
+  if (($? == NO_CONNECTION)) && try_source 'SHOW synchronous_standby_names' replication=true && [[ -n $answer ]]; then
+    is_source_full=yes
+    return 1
+  fi
+  ask_source "$1"
 }
 
 # Needs only a connection for replication, which a full server still accepts.
@@ -23,10 +40,8 @@ identify_source() {
 
 # verify_source NODE IDENTIFIER: returns only if the source is the primary on that node, and has that system identifier.
 verify_source() {
-  local in_recovery name
-  ask_source "SELECT pg_is_in_recovery(), substring(current_setting('primary_conninfo') FROM 'application_name=(\\S+)')"
-  read -r in_recovery name <<<"$answer"
-  [[ $in_recovery = f && $name = "$1" ]] ||
+  ask_unless_full 'SELECT pg_is_in_recovery()' || ask_source 'SHOW in_hot_standby' replication=true
+  [[ $answer = @(f|off) ]] && ask_source 'SHOW primary_conninfo' replication=true && is_listed "application_name=$1" "$answer" ||
     finish "$STUCK" "the server at rejoin_source is not the primary on $1; set rejoin_source to the address that follows the primary"
   identify_source
   [[ $source_identifier = "$2" ]] ||
@@ -36,8 +51,7 @@ verify_source() {
 # Until its first checkpoint, the control file of a new primary names the old timeline, and pg_rewind would do nothing.
 await_checkpoint() {
   local is_current="SELECT timeline_id = $source_timeline FROM pg_control_checkpoint()"
-  ask_source "$is_current"
-  [[ $answer != t ]] || return 0
+  ask_unless_full "$is_current" && [[ $answer != t ]] || return 0
   "$bindir/psql" -Xqw -d "$connection" -c CHECKPOINT >&2
   ask_source "$is_current"
   [[ $answer = t ]] || finish "$TRY_LATER" "the primary has not completed a checkpoint on timeline $source_timeline yet"

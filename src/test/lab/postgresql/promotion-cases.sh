@@ -215,6 +215,37 @@ case_stopped-primary-rejoins-without-an-ordinary-connection() {
   settle node2 node1
 }
 
+case_crashed-primary-rejoins-although-waiting-commits-use-all-connections() {
+  parameters=(rejoin_stall_timeout=20)
+  crash_with_unreplicated_commit
+  promote_node2
+  sql node2 'CREATE TABLE orders ()'
+  set_option node2 synchronous_standby_names=node1
+  set_option node2 max_connections=6
+  server node2 restart
+  for _ in 1 2 3; do sql node2 'INSERT INTO orders DEFAULT VALUES' & done
+  eventually "the commits do not wait" answers node2 "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'" 3
+  returns 0 node1 start
+  expect_rejoin
+  eventually "the commits still wait" answers node2 'SELECT count(*) FROM orders' 3
+  examination_says 0 node1 'aside 1 commit '
+}
+
+case_third-node-with-more-wal-prevents-a-promotion-until-it-is-stopped() {
+  start_monitored_pair
+  lose_power node1
+  : >"$CLUSTER/promoted"
+  mkdir "$CLUSTER/node3"
+  echo "1#$((1 << 32))" >"$CLUSTER/node3/lsn_location-db"
+  notified=node2 announce node2 active_uname='node2 node3'
+  returns 1 node2 promote
+  require "the refusal names no way out" has_logged node2 'drover node standby node3'
+  restart node2
+  echo 1000 >"$CLUSTER/node2/master-db"
+  notified=node2 announce node2 active_uname='node2 node3' stop_uname=node3
+  returns 0 node2 promote
+}
+
 case_counts-commits-beside-empty-wal-files() {
   crash_with_unreplicated_commit
   returns 0 node1 start
