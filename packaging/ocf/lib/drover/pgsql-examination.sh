@@ -6,8 +6,8 @@
 UNSCORED_GRACE=5
 MAX_LISTED_REPAIRS=3
 
-# Reports a problem that does not affect a failover.
-notice() { echo "drover-notice:$1"; }
+# Reports a problem that does not affect a failover. `notices` is the agent's standard output.
+notice() { echo "drover-notice:$1" >&"$notices"; }
 
 # Each of the following `find_…` functions prints its problem, or nothing.
 find_full_disk() {
@@ -47,6 +47,12 @@ find_invalid_file() {
         AND pg_stat_file(pg_config.setting || '/' || library || '.so', true) IS NULL LIMIT 1" 2>/dev/null
 }
 
+find_refused_login() {
+  local error
+  error=$(query SELECT 2>&1)
+  (($? == NO_CONNECTION)) && is_ready && echo "$system_user cannot log in locally without a prompt, which the agent needs: $error"
+}
+
 find_missing_scores() {
   is_older "$run/unscored" "$UNSCORED_GRACE" &&
     echo "the promotion scores are not up to date, so an outdated standby could be promoted: $(<"$run/unscored")"
@@ -57,6 +63,7 @@ find_obstacle_to_repair() {
   [[ ! -e $datadir/standby.signal ]] || role=standby
   reason=$(as_owner timeout 4 "$library/pgsql-repair" check "$role")
   case $? in
+    "$DONE") [[ -z $reason ]] || notice "$reason" ;;
     "$IMPOSSIBLE" | "$STUCK") echo "a rejoin would fail: $reason" ;;
   esac
 }
@@ -98,14 +105,15 @@ report_discarded_commits() {
 }
 
 validate() {
-  local problem query_timeout=2
+  local problem notices query_timeout=2
+  exec {notices}>&1
   report_discarded_commits
   check_parameters
   # The attribute of the rejoin already prevents a promotion.
   ! is_marked && ! is_rejoining || return "$SUCCESS"
   has_data || fail "$ERROR" "$missing"
   read_control || read_control || fail "$ERROR" "$DAMAGED_CONTROL_FILE"
-  if problem=$(first_problem find_{full_disk,other_server,invalid_setting,missing_scores,invalid_file,obstacle_to_repair,lack_of_room}); then
+  if problem=$(first_problem find_{full_disk,other_server,invalid_setting,refused_login,missing_scores,invalid_file,obstacle_to_repair,lack_of_room}); then
     fail "$ERROR" "$problem"
   fi
   return "$SUCCESS"

@@ -7,9 +7,6 @@ connection+=" keepalives_idle=5 keepalives_interval=5 keepalives_count=3 $source
 
 is_source_up() { "$bindir/pg_isready" -q -d "$connection"; }
 
-# The exit code of psql if it cannot log in.
-NO_CONNECTION=2
-
 # try_source COMMAND [SETTINGS]: sets `answer` to the result, or to the error.
 try_source() { answer=$("$bindir/psql" -XAtqw -F ' ' -d "$connection ${2-}" -c "$1" 2>&1); }
 
@@ -17,7 +14,7 @@ try_source() { answer=$("$bindir/psql" -XAtqw -F ' ' -d "$connection ${2-}" -c "
 ask_source() {
   try_source "$@" && return
   is_source_up || finish "$TRY_LATER" "the primary does not answer at rejoin_source"
-  finish "$STUCK" "the primary rejects the rejoin (${answer%%$'\n'*}); correct rejoin_source, pg_hba.conf or the user's privileges"
+  finish "$STUCK" "the primary rejects the rejoin (${answer%%$'\n'*}); correct rejoin_source, or the primary's pg_hba.conf or privileges"
 }
 
 # Commits that wait for this node can use up the primary's ordinary connections, until this node streams. A fresh copy needs none.

@@ -32,6 +32,8 @@ DIVERGED=10
 LACKS_WAL=11
 STUCK=69       # impossible, if the reason stays the same
 TRY_LATER=75
+# The exit code of psql if it cannot log in.
+NO_CONNECTION=2
 
 log() { printf '%s\n' "$*" >&2; }
 is_listed() { [[ -n $1 && " $2 " = *" $1 "* ]]; }

@@ -253,3 +253,22 @@ case_restores-a-backup-to-a-point-in-time() {
   promotion_returns 0 node1
   expect_switchover
 }
+
+case_rewinds-although-the-public-may-not-connect() {
+  fail_over
+  sql node2 'REVOKE CONNECT ON DATABASE postgres, template1 FROM PUBLIC'
+  returns 0 node1 start
+  expect_rejoin
+  refute "a copy was taken instead of a rewind" test -e "$(set_aside data)"
+}
+
+case_names-refused-logins() {
+  set_option node1 synchronous_standby_names=node2
+  start_monitored_pair
+  sql node1 'ALTER DATABASE postgres CONNECTION LIMIT 0'
+  examination_says 0 node2 '^drover-notice:a rejoin would need a whole copy'
+  owner sed -i '1i local all postgres scram-sha-256' "$(data node1)/pg_hba.conf"
+  server node1 reload
+  examination_says 1 node1 'cannot log in locally.*no password supplied'
+  monitor_primary node1
+}
