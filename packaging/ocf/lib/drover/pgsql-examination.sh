@@ -48,9 +48,9 @@ find_invalid_file() {
 }
 
 find_refused_login() {
-  local error
-  error=$(query SELECT 2>&1)
-  (($? == NO_CONNECTION)) && is_ready && echo "$system_user cannot log in locally without a prompt, which the agent needs: $error"
+  local output
+  output=$(query SELECT 2>&1)
+  (($? == NO_CONNECTION)) && is_ready && echo "$system_user cannot log in locally without a prompt, which the agent needs: $output"
 }
 
 find_missing_scores() {
