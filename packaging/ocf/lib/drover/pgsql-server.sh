@@ -142,8 +142,10 @@ query() {
     "$bindir/psql" -XAtqw -v ON_ERROR_STOP=1 -F ' ' -h "$host" -p "${lines[3]:-$pgport}" -d postgres "${@/#/--command=}"
 }
 
-# A standby that has diverged keeps streaming the end of its old timeline, which lies before its own position.
-IS_STREAMING="EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming' AND pg_last_wal_replay_lsn() <= pg_last_wal_receive_lsn())"
+# A standby that has diverged keeps streaming the end of its old timeline, which lies before its own position. After a restart,
+# only `written_lsn` advances until the primary writes something new.
+IS_STREAMING="EXISTS (SELECT FROM pg_stat_wal_receiver
+  WHERE status = 'streaming' AND pg_last_wal_replay_lsn() <= greatest(pg_last_wal_receive_lsn(), written_lsn))"
 is_streaming() { [[ $(query "SELECT $IS_STREAMING" 2>/dev/null) = t ]]; }
 
 # Shuts the server down cleanly, however long that takes.

@@ -123,6 +123,8 @@ occupy_connection() {
 case_full-server-is-not-dead() {
   set_option node1 max_connections=4
   start_monitored_pair
+  # Without the periodic records of this process, the standby receives nothing new after its restart.
+  kill -STOP "$(sql node1 "SELECT pid FROM pg_stat_activity WHERE backend_type = 'background writer'")"
   parameters=(rejoin_stall_timeout=1)
   eventually "the connections are not used up" occupy_connection
   refute "the server is not full" sql node1 SELECT
