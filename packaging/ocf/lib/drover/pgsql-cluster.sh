@@ -38,6 +38,16 @@ promoted_elsewhere() {
   promoted_nodes | awk -v own="$this_node" '$1 != own { node = $1; count++ } END { if (count != 1) exit 1; print node }'
 }
 
+# ask NAME COMMAND…: begins a request in the background, because the clients of a promotion would wait for each one in turn.
+declare -A requests=()
+ask() {
+  local request
+  exec {request}< <("${@:2}" && printf '\0')
+  requests[$1]=$request
+}
+# receive NAME VARIABLE: sets the variable to the answer. Fails if the command has failed.
+receive() { read -r -d '' -u "${requests[$1]}" "$2"; }
+
 # await_all ID…: waits for these background commands, and fails if one of them has failed.
 await_all() {
   local id code=0
@@ -58,7 +68,7 @@ end_trust() { rm -f "$run/trusted-until"; }
 # A node that cannot fence may itself be the one that is cut off. The daemon of release 0.5.0 does not know the question.
 has_fencing_failed_since_stream() {
   local failed_at
-  failed_at=$("$tools/crm_node" --last-failed-fencing 2>/dev/null) && ((failed_at > $(<"$run/streamed-at")))
+  [[ -e $run/streamed-at ]] && failed_at=$("$tools/crm_node" --last-failed-fencing 2>/dev/null) && ((failed_at > $(<"$run/streamed-at")))
 }
 
 note_streaming() {

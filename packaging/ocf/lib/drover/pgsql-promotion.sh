@@ -53,6 +53,8 @@ list_rivals() {
 before_promotion() {
   if is_listed "$this_node" "${OCF_RESKEY_CRM_meta_notify_promote_uname-}"; then
     list_rivals >"$run/rivals"
+    # The cluster waits for the others anyway. The WAL can only grow until the promotion.
+    if [[ $(<"$run/rivals") = *' running'* ]] && read_wal_end; then echo "$timeline $position"; fi >"$run/position"
   elif read_wal_end || read_wal_end_from_files; then
     publish "$timeline#$position"
   else
@@ -75,10 +77,13 @@ has_more_wal() {
   fi
 }
 
+# Sets `timeline` and `position` as the notification has found them, unless the server has left recovery since.
+recall_position() { { is_parked || [[ -e $datadir/standby.signal ]]; } && read -r timeline position 2>/dev/null <"$run/position"; }
+
 # compare_with NODE running|gone: returns unless that instance has more WAL. Adds it to `matched` if it is on the same timeline.
 compare_with() {
   local theirs their_timeline their_position amounts
-  theirs=$(published_by "$1") || fail "$ERROR" "not promoted: the cluster does not answer"
+  receive "position of $1" theirs || fail "$ERROR" "not promoted: the cluster does not answer"
   if [[ ! $theirs =~ ^([1-9][0-9]*)#([0-9]+)$ ]]; then
     [[ $2 = gone || $theirs = "$NO_POSITION" ]] || ! is_last_primary "$1" ||
       fail "$ERROR" "not promoted: the last primary on $1 has not published its position; read the log of that node"
@@ -86,7 +91,7 @@ compare_with() {
   fi
   their_timeline=${BASH_REMATCH[1]} their_position=${BASH_REMATCH[2]}
   [[ $2 = running ]] || { is_last_primary "$1" && ! is_chosen_by_operator; } || return 0
-  [[ -n $has_position ]] || read_wal_end ||
+  { recall_position && ((timeline == their_timeline && position >= their_position)); } || read_wal_end ||
     refuse_promotion "the server does not answer as a standby, so its WAL cannot be compared with that of $1"
   if has_more_wal "$1" "$their_timeline" "$their_position"; then
     ! is_former_primary || write_primary_note damaged
@@ -105,7 +110,7 @@ require_recent_data() {
     "$PRIMARY_SCORE" | "$FIRST_SCORE") return ;;
     -*) ;;
     # With more than two nodes, a primary runs only while a leader can store its scores.
-    *) if [[ $2 = *' '* ]] || { is_trusted && ! has_fencing_failed_since_stream; } || ! is_last_primary_elsewhere; then return; fi ;;
+    *) if [[ $2 = *' '* ]] || { is_trusted && ! receive fencing _; } || ! is_last_primary_elsewhere; then return; fi ;;
   esac
   for node in "${matched[@]}"; do
     ! is_last_primary "$node" || return 0
@@ -125,7 +130,14 @@ leave_recovery() {
   done
 }
 
-start_and_leave_recovery() { start_standby && await_start && leave_recovery; }
+# Does not wait for the next poll of pg_ctl.
+start_and_leave_recovery() {
+  local task
+  start_standby &
+  task=$!
+  while kill -0 "$task" 2>/dev/null && ! is_ready; do sleep 0.01; done
+  await_start && leave_recovery && wait "$task"
+}
 
 make_writable() {
   if is_parked; then
@@ -154,22 +166,25 @@ take_highest_score() {
 
 # If the node fails before the scores are stored, no client has reached the server, and its promotion counts as a stray one.
 promote() {
-  local score score_answer nodes nodes_answer node presence withdrawal has_position='' matched=()
+  local score nodes node presence withdrawal matched=()
   if ! is_held || is_parked; then end_worker; fi
   ! is_held || is_parked ||
     fail "$ERROR" "the instance is still $(<"$run/phase"); ban its promotion while the attribute $resource-rejoin is defined"
   is_parked || is_ready || fail_with_cause "$ERROR" "the server does not run"
-  # The clients are waiting, so the requests run at the same time.
-  exec {score_answer}< <(score_of "$this_node") {nodes_answer}< <(other_nodes | paste -sd ' ' && echo complete)
-  ! grep -qs ' running$' "$run/rivals" || { read_wal_end && has_position=yes; }
-  { read -ru "$score_answer" score && read -ru "$nodes_answer" nodes && read -ru "$nodes_answer" _; } ||
-    fail "$ERROR" "not promoted: the cluster does not answer"
+  ask score score_of "$this_node"
+  ask nodes other_nodes
+  ask fencing has_fencing_failed_since_stream
+  [[ ! -e $run/rivals ]] || while read -r node _; do ask "position of $node" published_by "$node"; done <"$run/rivals"
+  receive score score && receive nodes nodes || fail "$ERROR" "not promoted: the cluster does not answer"
+  nodes=${nodes//$'\n'/ }
   if [[ $score != "$PRIMARY_SCORE" ]] || ! is_in_production; then
     [[ -e $run/rivals ]] || fail "$ERROR" "not promoted: there was no notification; give the clone the option \`notify: true\`"
     while read -r node presence; do compare_with "$node" "$presence"; done <"$run/rivals"
     # The last primary may have stopped in an earlier transition.
     for node in $nodes; do
-      grep -qxF -e "$node running" -e "$node gone" "$run/rivals" || ! is_last_primary "$node" || compare_with "$node" gone
+      [[ -z ${requests[position of $node]-} ]] && is_last_primary "$node" || continue
+      ask "position of $node" published_by "$node"
+      compare_with "$node" gone
     done
     require_recent_data "$score" "$nodes"
   fi
@@ -178,6 +193,6 @@ promote() {
   make_writable || fail_with_cause "$ERROR" "the promotion has failed"
   [[ $score = "$PRIMARY_SCORE" ]] || take_highest_score "$nodes" || fail "$ERROR" "the promotion scores could not be stored"
   wait "$withdrawal"
-  rm -f "$run"/{failure,outdated} "$standby_note" "$primary_note"
+  rm -f "$run"/{failure,outdated,position} "$standby_note" "$primary_note"
   return "$SUCCESS"
 }

@@ -22,14 +22,14 @@ run_postgres() { as_owner sh -c "exec \"\$0\" $1 -D \"\$1\" $start_opts $2" "$bi
 # configured_value NAME: prints the value that a start would read. Fails if a file is invalid.
 configured_value() { run_postgres "-C $1" "$(fixed_options)"; }
 
-# Reads the settings that the agent may have to override into the array `configured`.
+# read_settings NAME…: adds these settings to the array `configured`. Each one costs a start of `postgres`.
 declare -A configured=()
 read_settings() {
   local name value options
-  ((${#configured[@]} == 0)) || return 0
   options=$(fixed_options)
   while read -r name value; do configured[$name]=$value; done < <(
-    for name in "${!LIMITS[@]}" wal_level primary_conninfo; do
+    for name; do
+      [[ ! -v configured[$name] ]] || continue
       { value=$(run_postgres "-C $name" "$options" 2>/dev/null) && echo "$name ${value//$'\n'/ }"; } &
     done
     wait
@@ -44,6 +44,8 @@ limit_options() {
     [ "${configured[$name]:-$needed}" -ge "$needed" ] || printf -- '-c %s ' "$name=$needed"
   done
 }
+
+REPLICATION_SETTINGS=(wal_level max_wal_senders primary_conninfo)
 
 # The primary recognizes a standby by its name. A connection without this node's name is left over from a copy.
 replication_options() {
@@ -74,19 +76,20 @@ launch() {
     -o "$start_opts $(fixed_options) $(replication_options) $1" >&2 || find_postmaster
 }
 
-# start_standby [OPTIONS]: a server that finds higher limits in the WAL records them and exits. It is then started again.
+# start_standby [OPTIONS]: a server exits if its control file or the WAL has higher limits. It is then started with those.
 start_standby() {
   local limits
-  read_settings
+  read_settings "${REPLICATION_SETTINGS[@]}"
   read_control && as_owner touch "$datadir/standby.signal" || return
   note_standby
   until limits=$(limit_options) && launch "$limits ${1-}"; do
+    read_settings "${!LIMITS[@]}"
     read_control && [[ $(limit_options) != "$limits" ]] || return
   done
 }
 
 start_primary() {
-  read_settings
+  read_settings "${REPLICATION_SETTINGS[@]}"
   rm -f "$datadir/standby.signal"
   launch ''
 }

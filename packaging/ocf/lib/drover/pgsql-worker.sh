@@ -24,7 +24,7 @@ is_parked() { is_held && [[ $(<"$run/phase") = parked ]]; }
 # A start as a standby would empty the unlogged tables, and could not lower a limit.
 must_avoid_recovery() {
   [[ -z $(find "$datadir/base/" "$datadir"/pg_tblspc/*/ -name '*_init' -print -quit 2>/dev/null) ]] || return 0
-  read_settings
+  read_settings "${!LIMITS[@]}"
   [[ -n $(limit_options) ]]
 }
 
