@@ -113,8 +113,10 @@ validate() {
   ! is_marked && ! is_rejoining || return "$SUCCESS"
   has_data || fail "$ERROR" "$missing"
   read_control || read_control || fail "$ERROR" "$DAMAGED_CONTROL_FILE"
-  if problem=$(first_problem find_{full_disk,other_server,invalid_setting,refused_login,missing_scores,invalid_file,obstacle_to_repair,lack_of_room}); then
+  if problem=$(first_problem find_{full_disk,other_server,invalid_setting,refused_login,missing_scores,invalid_file}); then
     fail "$ERROR" "$problem"
+  elif problem=$(first_problem find_{obstacle_to_repair,lack_of_room}); then
+    notice "$problem"
   fi
   return "$SUCCESS"
 }

@@ -125,7 +125,8 @@ is_left_behind() {
 }
 
 work() {
-  ! is_left_behind || end_trust
+  # A daemon that restarts forgets a failed fencing.
+  if is_left_behind || DROVER_TOOL_TIMEOUT=3 has_fencing_failed_since_stream; then end_trust; fi
   ! is_outdated "$this_node" || note_outdated
   if is_parked; then
     unpark

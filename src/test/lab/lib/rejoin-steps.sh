@@ -2,6 +2,7 @@
 # command. A node that is fenced stays off until its step turns it on.
 # shellcheck shell=bash
 REPAIRS=/var/lib/postgresql/15/main.rejoin
+FENCE_AGENT=/usr/sbin/fence_lab
 
 standby() { node_names | grep -vx "$primary"; }
 is_writable() { [ "$(awk -v node="$1" '$3 == node { role = $4 } END { print role }' "$LAB_RUN/roles")" = writable ]; }
@@ -87,7 +88,21 @@ step_unfenced-standby() {
   node=$(standby)
   power jam && link part "$primary" "$node" && try "$node has not tried to fence" within 90 has_failed_to_fence "$node" || return
   power off "$primary" && link join && power free && try "$primary was not fenced" within 90 was_fenced "$primary" || return
+  expect_wait_for_primary "$node"
+}
+
+# The primary's node cannot fence, so the standby's node wins a split although the primary has continued.
+step_unfenceable-standby() {
+  local node
+  node=$(standby)
+  in_node "$primary" mount --bind /bin/false "$FENCE_AGENT" && await_finding "could not fence $node" &&
+    link part "$primary" "$node" && try "$primary was not fenced" within 90 was_fenced "$primary" && link join &&
+    expect_wait_for_primary "$node"
+}
+
+# expect_wait_for_primary STANDBY
+expect_wait_for_primary() {
   await_status 'may have continued' || true
-  ! is_writable "$node" || problems+=("$node had been cut off, and was promoted")
+  ! is_writable "$1" || problems+=("$1 had been cut off, and was promoted")
   turn_on "$primary" && settle "$primary"
 }

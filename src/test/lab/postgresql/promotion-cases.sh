@@ -73,6 +73,14 @@ case_never-switches-over-to-a-stray-primary() {
   require "node1 has lost a commit" has_rows node1 'a b'
 }
 
+case_never-promotes-a-standby-that-leaves-recovery-after-the-notification() {
+  start_monitored_pair
+  returns 0 node1 demote
+  announce node2 active_uname='node1 node2'
+  sql node2 'SELECT pg_promote()' >/dev/null
+  returns 1 node2 promote
+}
+
 case_scores-no-other-replication-client() {
   local name
   start_monitored_pair
@@ -137,6 +145,17 @@ case_standby-is-not-promoted-after-a-failed-fencing() {
   takeover_returns 1
   echo 1000 >"$CLUSTER/node2/master-db"
   takeover_returns 0
+}
+
+case_standby-remembers-a-failed-fencing-that-its-daemon-forgets() {
+  start_monitored_pair
+  cut_replication
+  sleep 1
+  date +%s >"$CLUSTER/failed-fencing"
+  attempt node2
+  rm "$CLUSTER/failed-fencing"
+  lose_power node1
+  takeover_returns 1
 }
 
 case_standby-that-has-streamed-since-a-failed-fencing-is-promoted() {

@@ -63,8 +63,13 @@ public final class DaemonStatistics {
   public void fencingEnded(FencingRecord record) {
     (record.succeeded() ? successfulFencingCount : failedFencingCount).increment();
     if (!record.succeeded()) {
-      lastFailedFencingTime = clock.instant();
+      fencingWasImpossible();
     }
+  }
+
+  /** Notes that a lost node could not be fenced, whether or not a device was called. */
+  public void fencingWasImpossible() {
+    lastFailedFencingTime = clock.instant();
   }
 
   /** Returns a planner that measures its decisions. */
@@ -126,7 +131,7 @@ public final class DaemonStatistics {
     return (succeeded ? successfulFencingCount : failedFencingCount).sum();
   }
 
-  /** Returns when this node last learned of a failed fencing; null if it knows of none. */
+  /** Returns when this node last learned of a failed or impossible fencing; otherwise null. */
   public @Nullable Instant lastFailedFencingTime() {
     return lastFailedFencingTime;
   }

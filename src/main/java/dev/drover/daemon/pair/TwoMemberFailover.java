@@ -506,6 +506,7 @@ public final class TwoMemberFailover implements PairFailover {
                   .formatted(loss.member()),
               false);
       case WAIT_NO_NETWORK -> {
+        context.statistics().fencingWasImpossible();
         keepWaiting(
             waiting,
             "none of %s answers: this node has no network, and fences no member"

@@ -14,10 +14,12 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.fencing.FencingResult.Certainty;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.ExaminationKind;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.ExaminationFault;
 import dev.drover.protocol.FencingAssignment;
 import dev.drover.protocol.LeaderToken;
 import dev.drover.state.ClusterStateSnapshot.FencingRecord;
@@ -206,6 +208,7 @@ final class TwoMemberFencing {
         decision.executionPolicy().watchdogTimeout().isZero()
             ? ""
             : "; " + WatchdogFencingTimeout.quorumProblem(2);
+    notePeerThatCannotFence(wait);
     isAttemptRunning = true;
     fencingStarter.fence(
         new FencingAssignment(
@@ -231,6 +234,32 @@ final class TwoMemberFencing {
                             details.action(),
                             certainty,
                             certainty == Certainty.FAILED ? reason + watchdogProblem : reason)));
+  }
+
+  /**
+   * The wait lets a working peer fence first. If its device is known to be broken, outlasting the
+   * wait does not show that the peer has stopped working. A peer that is seen off ends it earlier.
+   */
+  private void notePeerThatCannotFence(Duration wait) {
+    boolean isDeviceBroken =
+        knownState.get().status().findNode(peer).stream()
+            .flatMap(node -> ExaminationFault.of(node).stream())
+            .map(ExaminationFault::subject)
+            .anyMatch(
+                subject ->
+                    subject.kind() == ExaminationKind.FENCING
+                        && subject.name().equals(context.node()));
+    if (isDeviceBroken && !wait.isZero()) {
+      context
+          .loop()
+          .schedule(
+              wait,
+              () -> {
+                if (!isEnded) {
+                  context.statistics().fencingWasImpossible();
+                }
+              });
+    }
   }
 
   private void fencingEnded(String action, Certainty certainty, String reason) {

@@ -64,6 +64,40 @@ class AgentToolRequestsTest {
     return response.text();
   }
 
+  private static boolean knowsOfFailedFencing(ScriptedCluster cluster, String node) {
+    return !succeed(cluster, node, Map.of("do", "last-failed-fencing")).equals("0");
+  }
+
+  @Test
+  void memberWithoutANetworkHasFailedToFence() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.NETWORK_CHECK)) {
+      cluster.breakFencing();
+      cluster.begin(Step.Kind.ISOLATE, "n1");
+      cluster.awaitLog("this node has no network");
+      assertTrue(knowsOfFailedFencing(cluster, "n1"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, PARTITION, true", "false, POWER_LOSS, false", "true, ISOLATE, false"})
+  void survivorKnowsWhetherOnlyABrokenDeviceHasSparedIt(
+      boolean canPeerFence, Step.Kind fault, boolean isSpared) {
+    Setup setup = Setup.of(2, 0, Setup.Feature.PRIORITY_DELAY, Setup.Feature.POWER_CHECK);
+    try (ScriptedCluster cluster = new ScriptedCluster(setup)) {
+      cluster.simulation.monitorsReadiness = true;
+      cluster.start(cluster.configuration());
+      cluster.awaitRunning("web", "n1");
+      if (!canPeerFence) {
+        cluster.begin(Step.Kind.LOSE_POWER_SWITCH, "n1");
+        cluster.runFor(Duration.ofMinutes(7));
+      }
+      cluster.begin(fault, "n1");
+      cluster.awaitRunning("web", "n2");
+      cluster.runFor(Duration.ofSeconds(30));
+      assertEquals(isSpared, knowsOfFailedFencing(cluster, "n2"), cluster::log);
+    }
+  }
+
   private static String caller(ScriptedCluster cluster, int workers) {
     return workers == 0
         ? cluster.awaitFollower()
