@@ -175,14 +175,14 @@ promote() {
   ask nodes other_nodes
   ask fencing has_fencing_failed_since_stream
   [[ ! -e $run/rivals ]] || while read -r node _; do ask "position of $node" published_by "$node"; done <"$run/rivals"
-  receive score score && receive nodes nodes || fail "$ERROR" "not promoted: the cluster does not answer"
+  { receive score score && receive nodes nodes; } || fail "$ERROR" "not promoted: the cluster does not answer"
   nodes=${nodes//$'\n'/ }
   if [[ $score != "$PRIMARY_SCORE" ]] || ! is_in_production; then
     [[ -e $run/rivals ]] || fail "$ERROR" "not promoted: there was no notification; give the clone the option \`notify: true\`"
     while read -r node presence; do compare_with "$node" "$presence"; done <"$run/rivals"
     # The last primary may have stopped in an earlier transition.
     for node in $nodes; do
-      [[ -z ${requests[position of $node]-} ]] && is_last_primary "$node" || continue
+      if [[ -n ${requests[position of $node]-} ]] || ! is_last_primary "$node"; then continue; fi
       ask "position of $node" published_by "$node"
       compare_with "$node" gone
     done
